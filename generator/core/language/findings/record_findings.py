@@ -943,7 +943,7 @@ RECORDS: dict[str, Wording] = {
     "candidate-or-count": Wording(
         N_("“{label}” has no result, and could be either a candidate or a count of voters or ballots"),
         N_(
-            "If it is a candidate, check the votes, and write elected or not elected under “result”. Otherwise, give it a label such as total, registered voters or unused ballots"
+            "If it is a candidate, check the votes, and write elected or not elected under “result”. Otherwise, label it with what it counts, such as ballots returned, registered voters or unused ballots. Label it total only if it is the sum of the votes"
         ),
         example="election/2026-02-09.csv 第 4 行 | label=相加",
     ),

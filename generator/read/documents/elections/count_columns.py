@@ -20,6 +20,8 @@ _MOST_PARTS = 3
 # Each further column multiplies the number of sums to try.
 _MOST_COLUMNS = 16
 _MOST_UNUSED = 4
+# At most one ballot in this many is blank, spoilt or not returned.
+_UNUSED_PART = 6
 
 
 class HeadingKind(Enum):
@@ -52,9 +54,20 @@ def _doubtful_headings(columns: Sequence[StationFigures]) -> Iterator[StationFig
     for index, column in enumerate(people):
         if column.kind is HeadingKind.CANDIDATE:
             continue
-        if is_mere_words(column.heading, names) or resembles_voters(index, names, votes):
+        is_count = resembles_voters(index, names, votes) or _resembles_ballots(column, people)
+        if is_count or is_mere_words(column.heading, names):
             yield column
     yield from (column for column in columns if column not in people and may_name_person(column.heading))
+
+
+def _resembles_ballots(column: StationFigures, people: Sequence[StationFigures]) -> bool:
+    """Return whether a column that is not headed by a name just exceeds all other votes at every station."""
+    others = [other for other in people if other is not column]
+    if len(others) < 2 or len(column.counts) < 2:
+        return False
+    pairs = zip(column.counts, _sum(others), strict=True)
+    is_just_above = all(0 <= _UNUSED_PART * (ballots - votes) <= ballots for ballots, votes in pairs)
+    return is_just_above and any(column.counts) and label_kind(column.heading) is not LabelKind.NAME
 
 
 def _counts_by_figures(

@@ -7,7 +7,8 @@ from enum import Enum, auto
 from functools import lru_cache
 from itertools import pairwise
 
-from generator.read.formats.cells.english_dictionary import Usage, usage_of
+from generator.core.values.surnames import SURNAMES
+from generator.read.formats.cells.english_dictionary import Usage, is_inflected, usage_of
 from generator.read.formats.cells.find_names import find_names, is_common_word, may_be_name
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import readable_label
@@ -130,7 +131,7 @@ def _is_written_as_name(label: str) -> bool:
 
 
 def _may_be_part_of_name(word: str) -> bool:
-    return word[0].isupper() and not _COUNT.has_only_fillers(word)
+    return word[0].isupper() and not _COUNT.has_only_fillers(word) and not is_inflected(word.lower())
 
 
 def _has_name(words: Sequence[str]) -> bool:
@@ -171,7 +172,9 @@ def _is_english_phrase(words: Sequence[str]) -> bool:
 
 def _is_chinese_phrase(text: str) -> bool:
     """Return whether everyday words make up most of a text. A transcribed name may have one by chance."""
-    return not may_be_name(text) and 2 * _characters_in_words(text) > len(text)
+    # A given name may be an everyday word, as in 顾为民.
+    has_surname = len(text) == _MOST_NAMES and text[0] in SURNAMES and not is_common_word(text[:2])
+    return not (has_surname or may_be_name(text)) and 2 * _characters_in_words(text) > len(text)
 
 
 def _characters_in_words(text: str) -> int:

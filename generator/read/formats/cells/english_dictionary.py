@@ -30,6 +30,9 @@ _LISTS = {
     "passwords": Usage.EITHER,
 }
 _ENDINGS = ("s", "es", "ed", "ing", "er", "ers", "ly")
+_INFLECTIONS = ("ed", "ing", "ly")
+# Shorter stems occur by chance in names such as "Ahmed" and "Liping".
+_SHORTEST_STEM = 4
 _ABSTRACT_ENDINGS = ("tion", "sion", "ment", "ness", "ship", "ity", "able", "ive")
 _WORD_ENDINGS = (*_ABSTRACT_ENDINGS, "ed", "ing", "al", "ic", "ous")
 # Beyond this rank, many of an encyclopaedia's words are surnames.
@@ -45,6 +48,17 @@ def usage_of(word: str) -> Usage:
     if any(usages.get(stem) is Usage.ORDINARY for stem in stems):
         return Usage.ORDINARY
     return Usage.ORDINARY if word.removesuffix("s").endswith(_ABSTRACT_ENDINGS) else Usage.UNKNOWN
+
+
+def is_inflected(word: str) -> bool:
+    """Return whether a word in lower case is an ordinary word's participle or adverb, such as "unmarked"."""
+    stems = [word.removesuffix(ending) for ending in _INFLECTIONS if word.endswith(ending)]
+    if not stems or usage_of(word) is not Usage.ORDINARY:
+        return False
+    stem = stems[0]
+    # An ending may drop an "e" or double a consonant.
+    spellings = (stem, stem.removeprefix("un"), f"{stem}e", stem[:-1] if stem[-2:-1] == stem[-1:] else stem)
+    return any(len(spelling) >= _SHORTEST_STEM and spelling in _usages() for spelling in spellings)
 
 
 @cache

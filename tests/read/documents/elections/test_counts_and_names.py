@@ -48,6 +48,8 @@ def test_a_known_count_is_not_a_candidate(label: str):
     ("label", "half"),
     [
         ("Stayed home", 5),
+        ("Left Unmarked", 5),
+        ("Wrongly Filled", 5),
         ("Residents", 900),
         ("Names Listed", 400),
         ("迟到", 5),
@@ -63,6 +65,20 @@ def test_a_doubtful_label_is_questioned_until_it_has_a_result(label: str, half: 
     assert questions(in_columns(label, half, half)) == [(1, "candidate-column")]
     assert label in names(in_rows(label, 2 * half, "not elected"))
     assert label in names(in_columns(f"{label} (not elected)", half, half))
+
+
+def test_a_column_that_just_exceeds_all_votes_is_questioned_and_the_candidates_are_not():
+    (finding,) = read("投票站,箱内点出,顾为民,陶艳玲\n村部,310,182,121\n小学,244,139,98\n")[2]
+
+    assert "箱内点出" in finding.message
+    assert "顾为民" not in finding.message
+
+
+def test_the_first_label_that_the_question_offers_fits_a_count_of_ballots():
+    (finding,) = read(in_rows("箱内点出", 690))[2]
+    offered = finding.hint.partition("如「")[2].partition("」")[0]
+
+    assert names(in_rows(offered, 690)) == list(CHINESE)
 
 
 def test_a_question_quotes_the_label():
