@@ -13,7 +13,7 @@ from generator.core.language import _
 from generator.core.values.item import DisclosureItem
 from generator.core.values.mapped_item import mapped_item
 from generator.core.values.period import Period
-from generator.core.values.record_text import RecordText, TextRole
+from generator.core.values.record_text import TextRole
 from generator.core.values.village import Village
 from generator.importer.account.cell_dispositions import (
     CellSpan,
@@ -31,7 +31,6 @@ from generator.importer.recognise.filling.list_groups import settle_groups
 from generator.importer.recognise.filling.row_rates import settle_row_rates
 from generator.importer.recognise.identity.misfiled_sheets import (
     meaning_finding,
-    unclear_finding,
     village_finding,
 )
 from generator.importer.recognise.identity.stated_scheme import titled_slug
@@ -210,10 +209,6 @@ def draft_table(
     fill_gaps(table_rows, plan, item, surroundings, answers.spellings, heading, reporter)
     for record_step in RECORD_STEPS:
         table_rows.findings += record_step(reading)
-    is_stopped = any(asked.finding.is_error for asked in table_rows.findings)
-    around = _around_entries(texts, reading.records)
-    if not is_stopped and (unclear := unclear_finding(around, item, slug, village, sheet)):
-        table_rows.findings.append(unclear)
     if parties:
         table_rows.records = list(with_parties(reading, parties))
     # The title of a list of people only names its scheme.
@@ -237,13 +232,6 @@ def draft_table(
     except NoDraftError as nothing:
         result.findings.extend(nothing.findings)
         result.skipped.extend(nothing.skipped)
-
-
-def _around_entries(texts: Sequence[RecordText], records: Sequence[Record]) -> list[RecordText]:
-    """Return the texts above and below all entries. A note among the entries has a question of its own."""
-    rows = [record.row for record in records]
-    among = range(min(rows, default=0) + 1, max(rows, default=0) + 1)
-    return [text for text in texts if text.line not in among]
 
 
 def _ask_about_signs(

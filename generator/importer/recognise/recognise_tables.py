@@ -19,7 +19,7 @@ from generator.importer.account.cell_dispositions import Disposition, classify_c
 from generator.importer.recognise.draft_accounts import draft_accounts
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.identity.english_titles import english_item
-from generator.importer.recognise.identity.misfiled_sheets import meaning_finding
+from generator.importer.recognise.identity.misfiled_sheets import meaning_finding, with_unclear_notes
 from generator.importer.recognise.identity.mixed_tables import mixed_columns, unsplit_accounts
 from generator.importer.recognise.identity.people_lists import item_of_people
 from generator.importer.recognise.identity.recognise_item import (
@@ -246,7 +246,8 @@ def _draft_tables(
             error_args: dict[str, Any] = error.facts
             result.findings.append(sheet.reporter.finding(error.code, row, **error_args))
             result.dispositions += classify_cells(grid, rows_of(table), {}, ())
-    result.drafts[before:] = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
+    checked = with_checked_evidence(result.drafts[before:], grid, tables, sheet)
+    result.drafts[before:] = with_unclear_notes(checked, grid, tables, sheet)
     result.dispositions = list(with_scheme_columns(result.dispositions, result.drafts[before:]))
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from generator.core.language import _
 from generator.core.values.item import DisclosureItem
@@ -10,8 +11,11 @@ from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
 from generator.importer.recognise.batch_words import RECOVERY, batch_words, without_added_kinds
 from generator.importer.recognise.import_context import SheetContext
+from generator.importer.recognise.parsed_table import ParsedTable
 from generator.read.formats.cells.grid import Grid
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.grids.heading.split_tables import SheetTable
+from generator.read.grids.titles.table_texts import table_texts
 from generator.read.grids.titles.title_answers import ACCEPT, TOPIC, accepted_in, is_acceptance, wording_of
 from generator.read.grids.titles.title_meaning import TitleObjection, meaning_objections, unclear_objections
 from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
@@ -34,11 +38,21 @@ def meaning_finding(
     return _unanswered(as_written, item, village, sheet)
 
 
-def unclear_finding(
-    texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None, sheet: SheetContext
-) -> CellFinding | None:
-    """Return the error of a table whose title or note may overturn it in unknown words."""
-    return _unanswered(unclear_objections(texts, item, slug, village), item, village, sheet)
+def with_unclear_notes(
+    drafts: Sequence[ParsedTable], grid: Grid, tables: Sequence[SheetTable], sheet: SheetContext
+) -> Iterator[ParsedTable]:
+    """Yield a sheet's drafts, with an error if a title or note may overturn them in unknown words."""
+    rows = [record.row for draft in drafts for record in draft.records]
+    # A note among the entries has a question of its own.
+    among_entries = range(min(rows, default=0) + 1, max(rows, default=0) + 1)
+    texts = [text for table in tables for text in table_texts(grid, table) if text.line not in among_entries]
+    for draft in drafts:
+        if any(asked.finding.is_error for asked in draft.findings):
+            yield draft
+            continue
+        objections = unclear_objections(texts, draft.item, draft.slug, draft.village)
+        unclear = _unanswered(objections, draft.item, draft.village, sheet)
+        yield replace(draft, findings=(*draft.findings, unclear)) if unclear else draft
 
 
 def village_finding(
