@@ -262,7 +262,7 @@ def test_an_undescribed_gift_may_equal_the_two_before_it(root):
 @pytest.mark.parametrize(("answer", "income"), [("entry", 900), ("opening", 0)])
 def test_a_bare_first_receipt_that_is_the_whole_balance_is_asked_about(root, answer, income):
     sheet = "日期,摘要,收入,支出,结余\n2025-02-05,老底子,900,,900\n2025-02-08,买油漆,,30,870\n"
-    assert "[row-doubt]" in imported(root, a=sheet)
+    assert "[sheet-row-doubt]" in imported(root, a=sheet)
 
     imported(root, f"--row a:C2={answer}", a=sheet)
 
