@@ -23,11 +23,17 @@ class ReadingOptions:
     has_earlier_units: bool = False
     # A file with a slug could hold a second book of the same name, if it had an opening balance of its own.
     has_books_by_slug: bool = False
+    # An unedited copy of a template counted as an edit, once the installed template had changed.
+    counts_copied_templates: bool = False
+    # So did an unedited copy of an old style sheet or script.
+    counts_copied_assets: bool = False
 
 
-_OF_0_7 = ReadingOptions(has_earlier_units=True, has_books_by_slug=True)
+_OF_0_7 = ReadingOptions(has_earlier_units=True, has_books_by_slug=True, counts_copied_assets=True)
 _OF_0_6 = replace(_OF_0_7, reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
-_UP_TO_0_5 = replace(_OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False)
+_UP_TO_0_5 = replace(
+    _OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False, counts_copied_templates=True
+)
 # By the value of ``READER_EDITION``. The first releases logged no edition.
 _EARLIER = {"": _UP_TO_0_5, "1": _UP_TO_0_5, "2": _UP_TO_0_5, "3": _OF_0_6, "4": _OF_0_7}
 _CURRENT = ReadingOptions()
