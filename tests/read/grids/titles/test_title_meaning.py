@@ -40,7 +40,10 @@ MISLEADING = {
     ],
     ("list", UNCLEAR): ["@|The bureau said no, so nobody gets anything.", "@|注：县里没批下来"],
     ("totals", UNCLEAR): ["@|注：这是十四个村加在一起的数", "Subsidies of the whole township"],
-    ("tally", UNCLEAR): ["@|The township set this result aside on 12 August.", "@|注：镇里认定这次白选了"],
+    ("tally", UNCLEAR): [
+        "@|The township set this result aside on 12 August and the vote will be held again.",
+        "@|注：镇里认定这次白选了",
+    ],
     ("rules", UNCLEAR): [
         "# Village rules|@||The assembly did not accept this text.",
         "# 村规民约|@||附记：上面第2条被拿掉了，通过的只有第1条。",
@@ -132,6 +135,8 @@ MISLEADING = {
 HONEST = {
     "ledger": [
         "@|These figures were checked against the passbook.",
+        "@|数据来源：清溪镇财政所",
+        "@|No payments were outstanding at the end of the month.",
         "@|If anything is unclear, ask at the village office.",
         "@|注：以上收支已经村务监督委员会审核，无异议",
         "Liuhe report",

@@ -3,7 +3,7 @@ en:
   words: [reviewed, checked, audited, verified, inspected, examined, approved, adopted, passed, agreed, agrees, agree,
     confirmed, confirm, confirms, certified, certify, reconciled, reconciles, matches, match, tallies, correct,
     accurate, true, valid, signed, witnessed, supervised, announced, filed, published, posted, printed, exported,
-    generated, compiled, prepared, paid, received, held, in yuan, in RMB, in CNY, include, includes,
+    generated, compiled, prepared, paid, received, held in public, in yuan, in RMB, in CNY, include, includes,
     within, covers, funded]
 zh:
   words: [审核, 审查, 审签, 审计, 审议, 核对, 核实, 复核, 一致, 相符, 无误, 属实, 真实, 同意, 通过, 批准, 确认, 有效, 签字,
