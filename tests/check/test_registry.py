@@ -44,10 +44,11 @@ def listed_functions() -> list[str]:
 
 @cache
 def functions_with_findings() -> set[str]:
-    """Return ``module.function`` for each public function of checks/ that returns or yields findings."""
+    """Return ``module.function`` for each public function of the checks that returns or yields findings."""
     return {
         f"{path.stem}.{node.name}"
-        for path in (PACKAGE / "checks").rglob("*.py")
+        for path in (PACKAGE / "check").rglob("*.py")
+        if path.parent.name != "reports"
         for node in ast.parse(path.read_text("utf-8")).body
         if isinstance(node, ast.FunctionDef)
         and not node.name.startswith("_")
@@ -78,6 +79,6 @@ def test_no_check_is_called_by_hand():
 
 
 def test_the_runner_makes_no_finding_of_its_own():
-    source = (PACKAGE / "checks" / "check_village.py").read_text("utf-8")
+    source = (PACKAGE / "check" / "check_village.py").read_text("utf-8")
 
     assert re.findall(r"\bFinding(?:\.of)?\(.*", source) == []

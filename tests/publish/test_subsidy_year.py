@@ -13,7 +13,6 @@ from unittest.mock import patch
 import pytest
 
 from generator.commands import common_options
-from generator.commands.server import publish
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.machines import ssh_server
@@ -74,8 +73,7 @@ def set_clock(monkeypatch: pytest.MonkeyPatch, day: date) -> None:
         def now(cls, tz=None):
             return datetime.combine(day, time(4), UTC).astimezone(tz)
 
-    for module in (common_options, publish):
-        monkeypatch.setattr(module, "datetime", StoppedClock)
+    monkeypatch.setattr(common_options, "datetime", StoppedClock)
 
 
 @pytest.fixture

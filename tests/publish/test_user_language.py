@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.server import publish, rollback
+from generator.commands import common_options
 from tests.support.cli import chinese_in, cunwu, use_locale
 from tests.support.publish.hooked_server import AUGUST, published_server
 from tests.support.publish.hooked_server import LEDGER as AUGUST_LEDGER
@@ -85,8 +85,7 @@ def test_the_verbs_that_write_store_the_same_bytes_in_both_languages(
         def now(cls, tz=None):
             return moment.astimezone(tz)
 
-    for module in (publish, rollback):
-        monkeypatch.setattr(module, "datetime", StoppedClock)
+    monkeypatch.setattr(common_options, "datetime", StoppedClock)
     monkeypatch.setattr("secrets.token_hex", lambda length: "5a" * length)
     for key, value in {"NAME": "报账员", "EMAIL": "a@example.invalid", "DATE": moment.isoformat()}.items():
         monkeypatch.setenv(f"GIT_AUTHOR_{key}", value)

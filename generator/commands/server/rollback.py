@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import time
-from datetime import UTC, datetime
 from pathlib import Path
 
 import click
@@ -66,7 +65,7 @@ def rollback(
         config, key=key, signs=signs, clock=CLOCK, console=TERMINAL, keep=keep, county=county
     )
     with publish_disk_errors(target):
-        result = roll_back(config, target, wanted, datetime.now(UTC), options)
+        result = roll_back(config, target, wanted, CLOCK.now(), options)
     if isinstance(result, ReleaseProblems):
         print_refusal(result, TERMINAL)
         raise SystemExit(1)

@@ -29,7 +29,7 @@ def subject_in(title: str, village_name: str) -> str:
     """Return a title without its place and edition; "" for the village's general rules."""
     village = simplified(village_name).lower()
     # In 柳河村规民约, the name of the village and the name of the rules share the character 村.
-    rest = _DRAFT.removed_from(title).lower().replace(village, "村")
+    rest = _DRAFT.removed_from(simplified(title).lower().replace(village, "村"))
     rest = _PLACE.sub("", _GENERAL_NAME.sub("", rest))
     rest = rest.replace(village.removesuffix("村"), "")
     return "".join(filter(str.isalnum, _EDITION.sub("", rest)))

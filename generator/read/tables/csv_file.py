@@ -112,6 +112,9 @@ def _read_partial_matches(
 def _read_leniently(
     decoded: TableText, file: str, reader: TableReader, village: Village
 ) -> tuple[Table, list[Finding]] | None:
+    # Imported late, because a canonical file needs no reader of columns.
+    from generator.read.grids.columns.extra_columns import is_about_status
+
     text, is_utf8, _source = decoded
     asked = _read_saved(text, file, reader, village)
     notes = limit_notes(asked.findings)
@@ -123,8 +126,9 @@ def _read_leniently(
         if not _has_error(findings):
             return table, findings + notes
     errors = [finding for finding in asked.findings if finding.is_error]
-    excused = (*_QUESTIONS, *SHEETS, "header-unknown", "row-unpaid")
-    if not errors or not all(finding.code in excused for finding in errors):
+    # An unknown column of amounts is not excused, because the table would be shown without them.
+    excused = (*_QUESTIONS, *SHEETS, "row-unpaid")
+    if not errors or not all(finding.code in excused or is_about_status(finding) for finding in errors):
         return None
     reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
     lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]

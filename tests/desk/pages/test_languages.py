@@ -134,7 +134,7 @@ def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
     wrong = work_of(chinese.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09"))))
     preview = sound.replace("/works/", "/preview/work/") + "/qingshi/finance/2026-10/"
     expected = {
-        wrong: ("不是日期", "is not a date"),
+        wrong: ("不是日期", "cannot be read as a date"),
         preview: ("2026年10月", "October 2026"),
         "/flags": ("没有附票据", "receipt"),
     }
@@ -182,7 +182,7 @@ def test_the_board_names_the_problem_of_a_draft_in_the_language_of_each_reader(d
     clerk = desk.person("clerk")
     clerk.get(work_of(clerk.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09")))))
 
-    assert "is not a date" in in_english(clerk).board().text
+    assert "cannot be read as a date" in in_english(clerk).board().text
     clerk.get("/language/zh-Hans")
     assert "不是日期" in clerk.board().text
 

@@ -67,7 +67,8 @@ def test_a_purge_explains_a_second_ledger(
     county: EnglishCounty, file_name: str, payee: str, is_removed: bool
 ):
     ledger = f"{VILLAGE}/finance/{file_name}"
-    county.write(ledger, f"{OPENING}2026-10-06,Paid to {payee},,300\n")
+    opening = OPENING.replace("900", "700")
+    county.write(ledger, f"{opening}2026-10-06,Paid to {payee},,300\n")
     signing = add_signer(county)
     assert list(publish(county).glob("qingshi/finance/2026-10--book-*"))
 

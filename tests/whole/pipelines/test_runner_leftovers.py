@@ -30,11 +30,11 @@ from tests.support.publish.shown_county import AUGUST
 from tests.support.soak import with_soak
 
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
-SERVER = "generator.admin.server"
+DEPLOY = "generator.publish.deploy"
 # The site is built and staged by then, and still has its lists.
-BEFORE_CACHING = f"{SERVER}.deploy_county._Deployment._close_cache"
+BEFORE_CACHING = f"{DEPLOY}.deploy_county._Deployment._close_cache"
 # After a refusal, the lists are cloned once more, into a temporary folder.
-IN_TEMPORARY_CLONE = f"{SERVER}.last_publication.LastPublication.has_expired_list"
+IN_TEMPORARY_CLONE = f"{DEPLOY}.last_publication.LastPublication.has_expired_list"
 INTERRUPTED = """import os, pathlib, time, unittest.mock, generator.cli
 def interrupt(*given, **named):
     {action}

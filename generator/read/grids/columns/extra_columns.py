@@ -147,6 +147,11 @@ def is_one_off(word: str, name: str) -> bool:
     return other in (rest[1:], rest[1::-1] + rest[2:]) or other[1:] in (rest, rest[1:])
 
 
+def is_about_status(finding: Finding) -> bool:
+    """Return whether a finding is about an unknown column that says whether each row was paid."""
+    return finding.code == "header-unknown" and finding.facts.get("holds") == _("Status")
+
+
 def _bearing(name: str, written: Sequence[str], schema: TableSchema) -> str:
     """Return why an extra column may affect the table's amounts, or "" if it cannot.
 
