@@ -59,7 +59,7 @@ def test_a_conflict_quotes_both_schemes_with_their_spaces(county: NewCounty):
     [
         ("name,amount\nChen Bing,900\n", "sheet-rows-lost"),
         (f"2026年7月耕地地力保护补贴发放表\n{PAID}Wu Wu,70\n", "sheet-span-shorter"),
-        (f"耕地地力保护补贴申请表\n{PAID}", "sheet-words-unread"),
+        (f"耕地地力保护补贴甲类表\n{PAID}", "sheet-words-unread"),
     ],
 )
 def test_a_suggested_answer_works_when_it_is_pasted_into_a_shell(county: NewCounty, second, code):
