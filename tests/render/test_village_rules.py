@@ -283,6 +283,7 @@ def test_rules_replace_no_edition_before_their_adoption_date(county: SmallCounty
 def test_rules_that_announce_their_vote_are_not_called_adopted(county: SmallCounty):
     preamble = "2026年9月1日经村两委讨论通过，拟于2026年12月1日提交村民会议表决。"
     county.put("village_rules/2026.md", f"# 村规民约\n{preamble}\n\n第一条 拴狗。\n")
+    county.put("words.csv", f"item,column,word,standard\nvillage_rules,title,{preamble},accept\n")
 
     assert item_lead(county.book(TODAY), "village_rules").sentence == f"{LATEST}，共1条。"
 
@@ -302,6 +303,7 @@ def test_rules_that_announce_their_vote_are_not_called_adopted(county: SmallCoun
 )
 def test_rules_are_not_dated_by_another_approval(county: SmallCounty, preamble: str):
     county.put("village_rules/2026.md", f"# 村规民约\n{preamble}\n\n第一条 拴狗。\n")
+    county.put("words.csv", f"item,column,word,standard\nvillage_rules,title,{preamble},accept\n")
 
     assert item_lead(county.book(TODAY), "village_rules").sentence == f"{LATEST}，共1条。"
 
