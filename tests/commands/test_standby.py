@@ -190,5 +190,5 @@ def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes
         said = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
 
     assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
-    assert "programs.standby" in said and "click" not in said
+    assert "commands.standby" in said and "click" not in said
     assert trace.read_text("utf-8").count("built-in: git") <= 125

@@ -14,7 +14,7 @@ pytestmark = pytest.mark.soak
     "verb",
     [
         "commands.county.check",
-        "reports.county_check",
+        "check.reports.county_check",
         "commands.county.items",
         "commands.clerk.import_sheets",
     ],
