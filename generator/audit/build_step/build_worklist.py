@@ -6,6 +6,7 @@ Its record lies in the cache of flags: even the names of its pages say what was 
 from __future__ import annotations
 
 import shutil
+from dataclasses import replace
 from datetime import date
 
 from generator.audit.flags.lot_seed import lot_seed
@@ -63,7 +64,7 @@ def write_worklist(
     cache.replace_json(_FRONT, inputs, fronts)
     for edition in editions:
         edition.keep()
-    return fronts, written
+    return fronts, replace(written, stats=dict(sites.get(_WORKLIST).stats))
 
 
 def _seed(config: CountyConfig, day: date, lists_head: str, cache: CacheDatabase) -> str:
