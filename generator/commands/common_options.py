@@ -124,11 +124,6 @@ def effective_date(as_of: date | None, pinned: date | None) -> date:
     return as_of or pinned or CLOCK.today()
 
 
-def china_date(moment: datetime) -> date:
-    """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
-    return moment.astimezone(CHINA).date()
-
-
 def china_now() -> datetime:
     """Return the present time in China, whatever zone the machine is set to."""
     return datetime.now(CHINA)

@@ -243,7 +243,7 @@ def _needs_commitment(table: ImportedTable, read_package: Callable[[Village], Pa
     if table.state != ImportState.SAME or not draft.item.is_private:
         return False
     return any(
-        not (kept.commitment and kept.salt and kept.commitment.binds(kept.table, kept.salt))
+        not kept.matches_commitment
         for kept in read_package(draft.village).of_item(draft.item.name)
         if kept.stem == draft.stem
     )

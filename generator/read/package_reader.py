@@ -310,7 +310,7 @@ class PackageReader:
     def _may_have_earlier_units(self, resource: Resource) -> bool:
         """Return whether a table may have been published by a version that understood fewer units."""
         if resource.commitment is not None:
-            return not (resource.salt and resource.commitment.binds(resource.table, resource.salt))
+            return not resource.matches_commitment
         edition = self._shown.first_reader(resource.unique_path, resource.sha256)
         return reading_options(edition).has_earlier_units
 

@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.commands.common_options import china_date, effective_date
+from generator.commands.common_options import effective_date
+from generator.core.values.clock import china_date
 from tests.support.cli import cunwu
 
 

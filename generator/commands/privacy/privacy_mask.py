@@ -7,11 +7,11 @@ from pathlib import Path
 
 import click
 
-from generator.commands.common_options import china_date
 from generator.commands.terminal import say, warn
 from generator.core.config.staff_language import county_around
 from generator.core.language import N_, _
 from generator.core.system.atomic_write import write_atomic
+from generator.core.values.clock import china_date
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.county_context import offices_at
 from generator.privacy.redact.mask_files import masked_file

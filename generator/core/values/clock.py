@@ -17,4 +17,9 @@ class Clock:
 
     def today(self) -> date:
         """Return the date on a villager's calendar, wherever the machine is."""
-        return self.now().astimezone(CHINA).date()
+        return china_date(self.now())
+
+
+def china_date(moment: datetime) -> date:
+    """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
+    return moment.astimezone(CHINA).date()

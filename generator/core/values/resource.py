@@ -133,6 +133,13 @@ class Resource:
         object.__setattr__(self, "is_held_back", is_withheld or bool(self.findings and self.is_uncounted))
 
     @property
+    def matches_commitment(self) -> bool:
+        """Return whether a list's rows are those of its commitment, by which the log identifies it."""
+        if self.commitment is None or not self.salt:
+            return False
+        return self.commitment.binds(self.table, self.salt)
+
+    @property
     def mapping_digest(self) -> str:
         """Return the digest of the mapping that the file was read with; "" if there is none."""
         return self.mappings[0].digest if self.mappings else ""

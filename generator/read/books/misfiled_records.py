@@ -80,11 +80,9 @@ class TitleCheck:
         return [path.parent.name for path in self._config.settings.content.glob("*/*/village.yaml")]
 
     def _is_published(self, resource: Resource) -> bool:
-        commitment = resource.commitment
-        if commitment is None:
+        if resource.commitment is None:
             return resource in self._shown or self._shown.was_logged_without_state(resource)
-        # The publication log identifies a list of persons by its commitment (salted hash).
-        return bool(resource.salt and commitment.binds(resource.table, resource.salt))
+        return resource.matches_commitment
 
     def _accepted(self, resource: Resource, listing: VillageFiles | None) -> set[str]:
         """Return the wordings that the village has accepted for the resource's item."""

@@ -22,6 +22,4 @@ def without_new_tie(resource: Resource, content: bytes, shown: ShownFiles) -> Re
 def _was_published(resource: Resource, shown: ShownFiles) -> bool:
     if not resource.item.is_private:
         return shown.has(resource.unique_path, resource.sha256)
-    # The log knows a list of persons only by its commitment (salted hash).
-    commitment = resource.commitment
-    return bool(commitment and resource.salt and commitment.binds(resource.table, resource.salt))
+    return resource.matches_commitment

@@ -44,7 +44,7 @@ def with_unpaid_questions(resource: Resource, shown: Container[Resource]) -> Res
         return resource
     places = (Place(resource.path, resource.table.lines[unpaid.row], unpaid.column) for unpaid in rows)
     findings = [Finding.of("row-unpaid", place) for place in places]
-    if _is_sealed(resource) or resource in shown:
+    if resource.matches_commitment or resource in shown:
         findings = list(map(as_note, findings))
     return replace(resource, findings=(*resource.findings, *findings))
 
@@ -118,10 +118,3 @@ def _is_proved(table: Table, row: int) -> bool:
     accounts = [table.column(name) for name in table.schema.rows.accounts or ()]
     later_rows = (later for later in range(row, len(balances)) if balances[later])
     return any(all(names[later] == names[row] for names in accounts) for later in later_rows)
-
-
-def _is_sealed(resource: Resource) -> bool:
-    """Return whether a list matches its commitment, by which the publication log identifies it."""
-    if resource.commitment is None or not resource.salt:
-        return False
-    return resource.commitment.binds(resource.table, resource.salt)

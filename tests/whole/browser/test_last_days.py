@@ -12,8 +12,8 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from generator.admin.server.web_server import ServerOptions, caddy_config, nginx_config
-from generator.commands.common_options import china_date
 from generator.core.config.settings import load_settings
+from generator.core.values.clock import china_date
 from generator.publish.releases.last_days import names_of_day, write_last_days
 from generator.publish.storage.village_trees import DisplayedList, TreeMetadata, VillageTree
 from generator.render.mkdocs.load_site import load_site
