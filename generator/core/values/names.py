@@ -1,0 +1,103 @@
+"""Names columns and choices in a language. Every writer of a file, a report or an export asks here.
+
+Inside the program, a column or a choice is known by the name in its schema, which is usually Chinese. The
+caller only chooses the language:
+
+- An existing file keeps the language of its headings.
+- A new file, an export and a JSON key follow the county, whose language is ``config.settings.language``.
+- A report for people follows its reader, and a download follows the site's main language.
+
+The names come from ``english_names.tsv`` and never from a translation, because programs depend on them.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+
+from generator.core.language.languages import ENGLISH
+from generator.core.values.english_names import english_columns, english_name, english_names, offered_choice
+from generator.core.values.item import Field, TableSchema
+
+
+class Names:
+    """The names as the schemas write them. Every language but English uses these."""
+
+    is_english = False
+
+    def column(self, name: str) -> str:
+        """Return the name of a column, a key or a document's list, such as "expense" for 支出."""
+        return name
+
+    def columns(self, names: Iterable[str]) -> list[str]:
+        """Return the headings of one table. Names that would become equal are left unchanged."""
+        return list(names)
+
+    def choice(self, word: str) -> str:
+        """Return the name of a word that the caller knows to be a choice, and not typed text."""
+        return word
+
+    def cell(self, column: str, text: str) -> str:
+        """Return the name of a cell that holds one of its column's choices. Typed text is unchanged."""
+        return text
+
+    def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
+        """Return a row whose ``texts`` are in the order of ``columns``, with its choices named."""
+        return list(texts)
+
+
+class _EnglishNames(Names):
+    """The English names. A name that has no English form stays as its schema writes it."""
+
+    is_english = True
+
+    def __init__(self, schema: TableSchema | None) -> None:
+        self._columns = english_columns(schema) if schema else {}
+        self._fields = {field.name: field for field in schema.fields} if schema else {}
+        self._choices: dict[str, Mapping[str, str]] = {}
+
+    def column(self, name: str) -> str:
+        return self._columns.get(name) or english_name(name)
+
+    def columns(self, names: Iterable[str]) -> list[str]:
+        originals = list(names)
+        english = english_names(originals) | self._columns
+        uses = Counter(english[name] for name in set(originals))
+        return [english[name] if uses[english[name]] == 1 else name for name in originals]
+
+    def choice(self, word: str) -> str:
+        return offered_choice(word)
+
+    def cell(self, column: str, text: str) -> str:
+        if column not in self._choices:
+            field = self._fields.get(column)
+            self._choices[column] = _english_choices(field) if field else {}
+        return self._choices[column].get(text, text)
+
+    def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
+        row = list(texts)
+        named = [self.cell(column, text) for column, text in zip(columns, row, strict=False)]
+        return named + row[len(named) :]
+
+
+_AS_WRITTEN = Names()
+
+
+def names_in(language: str, schema: TableSchema | None = None) -> Names:
+    """Return the names in ``language``, which is a tag such as "en", or "" for Chinese.
+
+    The program's own columns need no ``schema``. Without a schema, no cell is known to be a choice.
+    """
+    return _EnglishNames(schema) if language == ENGLISH else _AS_WRITTEN
+
+
+def _english_choices(field: Field) -> dict[str, str]:
+    """Return the English name of each choice of a column, except for a name that two choices would share."""
+    words = {*field.constraints.get("enum", ()), *field.words}
+    if field.type == "boolean":
+        words |= {"是", "否"}
+    if field.default:
+        words.add(field.default)
+    english = {word: offered_choice(word) for word in words if isinstance(word, str)}
+    uses = Counter(name.lower() for name in english.values())
+    return {word: name for word, name in english.items() if uses[name.lower()] == 1}
