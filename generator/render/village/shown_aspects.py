@@ -237,7 +237,7 @@ def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str])
     """Return the rules of a page that omits the optional columns ``hidden``."""
     item = resource.item
     articles = legal_basis_of(item, resource.village.kind, village_data.config, resource.period.end)
-    basis = [article.citation for article in articles]
+    basis = [article.digested_citation for article in articles]
     # To list the name that a slug spells anyway changes no page.
     name = item.schemes.get(resource.slug, "")
     scheme = "" if name and slug_of(name, {}) == resource.slug else name

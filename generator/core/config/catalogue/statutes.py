@@ -72,6 +72,16 @@ class StatuteArticle:
         return self.named
 
     @property
+    def digested_citation(self) -> str:
+        """Return the citation as the publication log digests it.
+
+        Existing logs fix this wording, so it is not a message: no language or catalogue may change it.
+        """
+        if self.is_practice:
+            return f"{self.short}：{self.title}"
+        return f"《{self.short}》{self.title}"
+
+    @property
     def named(self) -> str:
         """Return act and article by their names."""
         return _("{act}, {article}").format(
