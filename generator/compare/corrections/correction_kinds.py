@@ -7,7 +7,7 @@ of a page that the publication log stores (state, totals, digests).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -257,25 +257,21 @@ class Correction:
         is_successor = self.is_replaced and self.kind == CorrectionKind.RESTORED
         if self.is_only_logged or is_successor or self.adds_book or self.only_follows_schema:
             return False
+        return not self.reason or bool(self.silent_rows)
+
+    @property
+    def silent_rows(self) -> frozenset[RowPlace]:
+        """Return the listed rows that have an edit by a commit without a reason."""
         silent = {(edit.row, edit.column) for edit in self.edits if not edit.reason}
-        return not self.reason or any(
-            (row_place(table, kind, row), column) in silent
+        if not silent:
+            return frozenset()
+        listed = {
+            (row_place(table, kind, row), column)
             for table in self.changes.tables
             for kind, row, cells in table.entered.by_line()
             for column in ("", *(cell.column for cell in cells))
-        )
-
-    def of_row(self, row: RowPlace) -> Correction:
-        """Return a copy of the correction with only the reasons that were given for one of its rows.
-
-        The correction is returned unchanged if no edit is traced to that row, or if its reason was masked.
-        """
-        edits = tuple(edit for edit in self.edits if edit.row == row)
-        reasons = dict.fromkeys(edit.reason for edit in edits if edit.reason)
-        if not edits or not all(reason in self.reason for reason in reasons):
-            # If the combined reason was masked, keep it: the reasons of the single edits are not masked.
-            return self
-        return replace(self, reason=_("; ").join(reasons), edits=edits)
+        }
+        return frozenset(row for row, _column in silent & listed)
 
     @property
     def is_waiting(self) -> bool:

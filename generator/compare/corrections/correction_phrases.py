@@ -20,6 +20,7 @@ from generator.compare.corrections.aspect_changes import (
 )
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator.compare.corrections.moved_money import is_sum_of_rows
+from generator.compare.corrections.row_reasons import RowReason
 from generator.compare.diff.book_titles import title_with_book
 from generator.compare.diff.meaning_phrases import changed_total
 from generator.core.language import _, pgettext
@@ -47,8 +48,13 @@ def author_text(correction: Correction) -> str:
 
 def reason_text(correction: Correction, offices: frozenset[str]) -> str:
     """Return the reason for a correction, with a note if the reason is missing for all or part of it."""
-    reason = redact_text(correction.reason, "", offices)
-    if reason and correction.is_unexplained:
+    return row_reason_text(RowReason(correction.reason, correction.is_unexplained), correction, offices)
+
+
+def row_reason_text(stated: RowReason, correction: Correction, offices: frozenset[str]) -> str:
+    """Return ``reason_text`` for one row of a correction."""
+    reason = redact_text(stated.text, "", offices)
+    if reason and stated.is_incomplete:
         return _("{reason}; no reason was given for another change").format(reason=reason)
     return reason or _no_reason_text(correction)
 

@@ -11,9 +11,12 @@ from generator.compare.changes.rows.file_diff import TableChange, compare_read
 from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.rows.text_table import Row, TextTable, normalise_number
 from generator.compare.corrections.correction_kinds import Correction, RowPlace, row_place
+from generator.compare.corrections.row_reasons import RowReason, RowReasons
 from generator.core.values.item import TableSchema
 from generator.core.values.table import Table
 from generator.read.record_path import RecordPath
+
+_Kind = Literal["added", "changed", "renumbered", "removed"]
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,11 +24,13 @@ class RowVersion:
     """The effect of the file change ``made`` on one row; for an added row, all old values are empty.
 
     ``step`` is the index of that change among the file's corrections, and ``place`` the row's place in it.
+    ``reason`` is what the change's commits gave for this row.
     """
 
-    kind: Literal["added", "changed", "renumbered", "removed"]
+    kind: _Kind
     cells: tuple[CellChange, ...]
     made: Correction
+    reason: RowReason
     step: int = 0
     place: RowPlace | None = None
 
@@ -131,6 +136,7 @@ class _Follower:
 
     def apply(self, table: TableChange, made: Correction, step: int) -> None:
         difference = table.difference
+        reasons = RowReasons(made)
         renumbered = set(table.entered.renumbered)
         entered = {row.after.line or row.after.cells[0]: row.cells for row in table.entered.changed}
         # Take all changed rows out before putting any back, because a renumbered row may get another's old
@@ -141,7 +147,7 @@ class _Follower:
             life.subject = made.subject
             cells = tuple(CellChange(name, cell, "") for name, cell in life.last.items())
             place = row_place(table, "removed", row)
-            life.versions.append(RowVersion("removed", cells, made.of_row(place), step, place))
+            life.versions.append(RowVersion("removed", cells, made, reasons.of(place), step, place))
             self._deleted[table.part, *life.last.items()] = life
         for life, change in changed:
             self._put(life, cells_by_column(table, change.after), made.subject)
@@ -150,10 +156,8 @@ class _Follower:
             cells = tuple(cell for cell in change.cells if cell in typed or cell in renumbered)
             if cells:
                 place = row_place(table, "changed", change.after)
-                own = made.of_row(place)
-                life.versions.append(
-                    RowVersion("changed" if typed else "renumbered", cells, own, step, place)
-                )
+                kind: _Kind = "changed" if typed else "renumbered"
+                life.versions.append(RowVersion(kind, cells, made, reasons.of(place), step, place))
         formers = self._before_removal(table, made)
         for row in difference.added:
             filled = cells_by_column(table, row)
@@ -162,7 +166,7 @@ class _Follower:
             self._put(life, filled, made.subject)
             cells = tuple(CellChange(name, "", cell) for name, cell in filled.items())
             place = row_place(table, "added", row)
-            life.versions.append(RowVersion("added", cells, made.of_row(place), step, place))
+            life.versions.append(RowVersion("added", cells, made, reasons.of(place), step, place))
 
     def _before_removal(self, table: TableChange, made: Correction) -> dict[Row, dict[str, str]]:
         """Return the old cells of the rows that changed between their table's deletion and its return."""

@@ -277,7 +277,9 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
         commit = next(reversed(made.authored), "")
         is_cut = not cut.isdisjoint(made.commits)
         is_public = made.after is not None and (following is None or following.made.after != made.after)
-        reason = without_any_name(made.reason) if subject.item and subject.item.is_private else made.reason
+        reason = version.reason.text
+        if subject.item and subject.item.is_private:
+            reason = without_any_name(reason)
         versions.append(
             {
                 "kind": "earliest" if is_cut else version.kind,
@@ -308,7 +310,7 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
 
 def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], str]:
     """Return a function that hides text which reveals personal data, alone or beside another row version."""
-    texts = {("", version.made.reason) for version in life.versions}
+    texts = {("", version.reason.text) for version in life.versions}
     texts |= {(c.column, t) for version in life.versions for c in version.cells for t in (c.before, c.after)}
     tables = (table for version in life.versions for table in version.made.changes.tables)
     texts |= {(TITLE, title) for table in tables for title in table.titles}

@@ -30,7 +30,6 @@ def corrected_rows(
 def row_fragment(village_data: VillageData, resource: Resource, correction: Correction) -> str:
     """Return the URL fragment, such as "#n003", of a correction's first row; "" if the page has none."""
     for anchor, life in village_data.once(_rows_by_anchor, resource).items():
-        # A version holds a copy of its correction, which shares the changes.
         if any(one.made.changes is correction.changes and one.kind != "renumbered" for one in life.versions):
             return f"#{anchor}"
     return ""

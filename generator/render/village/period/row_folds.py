@@ -9,7 +9,7 @@ from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.row_updates import are_progress, are_updates, is_kept_by_row
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.corrections.cell_values import value_text
-from generator.compare.corrections.correction_phrases import reason_line, reason_text
+from generator.compare.corrections.correction_phrases import reason_line, row_reason_text
 from generator.compare.row_history.row_lives import RowLife, RowVersion
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.resource import UNREGISTERED, UNSTATED, Resource
@@ -124,7 +124,7 @@ class _Fold:
         event = self._event_wording(version).format(day=day(made.day))
         is_first = version is self._life.versions[0] and version.kind == "added"
         heading = self._heading(event) if is_first else event
-        reason = reason_text(made, offices)
+        reason = row_reason_text(version.reason, made, offices)
         roles = self._roles(made.role, made.reviewed)
         commit = made.commit and f"{_('Version')} {made.commit}"
         told = _lines(reason_line(reason), roles, commit)
