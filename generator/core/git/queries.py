@@ -199,6 +199,13 @@ def files_before(root: Path, added: AddedBlob) -> list[tuple[str, str]]:
     return files
 
 
+def files_beside(root: Path, added: AddedBlob) -> Iterator[tuple[str, str]]:
+    """Yield path and blob of all that a file's folder held before its commit."""
+    folder = added.path.rpartition("/")[0]
+    for parent in _parents_of(root, added) if folder else ():
+        yield from list_files_at(root, parent, folder)
+
+
 def folder_before(root: Path, added: AddedBlob) -> str:
     """Return the innermost folder of a file's path that existed before its commit; "" for the top."""
     parents = _parents_of(root, added)

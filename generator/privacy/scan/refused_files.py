@@ -19,9 +19,10 @@ from generator.privacy.scan.admission.admit_file import Admission, Objection
 from generator.privacy.scan.admission.county_layout import CountyLayout, Use, is_setup
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.shipped_schemas import is_shipped_schema
+from generator.privacy.scan.stored_names import is_part_of_same_record, present_parts
 from generator.read.folders.source_file import read_bytes
 
-# Returns the paths and bytes of the stored files that a file replaces.
+# Returns the paths and bytes of the stored files that a file replaces, or may have taken rows from.
 Earlier = Callable[[], Iterable[tuple[str, bytes]]]
 
 
@@ -48,9 +49,10 @@ def refusals(admission: Admission, path: str, content: bytes, earlier: Earlier |
 
 def _names_in(admission: Admission, path: str, files: Sequence[tuple[str, bytes]]) -> set[str]:
     """Return the names for which the stored ``files`` would be refused."""
-    # A file with the same path is the one that is replaced. Without one, any deleted file may have moved.
-    replaced = [file for file in files if file[0] == path] or files
-    objections = (objection for file in replaced for objection in admission.objections(*file))
+    # A new file may be any deleted file that moved. An existing one can only take rows from its own period.
+    if any(file[0] == path for file in files):
+        files = [file for file in files if is_part_of_same_record(path, file[0])]
+    objections = (objection for file in files for objection in admission.objections(*file))
     return {name for objection in objections for name in objection.names}
 
 
@@ -114,16 +116,21 @@ class WorkTree:
             yield from (file.relative_to(self._root).as_posix() for file in files)
 
     def _present_version(self, path: str) -> list[tuple[str, bytes]]:
-        return [(path, self._read(path))]
+        parts = (file.relative_to(self._root).as_posix() for file in present_parts(self._root / path))
+        return [(part, self._read(part)) for part in dict.fromkeys((path, *parts))]
 
     def _committed_version(self, path: str) -> Earlier:
         def earlier() -> list[tuple[str, bytes]]:
             from generator.core.git.cat_file import BlobReader
 
-            blob = git_output(self._root, "rev-parse", "--verify", "--quiet", f"HEAD:./{path}")
-            if not blob:
-                return []
+            folder = path.rpartition("/")[0] or "."
+            listed = git_output(self._root, "ls-tree", "-z", "HEAD", "--", f"{folder}/")
+            files = []
             with BlobReader(self._root) as reader:
-                return [(path, reader.read(blob) or b"")]
+                for entry in (listed or "").split("\0"):
+                    head, _tab, other = entry.partition("\t")
+                    if is_part_of_same_record(path, other):
+                        files.append((other, reader.read(head.split()[2]) or b""))
+            return files
 
         return earlier

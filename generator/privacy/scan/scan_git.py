@@ -16,6 +16,7 @@ from generator.core.git.queries import (
     AddedBlob,
     GitMessage,
     files_before,
+    files_beside,
     folder_before,
     list_all_blobs,
     list_changes,
@@ -45,7 +46,13 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.refused_files import refusals
 from generator.privacy.scan.scan_message import message_pieces, names_listed_person
 from generator.privacy.scan.shipped_schemas import is_shipped_schema
-from generator.privacy.scan.stored_names import IsNew, always_new, never_new, new_against
+from generator.privacy.scan.stored_names import (
+    IsNew,
+    always_new,
+    is_part_of_same_record,
+    never_new,
+    new_against,
+)
 from generator.privacy.scan.tally import Tally
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 from generator.read.formats.cells.text_file import has_too_many_rows
@@ -355,8 +362,9 @@ def _new_in(root: Path, change: AddedBlob, is_coming: _IsIncoming) -> IsNew:
 
 
 def _replaced_by(root: Path, change: AddedBlob) -> Iterator[tuple[str, bytes]]:
-    """Yield the paths and bytes of the files that a change may replace, and of its existing folder."""
-    files = files_before(root, change)
+    """Yield the paths and bytes of the files whose rows a change may have, and of its existing folder."""
+    parts = (file for file in files_beside(root, change) if is_part_of_same_record(change.path, file[0]))
+    files = list(dict.fromkeys((*files_before(root, change), *parts)))
     contents = _bytes_of(root, [blob for _path, blob in files])
     for (path, _blob), content in zip(files, contents, strict=True):
         yield printable(path), content or b""

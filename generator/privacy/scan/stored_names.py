@@ -6,8 +6,10 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
+from generator.core.values.period import read_stem
 from generator.privacy.file_names import path_hits
 from generator.privacy.piece_hits import hits_in
+from generator.read.folders.stored_files import record_stem
 from generator.read.formats.text_piece import Notice
 
 # Whether the text of a cell, a value or a line is not stored yet.
@@ -37,11 +39,32 @@ def new_against_file(path: Path) -> IsNew:
     """Return the ``IsNew`` test for content that is about to replace the file at ``path``."""
 
     def earlier() -> list[tuple[str, bytes]]:
-        if path.is_file():
-            return [(path.as_posix(), path.read_bytes())]
-        return [(next(filter(Path.is_dir, path.parents), Path()).as_posix(), b"")]
+        folder = next(filter(Path.is_dir, path.parents), Path())
+        files = [(file.as_posix(), file.read_bytes()) for file in present_parts(path)]
+        return [*files, (folder.as_posix(), b"")]
 
     return new_against(earlier)
+
+
+def is_part_of_same_record(path: str, other: str) -> bool:
+    """Return whether two paths are the same file, or files of one item whose periods overlap.
+
+    A clerk may move rows between such files, and a row that moved is not new text.
+    """
+    if path == other:
+        return True
+    if path.rpartition("/")[0] != other.rpartition("/")[0]:
+        return False
+    stem = record_stem(path)
+    other_stem = record_stem(other)
+    return bool(stem and other_stem) and read_stem(stem)[0].overlaps(read_stem(other_stem)[0])
+
+
+def present_parts(path: Path) -> list[Path]:
+    """Return the existing files among ``path`` and the other parts of its record."""
+    beside = sorted(path.parent.glob("*"))
+    parts = (file for file in beside if is_part_of_same_record(path.as_posix(), file.as_posix()))
+    return [file for file in parts if file.is_file()]
 
 
 def _maskable_texts(path: str, content: bytes) -> Iterator[str]:

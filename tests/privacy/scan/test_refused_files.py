@@ -235,6 +235,40 @@ def test_a_name_that_a_voucher_register_already_had_does_not_block_its_correctio
     assert [leak.is_error for leak in (*scan_staged(repo.root), *scan_history(repo.root))] == [False, False]
 
 
+HEADINGS = "date,description,category,expense\n"
+PAPER = "2026-10-02,Paper,,30\n"
+ADVANCE = "2026-10-20,Advance,内部往来-何秀英,300\n"
+SECOND_PART = REGISTER_PATH.replace(".csv", "--2.csv")
+NEXT_MONTH = REGISTER_PATH.replace("2026-10", "2026-11")
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_error"),
+    [
+        ({REGISTER_PATH: PAPER + ADVANCE}, {REGISTER_PATH: PAPER, SECOND_PART: ADVANCE}, False),
+        ({REGISTER_PATH: PAPER, SECOND_PART: ADVANCE}, {REGISTER_PATH: PAPER + ADVANCE}, False),
+        ({REGISTER_PATH: PAPER}, {REGISTER_PATH: PAPER, SECOND_PART: ADVANCE}, True),
+        ({REGISTER_PATH: ADVANCE}, {REGISTER_PATH: PAPER + ADVANCE, NEXT_MONTH: ADVANCE}, True),
+    ],
+    ids=["split", "joined", "a new name in a second part", "a stored name in a new month"],
+)
+def test_a_stored_name_may_move_between_the_files_of_its_period(tmp_path: Path, before, after, is_error):
+    repo = county(tmp_path)
+    for path, rows in before.items():
+        repo.write(path, HEADINGS + rows)
+    repo.commit()
+    for path in before:
+        (repo.root / path).unlink()
+    for path, rows in after.items():
+        repo.write(path, HEADINGS + rows)
+    repo.git("add", "--all")
+    staged = [leak.is_error for leak in scan_staged(repo.root)]
+    pushed = [is_error for _file, _kind, is_error in pushed_leaks(repo)]
+
+    assert staged == pushed
+    assert max(staged) == is_error
+
+
 def test_the_hook_names_the_row_of_a_person_among_totals(tmp_path: Path):
     repo = county(tmp_path)
     repo.write("content/dong/xi/subsidy/2026.csv", "汇总表\n补贴项目,户数,金额\n稻谷补贴,9,70\n张大山,1,50\n")
