@@ -71,9 +71,6 @@ class County:
         run = DocumentImport(self.config, self.places, ImportOptions(asked, writes=False), TODAY)
         report = import_documents([source], run)
         if errors := {found.finding.code for _file, found in report.all_findings() if found.finding.is_error}:
-            if "sheet-row-doubt" in errors:
-                # A known difference: only in Chinese is a possible total also said not to be a household.
-                errors.discard("sheet-not-household")
             return Outcome(sorted(errors), [])
         (table,) = report.placed or [document.table for document in report.documents]
         return self._checked(table.target.display_path, table.file_content())

@@ -10,6 +10,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.surnames import SURNAMES
 from generator.importer.recognise.item_reading import ItemReading
+from generator.read.formats.cells.grid import parse_cell_name
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.heading.header_rows import HeadingLabel
@@ -86,6 +87,8 @@ def ask_about_households(reading: ItemReading) -> list[CellFinding]:
         reasons[_position(groups[0])] = _(
             "This row names a group, not a head of household (rows like it: {count})"
         ).format(count=len(groups))
+    # A row that may be a total already has its question.
+    settled = {*reading.answered, *_rows_in_doubt(reading)}
     return [
         reading.ask(
             "sheet-not-household",
@@ -95,8 +98,14 @@ def ask_about_households(reading: ItemReading) -> list[CellFinding]:
             first_hint=advice.get(_position(record), ""),
         )
         for record in reading.records
-        if _position(record) in reasons and record.row not in reading.answered
+        if _position(record) in reasons and record.row not in settled
     ]
+
+
+def _rows_in_doubt(reading: ItemReading) -> Iterator[int]:
+    for asked in reading.rows.findings:
+        if asked.finding.code == "sheet-row-doubt" and (cell := parse_cell_name(asked.cell)):
+            yield cell[0]
 
 
 def _position(record: Record) -> tuple[int, int]:

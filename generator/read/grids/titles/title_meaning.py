@@ -125,9 +125,17 @@ def unclear_objections(
         return
     own_names = _own_names(item, village)
     for text in texts:
+        if meanings is _OF_ELECTIONS and _is_count(text):
+            continue
         unnamed = text._replace(text=_without_names(text.text, own_names))
         if words := unclear_words(unnamed, is_of_rules=meanings is _OF_RULES):
             yield TitleObjection(_UNCLEAR, {"word": words}, text)
+
+
+def _is_count(text: RecordText) -> bool:
+    """Return whether a note is a label and a number, as a tally's "Not returned: 9" is."""
+    _label, colon, number = text.text.rpartition(":")
+    return bool(colon) and number.strip().isdigit()
 
 
 def _own_names(item: DisclosureItem, village: Village | None) -> list[str]:
