@@ -12,6 +12,7 @@ from generator.check.arithmetic.stray_totals import doubts_about_totals
 from generator.check.row_rules import Repeated
 from generator.core.values.list_commitment import ListCommitment, commitment_of
 from generator.core.values.resource import Resource
+from generator.read.tables.row_doubts import NOT_PAID, with_title_doubt
 
 
 def new_commitment(resource: Resource, salt: str) -> ListCommitment:
@@ -19,4 +20,11 @@ def new_commitment(resource: Resource, salt: str) -> ListCommitment:
     warnings = doubts_about_totals(resource)
     if any(rule.warns_about(resource) for rule in resource.item.rules(Repeated)):
         warnings = ("repeated", *warnings)
-    return replace(commitment_of(resource.table, salt), warnings=warnings)
+    return replace(commitment_of(resource.table, salt), warnings=with_title_doubt(warnings, resource))
+
+
+def is_outdated(commitment: ListCommitment, resource: Resource) -> bool:
+    """Return whether a commitment that binds a list would give a false total once the list has expired."""
+    # Version 0.1 counted a total row as a person.
+    has_other_count = commitment.rows != len(resource.table)
+    return has_other_count or (NOT_PAID in commitment.warnings) != resource.is_not_paid

@@ -11,7 +11,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.check.merged_lists import merged_version, with_merged_lists
-from generator.check.new_commitment import new_commitment
+from generator.check.new_commitment import is_outdated, new_commitment
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.resource import Package, RegisterKind, Resource, only_held_back, postings_of
@@ -67,8 +67,7 @@ def write_commitment(
     if (
         resource.commitment is not None
         and resource.salt
-        # Version 0.1 counted a total row as a person.
-        and resource.commitment.rows == len(resource.table)
+        and not is_outdated(resource.commitment, resource)
         and resource.commitment.binds(resource.table, resource.salt)
     ):
         return None

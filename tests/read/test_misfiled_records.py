@@ -7,8 +7,12 @@ from datetime import UTC, date, datetime
 
 import pytest
 
+from generator.core.config.county_config import load_config
 from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
+from generator.publish.expire_lists import commit_to_lists
+from generator.read.folders.find_files import walk_county
 from generator.read.tables.row_doubts import NOTE
+from generator.subjects.subsidies.batch import list_amount
 from tests.support.pages.drawing import SmallCounty
 
 FOLDER = "content/yunxi/liuhe"
@@ -114,3 +118,50 @@ def test_a_published_ledger_keeps_the_unit_in_which_it_was_first_read(tmp_path, 
 
     assert (codes(record.errors), record.table.amounts("收入")[-1]) == ([], rent)
     assert codes(record.findings).count("shown-doubt") == doubts
+
+
+PAYEES = "name,amount\nZhang Jia,500\nLi Yi,1277\n"
+LIST = "subsidy/2026Q4--farmland.csv"
+
+
+def pages_with(county, text):
+    """Return the addresses of the village's pages that have ``text``."""
+    return [page.url for page in county.site(date(2027, 1, 15)).pages if text in page.content]
+
+
+def seal(county):
+    config = load_config(county.root)
+    return list(commit_to_lists(config, walk_county(config), lambda: "5a" * 32))
+
+
+def seal_with_title(county, title):
+    """Store a list as a version that read no titles sealed it."""
+    county.put_private(LIST, PAYEES)
+    seal(county)
+    county.put_private(LIST, f"{title}\n{PAYEES}")
+
+
+def test_a_published_plan_of_subsidies_keeps_its_page_and_leaves_the_totals(tmp_path):
+    county = SmallCounty(tmp_path)
+    publish(county, "subsidy_totals/2026Q4.csv", "Proposed budget\nsubsidy,households,amount\nSeeds,2,1777\n")
+
+    assert pages_with(county, "1,777") == ["liuhe/subsidy_totals/2026Q4/"]
+
+
+@pytest.mark.parametrize(("title", "is_counted"), [("Proposed payments", False), ("Payments", True)])
+def test_a_published_list_of_planned_payments_leaves_the_totals(tmp_path, title, is_counted):
+    county = SmallCounty(tmp_path)
+    seal_with_title(county, title)
+
+    assert not record_of(county).is_held_back
+    assert bool(set(pages_with(county, "1,777")) - {"liuhe/subsidy/2026Q4--farmland/"}) is is_counted
+
+
+def test_a_list_of_planned_payments_stays_out_of_the_totals_after_it_has_expired(tmp_path):
+    county = SmallCounty(tmp_path)
+    seal_with_title(county, "Proposed payments")
+
+    seal(county)
+    (tmp_path / "content_private/yunxi/liuhe" / LIST).unlink()
+
+    assert list_amount(record_of(county)) is None

@@ -15,7 +15,7 @@ from generator.admin.migrations.stray_rows import without_stray_rows
 from generator.admin.migrations.upgrade_files import FileAction, Upgrade, UpgradeStep, apply_upgrade
 from generator.check.kept_versions import tables_as_shown
 from generator.check.list_checks import unconfirmed_lists
-from generator.check.new_commitment import new_commitment
+from generator.check.new_commitment import is_outdated, new_commitment
 from generator.check.registry import require_valid_checks
 from generator.check.reports.county_check import CheckJob, CheckWorker
 from generator.compare.corrections.aspect_changes import totals_in
@@ -188,12 +188,13 @@ def _published(logged: str) -> Iterator[tuple[str, str]]:
 
 
 def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) -> Iterator[UpgradeStep]:
-    """Yield a commitment for each list whose total row 0.1 counted in: its totals outlast the names."""
+    """Yield a new commitment for each list whose old one is outdated, since it outlasts the names."""
     for resource in resources:
         old = resource.commitment
-        table = resource.table
         salt = resource.salt
-        if old and salt and not resource.is_held_back and old.rows != len(table) and old.binds(table, salt):
+        if not old or not salt or resource.is_held_back:
+            continue
+        if is_outdated(old, resource) and old.binds(resource.table, salt):
             path = config.settings.content / resource.village.folder / record_name(resource)
             new = commitment_text(new_commitment(resource, salt), config.settings.language).encode()
             yield UpgradeStep(config.display_path(path), FileAction.CHANGED, old.written, new)

@@ -109,9 +109,12 @@ class Resource:
     is_kept_apart: bool = False
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
-    # Set for a budget or another body's ledger that was published before such files were refused. Its own
+    # Set for a plan or another body's table that was published before such files were refused. Its own
     # page keeps its rows. Everything else treats it as held back, so that no figure counts it.
     is_uncounted: bool = False
+    # Set for a published list of persons whose title says that it is a plan, or not the village's payment.
+    # The list is displayed and expires as usual, but no figure adds its amounts.
+    is_not_paid: bool = False
     # The encoding in which the file was read; "" if there is no readable file.
     encoding: str = field(default="", compare=False)
     # An unconfirmed scheme that a list's file states in its name, title or a column. No page may show it.

@@ -21,16 +21,18 @@ from generator.read.grids.titles.title_answers import accepted_in, is_acceptance
 from generator.read.grids.titles.title_meaning import (
     OTHER_BODY,
     OTHER_BOOK,
+    OTHER_LIST,
     TitleObjection,
     meaning_objections,
+    reports_money,
     unclear_objections,
 )
 from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
 from generator.read.registers.village_words import read_words
 from generator.read.tables.row_doubts import as_note
 
-# With these findings, a ledger's money is not the village's at all.
-_NOT_THE_VILLAGES = (OTHER_BOOK, OTHER_BODY, OTHER_VILLAGE)
+# With these findings, a record's money was not received or paid by the village.
+_NOT_THE_VILLAGES = (OTHER_BOOK, OTHER_LIST, OTHER_BODY, OTHER_VILLAGE)
 
 
 class TitleCheck:
@@ -44,7 +46,7 @@ class TitleCheck:
         """Return ``resource`` with an error if a text objects to it, unless the clerk accepted that text.
 
         A file that is already published keeps its page, and shows the error as a note. If it is a plan or
-        another body's ledger, it is also left out of the village's figures.
+        another body's money, it is also left out of the village's figures.
         """
         objections = list(self._objections(resource))
         accepted = self._accepted(resource, listing) if objections else ()
@@ -57,9 +59,11 @@ class TitleCheck:
             # The file's other mistakes are not worth fixing.
             return replace(resource, findings=(finding,))
         noted = replace(resource, findings=(*resource.findings, as_note(finding)))
-        if code in _NOT_THE_VILLAGES and reports_accounts(resource.item.schema):
-            return replace(noted, is_uncounted=True)
-        return noted
+        if code not in _NOT_THE_VILLAGES:
+            return noted
+        if resource.item.is_private:
+            return replace(noted, is_not_paid=True)
+        return replace(noted, is_uncounted=reports_money(resource.item))
 
     def _objections(self, resource: Resource) -> Iterator[TitleObjection]:
         item = resource.item

@@ -22,8 +22,11 @@ _OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused", "currency-other")
 MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "months-missing", "sheet-opening-late")
 NOTE = "shown-error"
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
-# The codes of the warnings about the rows of a list of persons that put its public totals in doubt.
-DOUBTS_OF_A_LIST = ("repeated", *_DOUBTFUL_TOTALS)
+# The doubt about a list of persons that ``is_not_paid``.
+NOT_PAID = "sheet-other-list"
+_WITHOUT_SUM = (*_DOUBTFUL_TOTALS, NOT_PAID)
+# The codes of the warnings about a list of persons that put its public totals in doubt.
+DOUBTS_OF_A_LIST = ("repeated", *_WITHOUT_SUM)
 _ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")
 _NAMES = {
     Role.OPENING: ("上月结转",),
@@ -33,19 +36,29 @@ _NAMES = {
 }
 
 
-def has_doubtful_total(resource: Resource) -> bool:
-    """Return whether a row may be the sum of others, so that a sum would count it twice."""
+def has_no_reliable_sum(resource: Resource) -> bool:
+    """Return whether a row may be the sum of others, or a list's title says that it was not paid."""
+    if resource.is_not_paid:
+        return True
     if resource.commitment is not None and resource.commitment.warnings:
-        return any(code in _DOUBTFUL_TOTALS for code in resource.commitment.warnings)
+        return any(code in _WITHOUT_SUM for code in list_warnings(resource))
     return any(finding.code in _DOUBTFUL_TOTALS for finding in resource.findings)
 
 
 def list_warnings(resource: Resource) -> tuple[str, ...]:
     """Return the codes of the public doubts about a list's totals, which do not depend on having its rows."""
-    if resource.commitment is not None:
+    if resource.commitment is None:
+        # Without a commitment, the totals too are known only from the rows.
+        return doubts_among(resource.findings)
+    if resource.is_forgotten:
         return resource.commitment.warnings
-    # Without a commitment, the totals too are known only from the rows.
-    return doubts_among(resource.findings)
+    return with_title_doubt(resource.commitment.warnings, resource)
+
+
+def with_title_doubt(codes: Sequence[str], resource: Resource) -> tuple[str, ...]:
+    """Return the ``codes`` of a readable list's doubts, with ``NOT_PAID`` only if that holds today."""
+    of_rows = tuple(code for code in codes if code != NOT_PAID)
+    return (*of_rows, NOT_PAID) if resource.is_not_paid else of_rows
 
 
 def doubts_among(findings: Iterable[Finding]) -> tuple[str, ...]:

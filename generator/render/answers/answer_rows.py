@@ -9,7 +9,7 @@ from generator.check.arithmetic.stray_totals import declared_total, entry_rows
 from generator.core.values.answer_rule import RowChoice
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
-from generator.read.tables.row_doubts import has_doubtful_total
+from generator.read.tables.row_doubts import has_no_reliable_sum
 from generator.render.answers.figures import Rows
 from generator.render.answers.remainders import with_remainders
 from generator.render.answers.time_spans import files_of, series_of
@@ -84,5 +84,5 @@ class AnswerRows:
             item.schema,
             item.parts,
         )
-        is_doubtful = has_doubtful_total(other)
+        is_doubtful = has_no_reliable_sum(other)
         return other.path in self._village.tables and has_same_columns and not is_doubtful

@@ -18,7 +18,7 @@ from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
 from generator.core.values.table import OF_WHICH, ZERO
-from generator.read.tables.row_doubts import has_doubtful_total
+from generator.read.tables.row_doubts import has_no_reliable_sum
 
 LISTS = "subsidy"
 TOTALS = "subsidy_totals"
@@ -152,7 +152,7 @@ def _money_column(resource: Resource) -> str:
     """Return the column of amounts if its sum is reliable, public and in yuan; otherwise ""."""
     schema = resource.item.schema
     name = schema.name_of("amount")
-    if name is None or resource.is_held_back or has_doubtful_total(resource):
+    if name is None or resource.is_held_back or has_no_reliable_sum(resource):
         return ""
     column = schema.field_named(name)
     return name if column.is_numeric and column.unit == _YUAN and not column.privacy else ""

@@ -27,11 +27,11 @@ from generator.read.grids.titles.unclear_notes import unclear_words
 
 OTHER_BOOK = "sheet-other-book"
 OTHER_BODY = "sheet-other-body"
-_OTHER_LIST = "sheet-other-list"
+OTHER_LIST = "sheet-other-list"
 _NOT_FINAL = "sheet-not-final"
 _UNCLEAR = "sheet-note-unclear"
 # The name under which each finding's message quotes the words.
-_FACTS = {OTHER_BOOK: "book", OTHER_BODY: "body", _OTHER_LIST: "word", _NOT_FINAL: "word"}
+_FACTS = {OTHER_BOOK: "book", OTHER_BODY: "body", OTHER_LIST: "word", _NOT_FINAL: "word"}
 
 _ACTUAL = MeaningWords("actual")
 _BODY = MeaningWords("other_body")
@@ -80,9 +80,9 @@ _OF_ACCOUNTS = (
     _Meaning(_DRAFT, _NOT_FINAL, _TITLES_AND_NOTES),
 )
 _OF_PAYMENTS = (
-    _Meaning(_PLAN, _OTHER_LIST, _ANY_BUT_OWNERS, unless=_ACTUAL),
-    _Meaning(_NOT_RECIPIENTS, _OTHER_LIST, _ANY_BUT_OWNERS, unless=_ACTUAL),
-    _Meaning(_REJECTED, _OTHER_LIST, _ANY_BUT_OWNERS),
+    _Meaning(_PLAN, OTHER_LIST, _ANY_BUT_OWNERS, unless=_ACTUAL),
+    _Meaning(_NOT_RECIPIENTS, OTHER_LIST, _ANY_BUT_OWNERS, unless=_ACTUAL),
+    _Meaning(_REJECTED, OTHER_LIST, _ANY_BUT_OWNERS),
     _Meaning(_DRAFT, _NOT_FINAL, _TITLES_AND_NOTES),
 )
 _PAID_BY_OTHER_BODY = _Meaning(_BODY, OTHER_BODY, _TITLES)
@@ -130,6 +130,11 @@ def unclear_objections(
         unnamed = text._replace(text=_without_names(text.text, own_names))
         if words := unclear_words(unnamed, is_of_rules=meanings is _OF_RULES):
             yield TitleObjection(_UNCLEAR, {"word": words}, text)
+
+
+def reports_money(item: DisclosureItem) -> bool:
+    """Return whether the village's figures add up the records of ``item``."""
+    return not item.is_document and _meanings_of(item, "") is not _OF_OTHER_TABLES
 
 
 def _is_count(text: RecordText) -> bool:

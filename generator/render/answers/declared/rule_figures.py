@@ -18,7 +18,7 @@ from generator.core.values.answer_rule import (
 from generator.core.values.list_commitment import COUNTED_UNITS
 from generator.core.values.resource import Resource
 from generator.core.values.table import known_sum
-from generator.read.tables.row_doubts import has_doubtful_total
+from generator.read.tables.row_doubts import has_no_reliable_sum
 from generator.render.answers.answer_rows import ALL, AnswerRows
 from generator.render.answers.declared.counted_nouns import pieces_with_nouns, with_noun
 from generator.render.answers.declared.single_rows import told_apart, with_their_rows
@@ -60,7 +60,7 @@ class RuleFigures:
         self.rows = AnswerRows(village_data, resource, self.tables, rule.each)
         self.average = averaged_column(resource)
         self.due = due_columns(resource.item.schema)
-        self._has_doubtful_total = has_doubtful_total(resource)
+        self._has_no_reliable_sum = has_no_reliable_sum(resource)
         self.key: Any = ALL
         self.remarks: list[str] = []
 
@@ -125,7 +125,7 @@ class RuleFigures:
             return Figure(resource.subject if name == TITLE else str(resource.period.end.year))
         if operation == "change":
             return self._change(rows, choice, name)
-        if self._has_doubtful_total and (name == COUNT or operation) and len(rows.rows) > 1:
+        if self._has_no_reliable_sum and (name == COUNT or operation) and len(rows.rows) > 1:
             return None
         is_of_persons = len(rows.rows) > 1 and self._counts_persons(rows, name, operation)
         if is_of_persons and repeats_a_person(resource, choice):
