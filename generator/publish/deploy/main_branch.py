@@ -68,9 +68,8 @@ def move_to_newest(clone: WorkClone, branch: str, *, is_pipeline: bool, is_targe
     """Bring a clone up to date with the remote's main ``branch``; a draft's files are left as they are."""
     if not clone.origin:
         return
-    is_detached = git_output(clone.root, "symbolic-ref", "--quiet", "HEAD") is None
     # A pipeline checks out the commit that started it, which a later push or a purge may have replaced.
-    if is_pipeline and (is_detached or is_on_main(clone, branch)):
+    if is_pipeline and (_current_branch(clone) is None or is_on_main(clone, branch)):
         clone.reset_to(branch)
         return
     if not is_on_main(clone, branch):
@@ -83,11 +82,18 @@ def move_to_newest(clone: WorkClone, branch: str, *, is_pipeline: bool, is_targe
 
 def is_on_main(clone: WorkClone, branch: str) -> bool:
     """Return whether the clone has ``branch`` checked out, or is detached at the newest commit of it."""
-    if not is_main_checkout(clone.root, "origin", f"{_HEADS}{branch}"):
-        return False
-    if git_output(clone.root, "symbolic-ref", "--quiet", "HEAD"):
+    ref = f"{_HEADS}{branch}"
+    current = _current_branch(clone)
+    if current == ref:
         return True
-    return any(reaches(clone.root, "HEAD", tip) for tip in _tips(clone, branch))
+    if not is_main_checkout(clone.root, "origin", ref):
+        return False
+    return current is not None or any(reaches(clone.root, "HEAD", tip) for tip in _tips(clone, branch))
+
+
+def _current_branch(clone: WorkClone) -> str | None:
+    """Return the ref of the branch that is checked out, or None if HEAD is detached."""
+    return git_output(clone.root, "symbolic-ref", "--quiet", "HEAD")
 
 
 def off_main_problem(clone: WorkClone, branch: str) -> str:
@@ -134,8 +140,7 @@ def checked_out(clone: WorkClone, commit: str) -> Iterator[WorkClone]:
 def advance_main(clone: WorkClone, branch: str) -> None:
     """Fast-forward the local ``branch`` to a log commit that was made on a detached HEAD."""
     ref = f"{_HEADS}{branch}"
-    is_detached = git_output(clone.root, "symbolic-ref", "--quiet", "HEAD") is None
-    if is_detached and commit_of(clone.root, ref) and is_on_main(clone, branch):
+    if _current_branch(clone) is None and commit_of(clone.root, ref) and is_on_main(clone, branch):
         # git refuses if another work tree has the branch. The next publication there copies the served log.
         try_git(clone.root, "fetch", "--quiet", "--no-write-fetch-head", ".", f"HEAD:{ref}")
 
