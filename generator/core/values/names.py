@@ -16,8 +16,16 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
 from generator.core.language.languages import ENGLISH
-from generator.core.values.english_names import english_columns, english_name, english_names, offered_choice
-from generator.core.values.item import Field, TableSchema
+from generator.core.values.english_names import (
+    choice_in_english,
+    english_columns,
+    english_name,
+    english_names,
+    offered_choice,
+)
+from generator.core.values.item import STATUTORY_POSTS, Field, TableSchema
+
+_PERSON = "name"
 
 
 class Names:
@@ -52,7 +60,7 @@ class _EnglishNames(Names):
     is_english = True
 
     def __init__(self, schema: TableSchema | None) -> None:
-        self._columns = english_columns(schema) if schema else {}
+        self._columns = _english_headings(schema) if schema else {}
         self._fields = {field.name: field for field in schema.fields} if schema else {}
         self._choices: dict[str, Mapping[str, str]] = {}
 
@@ -91,13 +99,50 @@ def names_in(language: str, schema: TableSchema | None = None) -> Names:
     return _EnglishNames(schema) if language == ENGLISH else _AS_WRITTEN
 
 
-def _english_choices(field: Field) -> dict[str, str]:
-    """Return the English name of each choice of a column, except for a name that two choices would share."""
-    words = {*field.constraints.get("enum", ()), *field.words}
+def language_of_headings(headings: Mapping[str, str]) -> str:
+    """Return "en" or "" for a stored file, whose ``headings`` are given by the names of their columns."""
+    others = {name: heading for name, heading in headings.items() if not heading.isascii()}
+    if not others:
+        return ENGLISH
+    if all(name.isascii() for name in headings.keys() - others.keys()):
+        return ""
+    # An English file has a Chinese heading for each column that has no English name.
+    return ENGLISH if all(english_name(name) == heading for name, heading in others.items()) else ""
+
+
+def standard_choice(field: Field, cell: str) -> str:
+    """Return the schema's word for a cell that names it in English, or else the cell itself.
+
+    A column that takes any word keeps its cells as they were typed, so use this function to compare them.
+    """
+    if not cell or not cell.isascii() or not (field.takes_any_word or field.role == "post"):
+        return cell
+    return choice_in_english(cell, _choices_of(field)) or cell
+
+
+def _english_headings(schema: TableSchema) -> dict[str, str]:
+    headings = english_columns(schema)
+    person = schema.name_of("person")
+    # The manual and schemas/en/ require this heading for the persons of a list.
+    if person and _PERSON in schema.field_named(person).aliases and _PERSON not in headings.values():
+        headings[person] = _PERSON
+    return headings
+
+
+def _choices_of(field: Field) -> set[str]:
+    words = {word for word in (*field.constraints.get("enum", ()), *field.words) if isinstance(word, str)}
     if field.type == "boolean":
         words |= {"是", "否"}
+    if field.role == "post":
+        words.update(STATUTORY_POSTS)
+    return words
+
+
+def _english_choices(field: Field) -> dict[str, str]:
+    """Return the English name of each choice of a column, except for a name that two choices would share."""
+    words = _choices_of(field)
     if field.default:
         words.add(field.default)
-    english = {word: offered_choice(word) for word in words if isinstance(word, str)}
+    english = {word: offered_choice(word) for word in words}
     uses = Counter(name.lower() for name in english.values())
     return {word: name for word, name in english.items() if uses[name.lower()] == 1}

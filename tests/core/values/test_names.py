@@ -6,7 +6,7 @@ import pytest
 
 from generator.admin.county.template_files import shipped_catalogue
 from generator.core.values.item import Field, TableSchema
-from generator.core.values.names import names_in
+from generator.core.values.names import language_of_headings, names_in, standard_choice
 
 CATALOGUE = shipped_catalogue()
 LEDGER = CATALOGUE.versions["finance"][-1].schema
@@ -46,6 +46,28 @@ def test_choices_that_would_share_a_name_keep_their_own():
     names = names_in("en", TableSchema((field,)))
 
     assert [names.cell("类别", word) for word in ("办公费", "是")] == ["办公费", "Yes"]
+
+
+def test_a_list_s_persons_have_the_heading_that_the_english_schema_requires():
+    assert names_in("en", CATALOGUE.versions["subsidy"][-1].schema).column("户主") == "name"
+
+
+@pytest.mark.parametrize(
+    ("headings", "language"),
+    [
+        ({"日期": "Day", "支出": "Money out"}, "en"),
+        ({"日期": "date", "没有英文的列": "没有英文的列"}, "en"),
+        ({"序号": "No.", "日期": "日期"}, ""),
+        ({"id": "id", "没有英文的列": "没有英文的列"}, ""),
+    ],
+)
+def test_a_file_is_english_if_no_heading_that_could_be_english_is_chinese(headings, language):
+    assert language_of_headings(headings) == language
+
+
+def test_an_english_choice_stands_for_the_schema_s_word_only_in_its_own_column():
+    assert standard_choice(LEDGER.field_named("类别"), "office costs") == "办公费"
+    assert standard_choice(LEDGER.field_named("摘要"), "Office costs") == "Office costs"
 
 
 def test_every_shipped_choice_has_an_english_name():
