@@ -17,12 +17,14 @@ from pathlib import Path
 from typing import Any, TypeVar, cast
 
 from generator.audit.flags.flag_log import Step, with_step
+from generator.core.config.county_language import in_county_language
 from generator.core.git.ref_stamp import ref_stamp
 from generator.core.git.repository import CommitAuthor, GitRefusedError, Repository
-from generator.core.language import N_, _, pgettext, translate_message
+from generator.core.language import N_, _, translate_message
 from generator.core.system.deletions import Deletions
 from generator.core.system.disk_errors import is_disk_full, require_room
 from generator.core.values.finding import SetupError
+from generator.core.values.fixed_reasons import FixedReason, reason_stored_as
 from generator.core.values.resource import MAPPING_FILE, WORDS, WordLine
 from generator.desk.admission.admissions import Admissions
 from generator.desk.submissions.admission_request import AdmissionRequest
@@ -56,8 +58,8 @@ from generator.desk.submissions.submission import (
     SubmittedTable,
 )
 from generator.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
-from generator.desk.submissions.submission_index import MERGED, OVERWRITTEN, SubmissionRecord
-from generator.desk.submissions.submission_message import FORMERLY
+from generator.desk.submissions.submission_index import SubmissionRecord
+from generator.desk.submissions.submission_message import FORMERLY, desk_author
 from generator.desk.submissions.submission_status import (
     LapsedError,
     find_submission,
@@ -334,7 +336,7 @@ class SubmissionService:
             stored = find_submission(self._record_roots.main_repository, self._contents_store, outcome.name)
             overwritten = {one.earlier for one in self.overwritten_by(outcome.name)}
             for name in stored.message.instead:
-                reason = translate_message(OVERWRITTEN if name in overwritten else MERGED)
+                reason = FixedReason.OVERWRITTEN if name in overwritten else FixedReason.MERGED
                 self._revert.undo(name, new_submission.role, reason, moment)
 
     def overwritten_by(self, name: str) -> list[Overwritten]:
@@ -400,7 +402,7 @@ class SubmissionService:
         store = self._contents_store
         if not (held := store.held()):
             return
-        reason = _("Withdrawn automatically: nobody reviewed the list, and its names cannot be kept")
+        reason = FixedReason.ABANDONED
         for record in list_waiting(self._record_roots.main_repository, store):
             if record.number in held and is_abandoned(record):
                 with self._locked():
@@ -578,7 +580,7 @@ class SubmissionService:
                 )
             asked = store_request(self._contents_store, request, effects, earlier)
             for one in waiting:
-                self._revert.undo(one.name, request.role, _("Another was submitted"), request.moment)
+                self._revert.undo(one.name, request.role, FixedReason.SUPERSEDED, request.moment)
             return asked
 
     @_by_writer
@@ -596,7 +598,7 @@ class SubmissionService:
     def decline(self, name: str, role: str, moment: datetime) -> None:
         """Return a posting or a revert without reason or signature, as the desks of earlier releases did."""
         with self._locked():
-            self._revert.decline(name, pgettext("submission", "No reason given"), CommitAuthor(role, moment))
+            self._revert.decline(name, FixedReason.UNSTATED, CommitAuthor(role, moment))
 
     def _withdraw_lapsed(self, signed: Submission) -> None:
         """Withdraw the requests of which a signature has left nothing; failing that, their page says so."""
@@ -606,7 +608,10 @@ class SubmissionService:
                     try:
                         self.effects_of(record.submission)
                     except LapsedError as lapse:
-                        self._revert.undo(record.number, _("Desk"), str(lapse), signed.moment)
+                        root = self._record_roots.root
+                        reason = reason_stored_as(lapse.message) or in_county_language(root, lapse.message)
+                        role = desk_author(root, signed.moment).role
+                        self._revert.undo(record.number, role, reason, signed.moment)
 
     @_by_writer
     def undo(
@@ -667,9 +672,8 @@ class SubmissionService:
         with self._locked(is_atomic=False):
             files = {log: with_step(log.read_bytes() if log.is_file() else b"", step)}
             files |= {log.parent / FLAG_FILES / name: content for name, content in (attached or {}).items()}
-            write_directly(
-                self._record_roots, files, _("Note a step of a question"), CommitAuthor(_("Desk"), moment)
-            )
+            author = desk_author(self._record_roots.root, moment)
+            write_directly(self._record_roots, files, _("Note a step of a question"), author)
 
     @_by_writer
     def write_evidence(

@@ -324,7 +324,9 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
     if changes.removed or not all(are_updates(item, cells) for cells in rows):
         return ""
     columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))
-    listed = _(", ").join(columns[:_NAMED_COLUMNS]) + ("…" if len(columns) > _NAMED_COLUMNS else "")
+    listed = _(", ").join(map(translate_term, columns[:_NAMED_COLUMNS])) + (
+        "…" if len(columns) > _NAMED_COLUMNS else ""
+    )
     phrases = (
         [
             npgettext("import", "{count} row added", "{count} rows added", len(changes.added)).format(

@@ -20,8 +20,8 @@ from generator.admin.backups.backup_state import (
 )
 from generator.admin.server.server_state import ServerState
 from generator.compare.versions.county_erasures import REDONE, stale_lists_problem
-from generator.core.config.commit_subjects import commit_subject
 from generator.core.config.config_reader import load_section
+from generator.core.config.county_language import county_language
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.init_repository import hash_option
 from generator.core.git.queries import list_changes
@@ -130,12 +130,9 @@ def settle_log(state: ServerState, given_log: LogFile) -> None:
         with tempfile.TemporaryDirectory(prefix="cunwu-") as folder:
             for name in filter(files.get, files):
                 write_atomic(Path(folder, name), files[name])
-            message = (
-                commit_subject(state.work, _("Register publication {number}")).format(
-                    number=given_log.log.count(b"\n")
-                )
-                + f" {SKIP_CI}"
-            )
+            with county_language(state.work):
+                subject = _("Register publication {number}").format(number=given_log.log.count(b"\n"))
+            message = f"{subject} {SKIP_CI}"
             commit_folder(state.repository, Path(folder), message, parent=tip_of(state.repository))
     open_work(state)
     # The publishing script takes a working clone without this file for that of a new server.

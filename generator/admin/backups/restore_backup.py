@@ -22,7 +22,7 @@ from generator.admin.backups.published_lists import as_published
 from generator.admin.backups.restic import Restic, ResticSnapshot
 from generator.admin.backups.waiting_lists import restore_waiting
 from generator.admin.server.server_state import ServerState, read_state, server_key
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import in_county_language
 from generator.core.git.queries import reaches
 from generator.core.git.remote.catch_up import CONTINUES
 from generator.core.git.remote.passwords import without_password
@@ -78,7 +78,7 @@ def restore_backup(
         private = open_work(state)
         state = read_state(state.repository)
         if metadata["lists_tip"]:
-            subject = commit_subject(state.work, _("Restore the lists from a backup"))
+            subject = in_county_language(state.work, _("Restore the lists from a backup"))
             yield from _restore_lists(state.lists, stage / parts.LISTS, metadata["lists_tip"], subject)
             yield from _restore_waiting(state, stage)
         if private is not None and (stage / parts.LOOSE_LISTS).is_dir():

@@ -27,7 +27,7 @@ from generator.admin.county.template_files import (
 )
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.code_owners import code_owners
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.config.people import FILE as PEOPLE
 from generator.core.config.people import People
 from generator.core.config.settings import BASIC_ITEMS
@@ -223,11 +223,10 @@ def create_private_repository(folder: Path, language: str = SOURCE) -> None:
     with _undone_on_failure(folder):
         write_repository_files(folder, files)
         init_repository(folder)
-        init_repository(
-            folder,
-            tuple(files),
-            commit_subject(folder, _("Create the repository of the private lists"), language),
-        )
+        with county_language(folder, language):
+            subject = _("Create the repository of the private lists")
+            role = _("County administrator")
+        init_repository(folder, tuple(files), subject, role=role)
 
 
 def _fill_template(name: str, values: Mapping[str, str], language: str) -> bytes:

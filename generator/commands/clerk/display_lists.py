@@ -14,8 +14,8 @@ from pathlib import Path
 
 import click
 
-from generator.core.config.commit_subjects import commit_subject
 from generator.core.config.county_config import CountyConfig, mask_digits, printable
+from generator.core.config.county_language import county_language
 from generator.core.git.init_repository import commit_changed_files, unstage
 from generator.core.git.remote.remotes import repository_root
 from generator.core.language import _
@@ -128,7 +128,10 @@ def _commit_private(paths: Sequence[Path], config: CountyConfig) -> None:
     top = repository_root(private) if private is not None and private.is_dir() else None
     if top is not None and top != repository_root(config.root):
         own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
-        commit_changed_files(top, own, commit_subject(config.root, _("Add a list")))
+        with county_language(config.root):
+            subject = _("Add a list")
+            role = _("County administrator")
+        commit_changed_files(top, own, subject, role=role)
 
 
 def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:

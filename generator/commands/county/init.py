@@ -34,8 +34,8 @@ from generator.admin.county.village_list import read_village_list
 from generator.commands.common_options import DateParam
 from generator.commands.county.new_village import villages_option
 from generator.commands.terminal import say, warn
-from generator.core.config.commit_subjects import commit_subject
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_language import county_language
 from generator.core.config.engine_version import engine_version
 from generator.core.config.people import FILE as PEOPLE
 from generator.core.config.people import is_name, with_administrator
@@ -173,9 +173,8 @@ def init(
     if answers is None:
         commit = create_sample_repository(folder, files, driver_commands(folder))
     else:
-        message = commit_subject(
-            folder, _("Create the public repository of {county}"), language_in(files[SETTINGS])
-        ).format(county=answers.name)
+        with county_language(folder, language_in(files[SETTINGS])):
+            message = _("Create the public repository of {county}").format(county=answers.name)
         commit = create_repository(folder, files, message, driver_commands(folder))
     config = load_config(folder)
     county = walk_county(config)

@@ -15,11 +15,10 @@ from generator.admin.county.village_list import read_village_list
 from generator.commands.arguments import resolve_township
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
-from generator.core.config.commit_subjects import commit_subject
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_language import county_language
 from generator.core.git.init_repository import commit_new_files
 from generator.core.language import N_, _, ngettext
-from generator.core.language.translate import lazy_messages
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.finding import Finding, Place, SetupError
@@ -102,10 +101,10 @@ def new_village(
         say(note)
     # Scripts commit a single village themselves, and git fails where nothing is left to commit.
     if paths and (village_list is not None if commits is None else commits):
-        with lazy_messages():
-            count = len(plan.villages)
+        count = len(plan.villages)
+        with county_language(root):
             villages = ngettext(" {count} village or community", " {count} villages and communities", count)
-        _commit(root, paths, name or commit_subject(root, villages.format(count=count)))
+        _commit(root, paths, name or villages.format(count=count))
     elif paths:
         say(
             _(
@@ -152,7 +151,8 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
 
 
 def _commit(root: Path, paths: list[Path], what: str) -> None:
-    subject = commit_subject(root, _("Create {villages}")).format(villages=what)
+    with county_language(root):
+        subject = _("Create {villages}").format(villages=what)
     try:
         commit = commit_new_files(root, paths, " ".join(subject.split()))
     except SetupError as error:

@@ -24,6 +24,9 @@ from generator.compare.corrections.row_reasons import RowReason
 from generator.compare.diff.book_titles import title_with_book
 from generator.compare.diff.meaning_phrases import changed_total
 from generator.core.language import _, pgettext
+from generator.core.language.stored_notes import translatable_note
+from generator.core.language.translate import in_current_language
+from generator.core.values.fixed_reasons import worded_reason
 from generator.core.values.shown_records import (
     APART,
     CARRIES,
@@ -53,7 +56,10 @@ def reason_text(correction: Correction, offices: frozenset[str]) -> str:
 
 def row_reason_text(stated: RowReason, correction: Correction, offices: frozenset[str]) -> str:
     """Return ``reason_text`` for one row of a correction."""
-    reason = redact_text(stated.text, "", offices)
+    reason = worded_reason(redact_text(stated.text, "", offices))
+    if correction.is_update:
+        # The desk words the reason of an update, such as "2 rows added".
+        reason = in_current_language(translatable_note(reason))
     if reason and stated.is_incomplete:
         return _("{reason}; no reason was given for another change").format(reason=reason)
     return reason or _no_reason_text(correction)

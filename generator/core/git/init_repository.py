@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
 
+from generator.core.config.county_language import in_county_language
 from generator.core.git.run_git import git_output, git_text, run_git
 from generator.core.language import _
 from generator.core.values.finding import SetupError
@@ -31,11 +32,11 @@ def hash_option(peer: Path) -> str:
 
 
 def init_repository(
-    root: Path, names: Sequence[str] = (), message: str = "", peer: Path | None = None
+    root: Path, names: Sequence[str] = (), message: str = "", peer: Path | None = None, *, role: str = ""
 ) -> str:
     """Make a repository at ``root``; with ``names``, commit those files and return the commit's id.
 
-    The author is git's configured user, or else a role. Raises SetupError if git or a hook refuses.
+    The author is git's configured user, or else ``role``. Raises SetupError if git or a hook refuses.
     """
     if not (root / ".git").exists():
         run_git(root, "init", "--quiet", f"--initial-branch={_BRANCH}", hash_option(peer or root))
@@ -49,11 +50,11 @@ def init_repository(
     scripts = [name for name in names if name.endswith(".sh")]
     if scripts:
         run_git(root, "update-index", "--chmod=+x", "--", *scripts)
-    run_git(root, *author_options(root), "commit", "--quiet", "--file=-", content=message.encode())
+    run_git(root, *author_options(root, role), "commit", "--quiet", "--file=-", content=message.encode())
     return git_text(root, "rev-parse", "HEAD")
 
 
-def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
+def commit_new_files(root: Path, paths: Sequence[Path], message: str, *, role: str = "") -> str:
     """Commit these files alone and return the commit's id; "" where the county is in no repository.
 
     Raises SetupError if git or a hook refuses.
@@ -64,23 +65,32 @@ def commit_new_files(root: Path, paths: Sequence[Path], message: str) -> str:
     listed = ("--pathspec-from-file=-", "--pathspec-file-nul")
     run_git(root, "add", *listed, content=pathspecs)
     run_git(
-        root, *author_options(root), "commit", "--quiet", f"--message={message}", *listed, content=pathspecs
+        root,
+        *author_options(root, role),
+        "commit",
+        "--quiet",
+        f"--message={message}",
+        *listed,
+        content=pathspecs,
     )
     return git_text(root, "rev-parse", "HEAD")
 
 
 def author_options(root: Path, role: str = "") -> tuple[str, ...]:
-    """Return git's options that name a role as the author, where no user is configured."""
+    """Return git's options that name a role as the author, where no user is configured.
+
+    The private repository has no settings, so its callers give ``role`` in the county's language.
+    """
     if git_output(root, "config", "user.email"):
         return ()
-    name = role or os.environ.get("GIT_AUTHOR_NAME") or _("County administrator")
+    name = in_county_language(root, role or os.environ.get("GIT_AUTHOR_NAME") or _("County administrator"))
     return ("-c", f"user.name={name}", "-c", "user.email=role@desk.invalid")
 
 
-def commit_changed_files(root: Path, paths: Sequence[Path], message: str) -> None:
+def commit_changed_files(root: Path, paths: Sequence[Path], message: str, *, role: str = "") -> None:
     """Commit these files alone, unless they are committed as they are."""
     if paths and run_git(root, "--literal-pathspecs", "status", "--porcelain", "--", *map(str, paths)):
-        commit_new_files(root, paths, message)
+        commit_new_files(root, paths, message, role=role)
 
 
 def unstage(path: Path) -> bool:

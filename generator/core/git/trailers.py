@@ -13,15 +13,23 @@ REVIEWED = "审核"
 PREPARED = "编制"
 WITHDRAWN = "撤回原因"
 ALSO_PREPARED = "合编"
-_ENGLISH_REASON = "Correction-Reason"
+# Not git's usual "Reviewed-by": that trailer names a person, and these are published.
+ENGLISH_TRAILERS = {
+    REASON: "Correction-Reason",
+    REVIEWED: "Reviewer-Role",
+    PREPARED: "Preparer-Role",
+    WITHDRAWN: "Withdrawal-Reason",
+    ALSO_PREPARED: "Other-Preparer-Roles",
+}
+_ENGLISH_REASON = ENGLISH_TRAILERS[REASON]
 _FIELDS = {
     REASON: "reason",
-    _ENGLISH_REASON: "reason",
     REVIEWED: "reviewed",
     PREPARED: "prepared",
     WITHDRAWN: "withdrawn",
     ALSO_PREPARED: "also_prepared",
 }
+_FIELDS |= {english: _FIELDS[name] for name, english in ENGLISH_TRAILERS.items()}
 # A code host lists the subjects of squashed commits with bullets.
 _LINE = lazy_regex(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FIELDS)})\s*[:：]\s*(.*\S)\s*")
 _ADDRESS = lazy_regex(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
@@ -29,7 +37,7 @@ _ADDRESS = lazy_regex(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 @dataclass(frozen=True, slots=True)
 class Trailers:
-    """What the lines 更正原因:, 审核:, 编制:, 撤回原因: and 合编: of a message say; "" where there is none.
+    """What the trailers of a message say, under their Chinese or English names; "" where there is none.
 
     E-mail addresses and long numbers, which may be personal, are removed.
     """

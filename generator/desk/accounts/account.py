@@ -20,7 +20,7 @@ class AccountRole(StrEnum):
 
     @property
     def label(self) -> str:
-        """Return the role as pages, the register and commits name it."""
+        """Return the role as a message."""
         return translate_message(_LABELS[self])
 
 

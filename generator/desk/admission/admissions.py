@@ -13,6 +13,7 @@ from generator.core.system.atomic_write import write_atomic
 from generator.desk.submissions.admission_request import AdmissionRequest, read_request
 from generator.desk.submissions.record_roots import RecordRoots
 from generator.desk.submissions.reviewers import Reviewers
+from generator.desk.submissions.submission_message import signed_as
 
 _LISTED = timedelta(days=30)
 
@@ -48,7 +49,7 @@ class Admissions:
         """List a new reviewer by a commit that ``reviewer`` signs, who must cover all the places."""
         lists, repository = self._reviewers.lists, self._record_roots.main_repository
         person = self._reviewers.require(reviewer, request.person.places)
-        consent = f"{person.role}（{person.name}）"
+        consent = signed_as(person)
         author = CommitAuthor(person.role, moment)
 
         def commit_on(tip: str) -> str:

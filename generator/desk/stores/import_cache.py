@@ -18,6 +18,7 @@ from generator.core.config.translations import in_english
 from generator.core.language import _
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place, Severity
+from generator.core.values.fixed_reasons import FixedReason
 from generator.core.values.period import read_stem
 from generator.core.values.village import Village, distinct_names
 from generator.desk.stores.county_cache import CountySnapshot, FileStats, village_stats
@@ -306,7 +307,7 @@ class ImportCache:
                 table.target = replace(table.target, state=ImportState.DIFFERENT)
                 table.state = ImportState.REPLACED
                 table.entry = None
-                table.update = _("Nothing public changes; only the private payees, handlers and approvers")
+                table.update = FixedReason.ONLY_PARTIES.text
         if upload.is_taken_up:
             for table in report.placed:
                 _reconcile_by_figure_only(table)

@@ -40,7 +40,7 @@ from generator.desk.submissions.submission_message import (
     WITHDRAWN,
     SubmissionMessage,
     format_message,
-    message_subject,
+    signed_as,
 )
 from generator.desk.submissions.submission_status import SubmissionRecord, find_submission
 from generator.desk.submissions.submit import last_role, refuse_outside
@@ -143,7 +143,7 @@ class Approval:
         trailers = {
             NUMBER: request.name,
             **request_trailers(request),
-            REVIEWED: f"{person.role}（{person.name}）",
+            REVIEWED: signed_as(person),
         }
         verb = _("Record the posting again") if request.is_again else _("Register a posting")
         author = person.role
@@ -151,7 +151,7 @@ class Approval:
             verb = _("Withdraw publication")
             author = request.role
             trailers |= {NUMBER: request.name or request.about[0], WITHDRAWN: request.reason, HANDLED: author}
-        text = format_message(message_subject(verb, effects.sheets, roots.root), effects.sheets, trailers)
+        text = format_message(roots.root, verb, effects.sheets, trailers)
         reject_personal_data(roots, {}, text, moment.date())
         plans = {root.folder: MergePlan(root, tips.get(root.folder, ""), "") for root in roots.all()}
         for path, content in effects.files.items():
@@ -388,19 +388,11 @@ class Approval:
         trailers: Mapping[str, str] = {
             NUMBER: stored.number,
             **stored.message.lasting,
-            REVIEWED: f"{person.role}（{person.name}）",
+            REVIEWED: signed_as(person),
             REASON: stored.message.get(REASON),
         }
-        entries = stored.message.sheets
-        return format_message(
-            message_subject(
-                RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED,
-                entries,
-                self._record_roots.root,
-            ),
-            entries,
-            trailers,
-        )
+        verb = RegisterKind.CORRECTED if is_correction else RegisterKind.PUBLISHED
+        return format_message(self._record_roots.root, verb, stored.message.sheets, trailers)
 
     def _move_branches(self, plans: Sequence[MergePlan], number: str) -> bool:
         """Move all branches, the main repository's last; if one move fails, undo the earlier ones."""

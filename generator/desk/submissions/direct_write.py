@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from generator.core.config.catalogue.county_words import FILE as SETTINGS
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import in_county_language
 from generator.core.git.repository import CommitAuthor, GitRefusedError
 from generator.core.language import _
 from generator.desk.submissions.journal import move_or_refuse, note_files, write_files
@@ -27,7 +27,7 @@ def write_directly(
             raise GitRefusedError(_("{path} is not in this county's folder").format(path=path.name))
     loose = {path: content for path, content in real.items() if record_roots.of(path).repository is None}
     note_files(record_roots, loose)
-    subject = commit_subject(record_roots.root, subject)
+    subject = in_county_language(record_roots.root, subject)
     moved = []
     # As the journal expects: the main repository last, and files after all refs.
     for root in reversed(record_roots.all()):

@@ -15,7 +15,7 @@ from generator.desk.submissions.journal import move_or_refuse
 from generator.desk.submissions.replay import commits_of_submission, replay
 from generator.desk.submissions.submission_contents import SubmissionContents, SubmittedVersions
 from generator.desk.submissions.submission_index import SubmissionRecord
-from generator.desk.submissions.submission_message import FORMERLY
+from generator.desk.submissions.submission_message import FORMERLY, trailer_line
 from generator.desk.submissions.submission_name import submission_name
 from generator.desk.submissions.submission_status import find_submission
 from generator.importer.import_row import rows_in, without_worked_out
@@ -124,7 +124,7 @@ def _overwritten_rows(
     for key in {**entered, **before}:
         was = before.get(key, {})
         row = entered.get(key)
-        label = _("No. {row}").format(row="、".join(key))
+        label = _("No. {row}").format(row=_(", ").join(key))
         if row is None or key not in after:
             if (row is None) != (key not in after) and row != was:
                 yield (_("{row} is gone") if row else _("{row} is back")).format(row=label)
@@ -145,6 +145,7 @@ def wait_again(repository: Repository, records: Iterable[SubmissionRecord]) -> N
     """
     for record in records:
         (submitted,) = commits_of_submission(repository, record.commit, 1)
-        commit = replay(repository, submitted, submitted.parents[0], f"{FORMERLY}: {record.number}\n")
+        line = trailer_line(repository.repo_root, FORMERLY, record.number)
+        commit = replay(repository, submitted, submitted.parents[0], f"{line}\n")
         ref = WAITING + submission_name(record.number.rpartition("-")[0], commit)
         move_or_refuse(repository, [(ref, commit, repository.find(ref) or "")])

@@ -13,7 +13,8 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator.core.language import _
+from generator.core.language import _, translate_term
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.contacts import CONTACTS
 from generator.desk.submissions.privacy_check import validate_cell
 from generator.desk.submissions.publication_lines import POSTING_COLUMNS
@@ -51,7 +52,8 @@ class Posting:
 
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
-        place = validate_cell(self.place, f"「{_PLACE}」") if self.place.strip() else ""
+        label = _("“{label}”").format(label=translate_term(_PLACE))
+        place = validate_cell(self.place, label) if self.place.strip() else ""
         return {
             _POSTED_FROM: self.first.isoformat(),
             _POSTED_TO: self.last.isoformat() if self.last else "",
@@ -99,7 +101,7 @@ def posted_registers(
             standing |= {(path, name) for path in set(approved.paths) - superseded_paths(contents, name)}
     standing.intersection_update(zip(request.paths, request.about, strict=True))
     if not standing:
-        raise LapsedError(_("This has since been changed or withdrawn. A changed table needs a new posting."))
+        raise LapsedError(FixedReason.CHANGED_SINCE.text)
     registers: dict[Path, bytes] = {}
     posted = set()
     for path, name in sorted(standing):
@@ -113,11 +115,8 @@ def posted_registers(
             registers[register] = edited_register(original, after, catalogue)
             posted.add((path, name))
     if not posted:
-        raise LapsedError(
-            _("This is already registered")
-            if request.is_again
-            else _("The register has the posting date already")
-        )
+        reason = FixedReason.ALREADY_REGISTERED if request.is_again else FixedReason.ALREADY_POSTED
+        raise LapsedError(reason.text)
     return registers, posted
 
 

@@ -14,6 +14,7 @@ from generator.check.books.named_party import persons_named
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import WORDING, _, join_texts, translate_message
 from generator.core.language.findings.privacy_findings import describe_location
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.contacts import contacts_in, is_contacts_path, is_office_number
 from generator.desk.submissions.record_roots import RecordRoots, TableLocation
 from generator.desk.submissions.submission_message import REASON
@@ -60,6 +61,8 @@ def validate_role(text: str) -> str:
 
 def reason_of(text: str, *, is_required: bool = False) -> str:
     """Return a reason fit for a commit, or "" if it is empty and not required."""
+    if isinstance(text, FixedReason):
+        return text
     if not text.strip() and not is_required:
         return ""
     return validate_cell(text, _("Reason"), longest=LONGEST)

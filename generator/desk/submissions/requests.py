@@ -14,6 +14,7 @@ from pathlib import Path
 from generator.core.git.remote.submission_refs import BRANCH, WAITING
 from generator.core.git.repository import CommitAuthor
 from generator.core.language import _
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.journal import move_or_refuse
 from generator.desk.submissions.posting import Posting, posted_registers
 from generator.desk.submissions.privacy_check import (
@@ -35,7 +36,6 @@ from generator.desk.submissions.submission_message import (
     SubmittedTableEntry,
     csv_line,
     format_message,
-    message_subject,
 )
 from generator.desk.submissions.submission_name import submission_name
 from generator.desk.submissions.submission_status import (
@@ -104,7 +104,7 @@ def effects_of(contents: SubmissionContents, request: Submission) -> Effects:
         or approved.is_request
         or approved.paths != request.paths
     ):
-        raise LapsedError(_("This submission has already been returned or withdrawn"))
+        raise LapsedError(FixedReason.ALREADY_DECIDED.text)
     require_nameless(contents, stored, reason_of(request.reason, is_required=True))
     restored = restored_files(contents, stored)
     recomputed, notices = following_files(roots, request, restored) if request.reviewer else ({}, [])
@@ -125,7 +125,8 @@ def store_request(
     roots, sheets = contents.record_roots, effects.sheets
     trailers = request_trailers(request) | {REASON: request.reason}
     text = format_message(
-        message_subject(_("Awaiting review"), sheets, roots.root),
+        roots.root,
+        _("Awaiting review"),
         sheets,
         trailers,
         [one.name for one in earlier],

@@ -34,7 +34,7 @@ from generator.desk.submissions.submission_message import (
     REVIEWED,
     WITHDRAWN,
     format_message,
-    message_subject,
+    signed_as,
 )
 from generator.desk.submissions.submission_status import SubmissionRecord, find_submission
 
@@ -61,7 +61,7 @@ class Revert:
         self._approval.waiting_tables(stored)
         person = self._approval.reviewer_of(stored.submission, reviewer)
         require_nameless(self._contents_store, stored, reason_text)
-        trailers = {REVIEWED: f"{person.role}（{person.name}）", RETURNED: reason_text}
+        trailers = {REVIEWED: signed_as(person), RETURNED: reason_text}
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             self._archive(
                 stored, "returned", _("Send back"), trailers, CommitAuthor(person.role, moment), key
@@ -117,7 +117,8 @@ class Revert:
         number, message = stored.number, stored.message
         lines = {NUMBER: number, **message.lasting, REASON: message.get(REASON), **trailers}
         text = format_message(
-            message_subject(verb, message.sheets, self._record_roots.root),
+            self._record_roots.root,
+            verb,
             message.sheets,
             lines,
             message.instead,

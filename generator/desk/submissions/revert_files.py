@@ -9,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from generator.core.config.county_language import county_language
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import _
+from generator.core.values.fixed_reasons import following_note
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, RegisterKind
 from generator.desk.submissions.contacts import CONTACTS
@@ -22,7 +24,7 @@ from generator.desk.submissions.submission_message import csv_line
 from generator.desk.submissions.submission_status import LapsedError, SubmissionRecord
 from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.register_entry import with_line
-from generator.importer.write.follow_corrections import change_text, following_note
+from generator.importer.write.follow_corrections import change_text
 from generator.importer.write.later_tables import CarriedTable, Consequences, consequences_of
 from generator.read.editing.register_file import edited_register
 from generator.read.folders.stored_files import SALT_SUFFIX
@@ -129,7 +131,8 @@ def following_files(
         consequences = consequences_of(package, changes, config, request.moment.date())
         notices += _notices(consequences)
         register = record_roots.register_of(in_village[0])
-        note = following_note(f"{changes[0].period.title}{changes[0].item.title}")
+        with county_language(config.root):
+            note = following_note(changes[0].period, changes[0].item.title)
         for table in consequences.carried:
             files[record_roots.locate(table.resource.path).path] = table.content
             cells = _register_cells(table, package, request, note)

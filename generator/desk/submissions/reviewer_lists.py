@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.config.people import (
     EVERYWHERE,
     FILE,
@@ -15,7 +15,7 @@ from generator.core.config.people import (
 )
 from generator.core.git.locked_keys import UnlockedKey
 from generator.core.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
-from generator.core.language import _
+from generator.core.language import _, translate_again
 from generator.core.values.finding import SetupError
 from generator.desk.submissions.admission_request import AdmissionRequest
 from generator.desk.submissions.privacy_check import reject_personal_data, validate_role
@@ -86,9 +86,11 @@ class ReviewerLists:
                     "ask the administrator to add it by hand"
                 ).format(file=FILE)
             )
-        subject = commit_subject(self._record_roots.root, _("Register a reviewer: {role}"))
-        text = f"{subject.format(role=person.role)}\n\n{_('Name')}: {person.name}\n"
-        text += f"{_('Admit')}: {consent}\n" if consent else ""
+        with county_language(self._record_roots.root):
+            subject = _("Register a reviewer: {role}").format(role=person.role)
+            text = f"{subject}\n\n{_('Name')}: {person.name}\n"
+            if consent:
+                text += f"{_('Admit')}: {translate_again(consent)}\n"
         reject_personal_data(self._record_roots, {FILE: after}, text, author.moment.date())
         contents = {files[0]: after, files[1]: with_signer(signers, person.name, request.public)}
         return repository.commit(base, contents, text, author, parents=(base,), key=key)
@@ -105,9 +107,9 @@ class ReviewerLists:
                     "Ask the administrator to delete it by hand"
                 ).format(file=FILE)
             )
-        subject = commit_subject(self._record_roots.root, _("Retire a reviewer's key: {role}"))
-        title = subject.format(role=person.role)
-        text = f"{title}\n\n{_('Name')}: {person.name}\n{_('Reason')}: {reason}\n"
+        with county_language(self._record_roots.root):
+            subject = _("Retire a reviewer's key: {role}").format(role=person.role)
+            text = f"{subject}\n\n{_('Name')}: {person.name}\n{_('Reason')}: {translate_again(reason)}\n"
         return repository.commit(base, {file: after}, text, author, parents=(base,))
 
     def advance(self, commit_on: Callable[[str], str]) -> None:

@@ -31,6 +31,7 @@ from generator.desk.submissions.privacy_check import validate_role
 from generator.desk.submissions.record_roots import RecordRoots
 from generator.desk.submissions.reviewer_lists import ReviewerLists
 from generator.desk.submissions.submission import Reviewer
+from generator.desk.submissions.submission_message import desk_author
 from generator.read.folders.find_files import walk_county
 
 _MAX_ATTEMPTS = 5
@@ -116,7 +117,7 @@ class Reviewers:
         if outside:
             raise GitRefusedError(
                 _("{role} is not responsible for {places} and cannot review this").format(
-                    role=person.role, places="、".join(self._village_names(outside))
+                    role=person.role, places=_(", ").join(self._village_names(outside))
                 )
             )
         if not self._key_path(name).is_file():
@@ -207,7 +208,7 @@ class Reviewers:
         """Delete a key, and take its reviewer off the list; what it has signed still verifies."""
         self._key_path(name).unlink(missing_ok=True)
         if person := next((person for person in self.people() if person.name == name), None):
-            author = CommitAuthor(_("Desk"), moment)
+            author = desk_author(self._record_roots.root, moment)
             self.lists.advance(lambda tip: self.lists.retirement(tip, person, reason, author))
         # Until now the public half has shown that something was left to do.
         self._key_path(f"{name}.pub").unlink(missing_ok=True)
@@ -244,7 +245,7 @@ def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
         detail=_(
             "These files have uncommitted changes on this computer and cannot be overwritten; nothing was "
             "touched. Ask the administrator to commit or restore them first, then come back: {files}"
-        ).format(files="、".join(files))
+        ).format(files=_(", ").join(files))
     )
 
 

@@ -19,7 +19,13 @@ from generator.core.system.atomic_write import flush_folder, write_atomic
 from generator.core.system.deletions import Deletions
 from generator.desk.submissions.record_roots import RecordRoot, RecordRoots, TableLocation
 from generator.desk.submissions.submission import Conflict
-from generator.desk.submissions.submission_message import SubmissionMessage, SubmittedTableEntry
+from generator.desk.submissions.submission_message import (
+    NUMBER,
+    SubmissionMessage,
+    SubmittedTableEntry,
+    number_greps,
+    parse_message,
+)
 from generator.importer.staging.table_csv import (
     NO_DIFFERENCE,
     RowsDiff,
@@ -239,9 +245,9 @@ def done_ref(kind: str, number: str) -> str:
 def merge_commit_of(record_root: RecordRoot, number: str) -> str | None:
     """Return the merge commit that approved a submission in ``record_root``, or None."""
     assert record_root.repository is not None
-    grep = f"--grep=提交编号: {number}"
-    for logged in list_notes(record_root.repository.repo_root, "-F", "--merges", grep, "-n", "5", "HEAD"):
-        if f"提交编号: {number}" in logged.text.split("\n"):
+    greps = number_greps(number)
+    for logged in list_notes(record_root.repository.repo_root, "-F", "--merges", *greps, "-n", "5", "HEAD"):
+        if parse_message(logged.text).get(NUMBER) == number:
             return logged.commit
     return None
 

@@ -16,7 +16,7 @@ from generator.core.git.ref_stamp import file_stamp, ref_stamp
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator.core.git.repository import Repository
-from generator.core.language import N_, translate_message
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.contacts import FILE as VILLAGE_FILE
 from generator.desk.submissions.submission import Submission, SubmissionKind, SubmissionStatus
 from generator.desk.submissions.submission_contents import SubmissionContents
@@ -33,17 +33,13 @@ from generator.desk.submissions.submission_message import (
     WITHDRAWN,
     SubmissionMessage,
     csv_cells,
+    number_greps,
     parse_message,
 )
+from generator.render.parts.roles import canonical_role
 
 KEPT_PER_VILLAGE = 50
 ARCHIVES = (f"{DONE}returned/", f"{DONE}withdrawn/")
-# Why a submission is withdrawn whose rows a later one holds.
-MERGED = N_("Merged into a later submission")
-OVERWRITTEN = N_(
-    "Merged into a later submission, which replaces some of what was entered; "
-    "if you disagree, tell the reviewer"
-)
 _MOST_NAMED_REFS = 100
 Villages = frozenset[str]
 
@@ -231,7 +227,7 @@ def of_wanted_villages(
 
 
 def _numbered(repository: Repository, *revisions: str) -> list[CommitMessage]:
-    return list(list_notes(repository.repo_root, "-F", f"--grep={NUMBER}: {BRANCH}", *revisions))
+    return list(list_notes(repository.repo_root, "-F", *number_greps(BRANCH), *revisions))
 
 
 def archived_submissions(repository: Repository, refs: Sequence[str]) -> Iterator[SubmissionRecord]:
@@ -245,11 +241,9 @@ def archived_submissions(repository: Repository, refs: Sequence[str]) -> Iterato
             state = SubmissionStatus.RETURNED if kind == "returned" else SubmissionStatus.UNDONE
             answer = message.get(RETURNED if kind == "returned" else WITHDRAWN)
             record = _record(BRANCH + name, log_entry, message, state, log_entry.parents[0], answer)
-            is_own = log_entry.author == message.get(PREPARED) or answer in (
-                MERGED,
-                translate_message(MERGED),
-            )
-            if kind != "returned" and (not is_own or answer in (OVERWRITTEN, translate_message(OVERWRITTEN))):
+            is_by_preparer = canonical_role(log_entry.author) == canonical_role(message.get(PREPARED))
+            is_own = is_by_preparer or answer == FixedReason.MERGED
+            if kind != "returned" and (not is_own or answer == FixedReason.OVERWRITTEN):
                 record = replace(record, submission=replace(record.submission, withdrawn_by=log_entry.author))
             yield record
 
@@ -303,7 +297,7 @@ def _record(
         nil_paths=tuple(sheet.path for sheet in message.sheets if sheet.is_nil),
         is_merged=state is SubmissionStatus.UNDONE
         and not is_approved
-        and answer in (MERGED, translate_message(MERGED), OVERWRITTEN, translate_message(OVERWRITTEN)),
+        and answer in (FixedReason.MERGED, FixedReason.OVERWRITTEN),
         earlier_roles=tuple(csv_cells(message.get(ALSO_PREPARED))),
         kind=next((kind for kind in SubmissionKind if kind == message.get(KIND)), SubmissionKind.TABLES),
         about=tuple(sheet.about for sheet in message.sheets),

@@ -28,7 +28,7 @@ from generator.desk.submissions.submission_index import (
     of_wanted_villages,
     villages_of,
 )
-from generator.desk.submissions.submission_message import NUMBER
+from generator.desk.submissions.submission_message import number_greps
 
 __all__ = ["SubmissionRecord", "find_submission", "list_finished", "list_waiting"]
 
@@ -109,6 +109,6 @@ def _candidates(
     yield from list_waiting(repository, contents_store, EVERY_KIND)
     for group in finished_by_village(repository).values():
         yield from group
-    grep = f"--grep={NUMBER}: {number}"
-    yield from approved_submissions(list_notes(repository.repo_root, "-F", grep, "-n", "9", "HEAD"))
+    greps = number_greps(number)
+    yield from approved_submissions(list_notes(repository.repo_root, "-F", *greps, "-n", "9", "HEAD"))
     yield from archived_submissions(repository, [folder + number.removeprefix(BRANCH) for folder in ARCHIVES])

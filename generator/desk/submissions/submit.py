@@ -13,12 +13,14 @@ from datetime import datetime
 from pathlib import Path
 
 from generator.check.succession import outside_text
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language, in_county_language
 from generator.core.git.commit_messages import list_notes
 from generator.core.git.init_repository import commit_new_files
 from generator.core.git.remote.submission_refs import BRANCH, WAITING
 from generator.core.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
-from generator.core.language import _
+from generator.core.language import _, join_texts, translate_term
+from generator.core.language.languages import ENGLISH
+from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import SetupError
 from generator.core.values.period import read_stem
 from generator.core.values.village import Village
@@ -54,7 +56,6 @@ from generator.desk.submissions.submission_message import (
     csv_cells,
     csv_line,
     format_message,
-    message_subject,
 )
 from generator.desk.submissions.submission_name import submission_name
 from generator.desk.submissions.submission_status import SubmissionRecord, list_waiting
@@ -62,7 +63,8 @@ from generator.privacy.purge.purge_record import line_digests, list_records, rea
 from generator.read.record_path import numbered_subject
 
 _FILLED_AT_APPROVAL = ("次", "审核", "审核日")
-_LONGEST_NOTE = 600
+# English takes about three times as many characters as Chinese.
+_LONGEST_NOTE = 2_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,9 +202,7 @@ def _submit(
         return unresolved
     sheets = list(entries.values())
     trailers = {PREPARED: author.role, ALSO_PREPARED: csv_line(roles), REASON: reason}
-    text = format_message(
-        message_subject(_("Awaiting review"), sheets, record_roots.root), sheets, trailers, replaced
-    )
+    text = format_message(record_roots.root, _("Awaiting review"), sheets, trailers, replaced)
     mappings = _mapping_files(record_roots, new_submission.beside) | parties
     name, commit = _scan_and_commit(record_roots, contents_store, incoming, mappings, text, author)
     if new_submission.on_named:
@@ -253,14 +253,17 @@ def _continued(
         return ours, reason
     columns = [column.name for column in record_roots.open().catalogue.register.schema.columns_of(())]
     cells, earlier = (dict(zip(columns, csv_cells(one.register), strict=False)) for one in (ours, theirs))
-    cells["编制"] = "、".join((*roles, cells["编制"]))
+    with county_language(record_roots.root):
+        comma = _(", ")
+        semicolon = _("; ")
+    cells["编制"] = comma.join((*roles, cells["编制"]))
     for names in (POSTING_COLUMNS[:2], POSTING_COLUMNS[2:]):
         if not any(map(cells.get, names)):
             cells |= {name: earlier.get(name, "") for name in names}
     if cells.get("说明"):
-        lost = [part for part in earlier.get("说明", "").split("；") if part not in cells["说明"]]
+        lost = [part for part in earlier.get("说明", "").split(semicolon) if part not in cells["说明"]]
         cells["说明"] = reason = validate_cell(
-            "；".join((*lost, cells["说明"])), _("The reason, with that of the earlier submission,")
+            semicolon.join((*lost, cells["说明"])), _("The reason, with that of the earlier submission,")
         )
     return replace(ours, register=csv_line([cells[name] for name in columns])), reason
 
@@ -293,11 +296,9 @@ def _incoming_tables(
         is_apart = (
             record_root.repository is None or record_root.repository.repo_root != main_repository.repo_root
         )
-        title = f"{table.village.name} {_title(location)}"
+        title = in_county_language(record_roots.root, _title(table.village, location))
         line = _register_line(record_roots, table, location, role) if table.register else ""
-        notes = tuple(
-            (kind, validate_line(text, f"「{kind}」", longest=_LONGEST_NOTE)) for kind, text in table.notes
-        )
+        notes = tuple((kind, _stored_note(record_roots, text)) for kind, text in table.notes)
         entry = SubmittedTableEntry(
             record_roots.display_path(path), title, line, is_apart, notes, table.parties is not None
         )
@@ -315,11 +316,17 @@ def _incoming_tables(
     return _with_committed(incoming)
 
 
-def _title(location: TableLocation) -> str:
-    if location.item is CONTACTS:
-        return CONTACTS.title
-    period, slug = read_stem(location.stem)
-    return f"{numbered_subject(location.item, slug)} {period.text}"
+def _title(village: Village, location: TableLocation) -> str:
+    with lazy_messages():
+        if location.item is CONTACTS:
+            return join_texts(" ", (village.name, CONTACTS.title))
+        period, slug = read_stem(location.stem)
+        return join_texts(" ", (village.name, numbered_subject(location.item, slug), period.text))
+
+
+def _stored_note(record_roots: RecordRoots, note: str) -> str:
+    text = in_county_language(record_roots.root, note)
+    return validate_line(text, _("A note for the reviewer"), longest=_LONGEST_NOTE)
 
 
 def _with_committed(incoming: list[_IncomingTable]) -> list[_IncomingTable]:
@@ -344,9 +351,13 @@ def _register_line(
     unknown = [name for name in table.register if name not in columns]
     if unknown:
         raise GitRefusedError(_("The disclosure register has no column “{name}”").format(name=unknown[0]))
-    cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
+    is_english = record_roots.open().settings.language == ENGLISH
+    item = location.item.name if is_english else location.item.title
+    cells: dict[str, str] = {"项目": item, "期间": location.stem, "编制": role}
     cells |= {
-        name: validate_cell(text, f"「{name}」") for name, text in table.register.items() if text.strip()
+        name: validate_cell(text, _("“{label}”").format(label=translate_term(name)))
+        for name, text in table.register.items()
+        if text.strip()
     }
     cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
     return csv_line([cells.get(name, "") for name in columns])
@@ -531,12 +542,10 @@ def commit_new_village(record_roots: RecordRoots, village: Village) -> None:
     paths = [path for path in paths if path.is_file() and path.is_relative_to(repository.repo_root)]
     blobs = repository.blobs([f"HEAD:{path.relative_to(repository.repo_root).as_posix()}" for path in paths])
     if new := [path for path, blob in zip(paths, blobs, strict=True) if not blob]:
+        with county_language(record_roots.root):
+            subject = _("Create {villages}").format(villages=village.name)
         try:
-            commit_new_files(
-                repository.repo_root,
-                new,
-                commit_subject(record_roots.root, _("Create {villages}")).format(villages=village.name),
-            )
+            commit_new_files(repository.repo_root, new, subject)
         except SetupError as error:
             text = _(
                 "{village} has never been committed, and could not be committed now. "

@@ -13,7 +13,7 @@ from dataclasses import replace
 from datetime import datetime
 from pathlib import Path
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import in_county_language
 from generator.core.git.commit_messages import CommitMessage
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
@@ -21,6 +21,7 @@ from generator.core.git.repository import CommitAuthor, Repository
 from generator.core.git.run_git import git_lines
 from generator.core.language import _
 from generator.core.values.finding import SetupError
+from generator.core.values.fixed_reasons import FixedReason
 from generator.core.values.publication_log import PURGES
 from generator.desk.submissions.journal import move_or_refuse
 from generator.desk.submissions.record_roots import RecordRoots
@@ -32,8 +33,8 @@ from generator.desk.submissions.submission_message import (
     NUMBER,
     PREPARED,
     RETURNED,
+    desk_author,
     format_message,
-    message_subject,
     parse_message,
 )
 from generator.desk.sync.hand_back import SET_ASIDE, Move, own_commits, with_kept
@@ -90,7 +91,7 @@ class Purge:
         """
         repository, main = self._repository, record_roots.main_repository
         head = repository.tip("HEAD")
-        subject = commit_subject(record_roots.root, _("Send back"))
+        subject = in_county_language(record_roots.root, _("Send back"))
         unsent = self.unsent() if repository is main else []
         new_head, saved = with_kept(repository, self._theirs, unsent)
         moves: list[Move] = [(repository.branch(), new_head, head)]
@@ -104,10 +105,22 @@ class Purge:
                 for other in record_roots.repositories()[1:]:
                     if in_other := other.find(ref):
                         move_or_refuse(
-                            other, list(_without_list(other, ref, in_other, "HEAD", moment, subject))
+                            other,
+                            list(
+                                _without_list(
+                                    other,
+                                    ref,
+                                    in_other,
+                                    "HEAD",
+                                    desk_author(record_roots.root, moment),
+                                    subject,
+                                )
+                            ),
                         )
             else:
-                moves += _without_list(repository, ref, tip, self._theirs, moment, subject)
+                moves += _without_list(
+                    repository, ref, tip, self._theirs, desk_author(record_roots.root, moment), subject
+                )
                 if in_main := main.find(ref) if ref.startswith(WAITING) else None:
                     move_or_refuse(main, list(self._emptied(main, ref, in_main, f"{in_main}^", moment)))
         move_or_refuse(repository, moves)
@@ -167,29 +180,25 @@ class Purge:
         if ref.startswith(DONE) or not sheets:
             return
         number = BRANCH + ref.removeprefix(WAITING_FOLDER)
-        reason = _(
-            "The county has erased personal data that this one may hold too, so it was not kept. "
-            "Check your sheet and submit it again."
-        )
         trailers = {
             NUMBER: number,
             KIND: message.get(KIND),
             PREPARED: message.get(PREPARED),
-            RETURNED: reason,
+            RETURNED: FixedReason.ERASED,
         }
-        text = format_message(message_subject(_("Send back"), sheets, main.repo_root), sheets, trailers)
+        text = format_message(main.repo_root, _("Send back"), sheets, trailers)
         commit = main.tip(base)
         # Two commits, as every returned submission has.
         for lines in (
-            format_message(message_subject(_("Awaiting review"), sheets, main.repo_root), sheets, {}),
+            format_message(main.repo_root, _("Awaiting review"), sheets, {}),
             text,
         ):
-            commit = main.commit(commit, {}, lines, CommitAuthor(_("Desk"), moment), parents=(commit,))
+            commit = main.commit(commit, {}, lines, desk_author(main.repo_root, moment), parents=(commit,))
         yield done_ref("returned", number), commit, main.find(done_ref("returned", number)) or ""
 
 
 def _without_list(
-    lists: Repository, ref: str, tip: str, base: str, moment: datetime, subject: str
+    lists: Repository, ref: str, tip: str, base: str, author: CommitAuthor, subject: str
 ) -> Iterator[Move]:
     """Yield the moves that drop a submission's list.
 
@@ -199,7 +208,7 @@ def _without_list(
     if ref.startswith(WAITING):
         archived = done_ref("returned", BRANCH + ref.removeprefix(WAITING_FOLDER))
         parent = lists.tip(base)
-        commit = lists.commit(parent, {}, f"{subject}\n", CommitAuthor(_("Desk"), moment), parents=(parent,))
+        commit = lists.commit(parent, {}, f"{subject}\n", author, parents=(parent,))
         yield archived, commit, lists.find(archived) or ""
 
 

@@ -11,17 +11,25 @@ from datetime import datetime
 from pathlib import Path
 
 from generator.core.config.catalogue.county_words import FILE as SETTINGS
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import in_county_language
 from generator.core.config.people import FILE as PEOPLE
 from generator.core.git.commit_messages import CommitMessage, list_notes, list_ref_commits
 from generator.core.git.queries import reaches
 from generator.core.git.remote.submission_refs import DONE, WAITING, WAITING_FOLDER
-from generator.core.git.repository import Blob, CommitAuthor, Repository
+from generator.core.git.repository import Blob, Repository
 from generator.core.language import _
 from generator.desk.submissions.journal import move_or_refuse
 from generator.desk.submissions.record_roots import RecordRoots
 from generator.desk.submissions.replay import commits_of_submission, replay
-from generator.desk.submissions.submission_message import NUMBER, WITHDRAWN, parse_message
+from generator.desk.submissions.submission_message import (
+    NUMBER,
+    REVIEWED_AGAIN,
+    WITHDRAWN,
+    desk_author,
+    number_greps,
+    parse_message,
+    trailer_line,
+)
 from generator.desk.sync.publisher_state import LATER, PublisherState
 from generator.publish.push.review_signatures import SIGNERS
 
@@ -122,7 +130,7 @@ def _restore_lists(
     moves: list[Move] = []
     for commit in reversed(dropped):
         number = parse_message(commit.text).get(NUMBER)
-        found = list_notes(repository.repo_root, "-F", f"--grep={NUMBER}: {number}", head) if number else ()
+        found = list_notes(repository.repo_root, "-F", *number_greps(number), head) if number else ()
         twin = next((entry for entry in found if entry.text == commit.text), None)
         if twin is None:
             continue
@@ -133,11 +141,12 @@ def _restore_lists(
         if _approved_by(twin):
             # Another id, or the branch would count as merged.
             (submitted,) = commits_of_submission(repository, twin.parents[1], 1)
-            again = replay(repository, submitted, submitted.parents[0], f"重审: {twin.commit}\n")
+            line = trailer_line(root, REVIEWED_AGAIN, twin.commit)
+            again = replay(repository, submitted, submitted.parents[0], f"{line}\n")
             moves.append((f"{WAITING}{number}", again, repository.find(f"{WAITING}{number}") or ""))
     if files:
-        text = commit_subject(root, _("Take back lists that were not published")) + "\n"
-        author = CommitAuthor(_("Desk"), moment)
+        text = in_county_language(root, _("Take back lists that were not published")) + "\n"
+        author = desk_author(root, moment)
         moves.append(
             (repository.branch(), repository.commit(head, files, text, author, parents=(head,)), head)
         )

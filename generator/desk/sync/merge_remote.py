@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.config.people import FILE as PEOPLE
 from generator.core.config.people import people_in
 from generator.core.config.permissions import load_rules
@@ -125,10 +125,9 @@ class RemoteMerge:
             return theirs, list(repository.changes(base, theirs))
         files = self._merge_changes(record_root, base, ours, theirs, yields=yields)
         moment = max(entry.moment for entry in list_notes(repository.repo_root, "--no-walk", ours, theirs))
-        text = (
-            commit_subject(self._record_roots.root, _("Merge the published records of two computers")) + "\n"
-        )
-        author = CommitAuthor(pgettext("commit subject", "Merged"), moment)
+        with county_language(self._record_roots.root):
+            text = _("Merge the published records of two computers") + "\n"
+            author = CommitAuthor(pgettext("commit subject", "Merged"), moment)
         return repository.commit(ours, files, text, author, parents=(ours, theirs)), list(files)
 
     def _require_signed(self, repository: Repository, theirs: str, ours: str) -> None:
@@ -277,7 +276,7 @@ class RemoteMerge:
                     "Two computers changed the same table: {paths}. Both are kept; "
                     "nothing was merged and nothing was sent. First withdraw this publication here "
                     "and push again, then compare with the other table and submit again."
-                ).format(paths="、".join(conflicts)),
+                ).format(paths=_(", ").join(conflicts)),
                 conflicts,
             )
         return files

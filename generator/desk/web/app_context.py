@@ -16,11 +16,12 @@ from flask import current_app, g
 
 from generator.check.check_village import CheckedVillage
 from generator.check.registry import require_valid_checks
+from generator.core.config.county_language import in_county_language
 from generator.core.config.people import EVERYWHERE
 from generator.core.language import _
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
-from generator.desk.accounts.account import Account
+from generator.desk.accounts.account import Account, AccountRole
 from generator.desk.accounts.rights import Action, is_allowed
 from generator.desk.pool.job_queue import Job, QueueFullError
 from generator.desk.pool.process_pool import RequestPool
@@ -346,7 +347,11 @@ class AppContext:
 
     def role_in(self, form: Mapping[str, str]) -> str:
         """Return the role of who sends a form: the account's, or on the desk of one PC the one typed."""
-        return self.account.role.label if self.account else text_field(form, "role")
+        return self.stored_role(self.account.role) if self.account else text_field(form, "role")
+
+    def stored_role(self, role: AccountRole) -> str:
+        """Return the role of an account as this county's registers and commits name it."""
+        return in_county_language(self.root, role.label)
 
     def signature_in(self, form: Mapping[str, str]) -> tuple[str, str]:
         """Return who signs and their passphrase; an account signs only for itself. Raises BadFormError."""
@@ -397,7 +402,7 @@ class AppContext:
         """Return whether a submission is off this person's board; nobody dismisses it for its authors."""
         if dismissal is None or self.account is None:
             return dismissal is not None
-        role = self.account.role.label
+        role = self.stored_role(self.account.role)
         return role in (dismissal.role, *dismissal.fields) or role not in self.office.authors_of(
             submission.name
         )

@@ -11,7 +11,7 @@ from datetime import date
 
 from generator.compare.changes.rows.row_updates import adds_receipts
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.values.fixed_reasons import FixedReason
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
 from generator.importer.import_results import ImportedTable, ImportReport
@@ -72,12 +72,12 @@ def check_tables(
                 continue
             changed = table.receipt_changes
             if changed and all(adds_receipts(table.draft.item.schema, cell) for cell in changed):
-                table.update = _("Receipts added")
+                table.update = FixedReason.RECEIPTS_ADDED.text
             is_correction = table.state == ImportState.REPLACED and not table.update
             lines = package.publications
             entry = entry_for(table.draft, lines, is_correction=is_correction, config=config, hides=hides)
             if entry is not None:
-                _register(table, with_reasons(entry, table), config)
+                _register(table, with_reasons(entry, table, config.root), config)
 
 
 def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]:

@@ -7,8 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from pathlib import Path
 
-from generator.core.language import N_, _, join_texts
+from generator.core.config.county_language import county_language
+from generator.core.language import _
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.finding import Finding, Place
 from generator.importer.import_results import ImportedTable
@@ -47,13 +49,14 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
                     _hold(table, "sheet-given-unused", given=money(figure.amount))
 
 
-def with_reasons(entry: DraftRegisterLine, table: ImportedTable) -> DraftRegisterLine:
+def with_reasons(entry: DraftRegisterLine, table: ImportedTable, root: Path) -> DraftRegisterLine:
     """Return a table's line of the register with the reasons for its differences."""
     control_figures = (sums.given for sums in table.verdict.tallies if sums.differs)
     reasons = dict.fromkeys(given.reason for given in control_figures if given and given.is_registered)
-    text = _("Outstanding items: {reason}").format(reason=join_texts(N_("; "), reasons))
     if not reasons or "说明" in entry.missing:
         return entry
+    with county_language(root):
+        text = _("Outstanding items: {reason}").format(reason=_("; ").join(reasons))
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)
 
 

@@ -12,7 +12,9 @@ from datetime import date
 from generator.check.arithmetic.continuity import Continuity, account_prefix, carried_flows
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_language import county_language
 from generator.core.language import _, pgettext
+from generator.core.values.fixed_reasons import following_note
 from generator.core.values.resource import Package, RegisterKind, Resource
 from generator.core.values.village import Village
 from generator.importer.import_results import ImportedTable, ImportReport
@@ -146,11 +148,6 @@ def _balance_changes(carried: CarriedTable) -> Iterator[str]:
             yield account_prefix(old, was) + pgettext("clauses", ", ").join(changes)
 
 
-def following_note(title: str) -> str:
-    """Return what the register says of a table that only follows the table called ``title``."""
-    return _("Recalculate balances and totals after the change to {title}").format(title=title)
-
-
 def _follow_up_table(
     carried: CarriedTable,
     causes: Sequence[ImportedTable],
@@ -191,7 +188,8 @@ def _follow_up_table(
         draft, package.publications, is_correction=True, config=config, hides=lambda _text: False
     )
     if is_written and entry is not None and entry.cells["类型"] == RegisterKind.CORRECTED:
-        note = following_note(f"{cause.draft.period.title}{cause.draft.item.title}")
+        with county_language(config.root):
+            note = following_note(cause.draft.period, cause.draft.item.title)
         missing = tuple(name for name in entry.missing if name != "说明")
         table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing, entry.is_demanded)
         table.register = register_line_text(table.entry)

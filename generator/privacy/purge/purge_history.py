@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.queries import AddedBlob, list_changes
 from generator.core.git.remote.remote_sync import refs_below
@@ -278,7 +278,6 @@ def _erased_lines(root: Path, blobs: frozenset[str], patterns: ValuePatterns) ->
 def _commit(root: Path, names: list[str]) -> None:
     # The county's own hooks and settings must not keep the record out: the history is rewritten already.
     run_git(root, "add", "--force", "--", *names)
-    message = commit_subject(
-        root, _("Purge personal information from the history, recorded in {name}")
-    ).format(name=names[0])
+    with county_language(root):
+        message = _("Purge personal information from the history, recorded in {name}").format(name=names[0])
     run_git(root, *_NO_HOOKS, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import in_county_language
 from generator.core.config.site_address import NO_ADDRESS, SERVED_AT, find_address, is_address
 from generator.core.git.init_repository import commit_new_files
 from generator.core.git.run_git import run_git
@@ -31,7 +31,7 @@ def commit_address(root: Path, address: str, branch: str) -> None:
     require_own_commits(root, "origin", main)
     write_atomic(root / SERVED_AT, f"site_url: {address}\n".encode())
     commit_new_files(
-        root, [root / SERVED_AT], commit_subject(root, _("Record the site's address")) + skip_mark(root)
+        root, [root / SERVED_AT], in_county_language(root, _("Record the site's address")) + skip_mark(root)
     )
     try:
         # Before the build: the manifest names the commit, and a later rebase would replace it.

@@ -13,7 +13,7 @@ from datetime import date, datetime
 from pathlib import Path
 
 from generator.compare.versions.county_erasures import ErasureNote, county_erasures
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.git.init_repository import author_options
 from generator.core.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator.core.git.queries import resolve_commit
@@ -344,7 +344,8 @@ def commit_lines(
     git_text(root, "add", "--", _FILES)
     if try_git(root, "diff", "--cached", "--quiet", "--", _FILES).returncode:
         body = "".join(f"\n{name}: {value}" for name, value in (trailers or {}).items() if value)
-        subject = commit_subject(root, _("Register publication {number}")).format(number=number)
+        with county_language(root):
+            subject = _("Register publication {number}").format(number=number)
         message = f"{subject}{mark}\n\n{ENTRY_TRAILER}{number}{body}{seal and _SEAL + seal}"
         git_text(
             root,

@@ -7,7 +7,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from generator.core.config.commit_subjects import commit_subject
+from generator.core.config.county_language import county_language
 from generator.core.git.remote.copy_to_branch import branch_head, has_held
 from generator.core.language import _, ngettext
 from generator.core.system.console import Console
@@ -139,7 +139,8 @@ class MirrorUpdater:
         release = self._release
         forgets = self._forgets_history(mirror)
         omitted = frozenset() if forgets else self._list_files()
-        subject = commit_subject(self._root, _("Publication no. {number}")).format(number=self._line)
+        with county_language(self._root):
+            subject = _("Publication no. {number}").format(number=self._line)
         copy = put_on_branch(
             self._root, release, mirror.branch, mirror.remote, subject, forgets=forgets, omitted=omitted
         )

@@ -16,6 +16,7 @@ from generator.core.git.repository import Blob, Repository
 from generator.core.git.run_git import git_output
 from generator.core.values.finding import Finding, Place
 from generator.publish.push.village_changes import is_reorganisation
+from generator.render.parts.roles import canonical_role
 
 SIGNERS = "site_config/allowed_signers"
 _REGISTER = "/publications.csv"
@@ -185,5 +186,5 @@ def _is_earlier_version(repository: Repository, commit: Commit, path: str, blob:
 
 
 def plain_role(role: str) -> str:
-    """Return a role normalised for comparison, so that width or spaces cannot fake a second person."""
-    return "".join(unicodedata.normalize("NFKC", role).split())
+    """Normalise a role for comparison, so that language, width or spaces cannot fake a second person."""
+    return "".join(unicodedata.normalize("NFKC", canonical_role(role)).split())

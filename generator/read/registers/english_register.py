@@ -27,6 +27,11 @@ def empty_register(schema: TableSchema, language: str) -> bytes:
     return format_csv([header]).encode()
 
 
+def english_marker(cell: str) -> str:
+    """Return the English form of a marker, or else ``cell``."""
+    return _ENGLISH_MARKERS.get(cell, cell)
+
+
 def canonical_marker(cell: str) -> str:
     """Return the Chinese marker that ``cell`` spells in English, or else ``cell``."""
     return _CANONICAL_MARKERS.get(cell, cell)

@@ -14,7 +14,7 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import day
 
 # The desk writes a reviewer as her role with her account after it.
-ACCOUNT = re.compile("（([A-Za-z0-9_.@-]+)）(?=、|；|$)")
+ACCOUNT = re.compile(r"(?:（| \()([A-Za-z0-9_.@-]+)[）)](?=、|；|$)")
 
 
 def first_public(village_data: VillageData, path: str) -> tuple[date | None, bool]:

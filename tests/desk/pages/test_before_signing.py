@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pytest
 
+from generator.core.config.county_language import county_language
 from generator.core.language import WORDING
 from generator.core.values.finding import Finding, Place
+from generator.core.values.names import names_in
 from generator.core.values.period import Period
 from generator.desk.pages.clerk.submitting.clerk_reminders import (
     reminder_notes,
@@ -18,6 +20,7 @@ from generator.desk.pages.clerk.submitting.clerk_reminders import (
 from generator.desk.pages.views.diff_view import new_record
 from generator.desk.stores.table_location import TablePath
 from generator.desk.submissions.submission_message import REMINDED
+from generator.privacy.detectors.detect_personal_data import detect
 from generator.privacy.scan.scan_message import scan_message
 from generator.read.folders.find_files import walk_county
 from tests.support.counties import sample_config
@@ -77,11 +80,15 @@ def test_the_import_s_reminders_reach_the_supervisor_and_the_history_holds_no_ce
     assert not re.search("提取现金|5,?000|内部转账", "".join(reminders))
 
 
-def test_no_reminder_quotes_a_value_or_is_taken_for_personal_data():
+@pytest.mark.parametrize("language", ["", "en"])
+def test_no_reminder_quotes_a_value_or_is_taken_for_personal_data(tmp_path, language):
     for code, wording in WORDING.items():
         facts = dict.fromkeys(re.findall(r"\{(\w+)", wording.message), "王小二 13800001111")
-        text = without_contents(Finding(code, Place(""), "王小二", "", "warning", facts), (), {})
+        finding = Finding(code, Place(""), "王小二", "", "warning", facts)
+        with county_language(tmp_path, language):
+            text = without_contents(finding, (), {}, names_in(language))
         assert "王小二" not in text
+        assert wording.severity != "warning" or not detect(text), code
         assert wording.severity != "warning" or not [leak for leak in scan_message(text) if leak.is_error], (
             code
         )
@@ -89,7 +96,7 @@ def test_no_reminder_quotes_a_value_or_is_taken_for_personal_data():
 
 def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
     for code in WORDING:
-        note = without_contents(Finding(code, Place(""), "", "", "warning", {}), (), {})
+        note = without_contents(Finding(code, Place(""), "", "", "warning", {}), (), {}, names_in(""))
         (reminder,) = reminders_in([(REMINDED, f"{code} [] {note}")], None)
         assert reminder.text and "…" not in reminder.text, code
 

@@ -4,19 +4,26 @@ from __future__ import annotations
 
 import pytest
 
+from generator.core.config.translations import load_language
+from generator.core.git.trailers import Trailers, read_trailers
+from generator.core.language.translate import for_user, reader_reads
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.publication_lines import without_lines
 from generator.desk.submissions.submission_message import (
+    DECIDED,
     PREPARED,
     REASON,
+    RETURNED,
     REVIEWED,
+    WITHDRAWN,
     SubmittedTableEntry,
     csv_cells,
     csv_line,
     format_message,
-    message_subject,
     parse_message,
 )
 from generator.desk.sync.merge_remote import both_appended
+from tests.support.sample import ROOT
 
 SHEETS = (
     SubmittedTableEntry(
@@ -26,9 +33,9 @@ SHEETS = (
 )
 
 
-def test_a_slip_is_read_as_it_was_written():
+def test_a_slip_is_read_as_it_was_written(tmp_path):
     said = {PREPARED: "报账员", REASON: "编制: 是别人: 写的", REVIEWED: "村务监督委员会（a-1）"}
-    text = format_message(message_subject("待审核", SHEETS), SHEETS, said, ("desk/older",))
+    text = format_message(tmp_path, "待审核", SHEETS, said, ("desk/older",))
 
     message = parse_message(text)
 
@@ -74,12 +81,56 @@ def test_two_lists_that_grew_apart_hold_the_lines_of_both(
     assert both_appended(base, ours, theirs) == both
 
 
-def test_an_english_county_gets_an_english_subject_above_the_same_trailers(tmp_path):
+@pytest.fixture
+def english_county(tmp_path):
     (tmp_path / "site_config").mkdir()
     (tmp_path / "site_config/county.yaml").write_text("language: en\n")
-    sheets = (SubmittedTableEntry("content/dong/xi/finance/2026-10.csv", "西村 财务收支 2026年10月"),) * 2
+    return tmp_path
 
-    message = parse_message(format_message(message_subject("待审核", sheets, tmp_path), sheets, {}))
 
-    assert message.subject == "Awaiting review: xi/finance/2026-10.csv and 1 more"
-    assert message.sheets == sheets
+def test_an_english_county_gets_an_english_message_that_reads_like_a_chinese_one(english_county):
+    sheet = SubmittedTableEntry(
+        "content/dong/xi/finance/2026-10.csv",
+        "Oakfield Finances 2026-10",
+        "finance,2026-10,,本期无,Accounts clerk,,,,,仅网上公示,Correction",
+        notes=((DECIDED, "Changed the sheet: Row 4"),),
+        has_parties=True,
+    )
+    trailers = {PREPARED: "Accounts clerk", REVIEWED: "Supervisor (a-1)", REASON: "A typo"}
+
+    text = format_message(english_county, "待审核", (sheet, sheet), trailers, ("desk/older",))
+
+    message = parse_message(text)
+    assert text.isascii()
+    assert message.subject == "Awaiting review: Oakfield Finances 2026-10 (2 tables in all)"
+    assert (message.sheets, message.trailers) == ((sheet, sheet), trailers)
+    assert (message.reviewer, message.instead) == (("Supervisor", "a-1"), ("desk/older",))
+    assert read_trailers(text) == Trailers("A typo", "Supervisor (a-1)", "Accounts clerk")
+
+
+def test_a_fixed_reason_is_known_by_its_code_however_it_was_worded(english_county):
+    text = format_message(english_county, "撤回", SHEETS, {WITHDRAWN: FixedReason.MERGED})
+
+    assert "Withdrawal-Reason: Merged into a later submission\nReason-Code: merged\n" in text
+    assert parse_message(text.replace("a later", "another")).get(WITHDRAWN) is FixedReason.MERGED
+
+
+def test_a_fixed_reason_of_an_earlier_release_is_known_by_its_text():
+    assert parse_message("撤回\n\n撤回原因: 拿回去接着改\n").get(WITHDRAWN) is FixedReason.TAKEN_BACK
+
+
+def test_ticked_reasons_are_stored_in_the_county_s_language_and_typed_ones_as_they_are(english_county):
+    text = format_message(english_county, "退回", SHEETS, {RETURNED: "002：请补上票据；办公费"})
+
+    assert parse_message(text).get(RETURNED) == "002: Please add the receipt; 办公费"
+
+
+def test_the_number_in_a_chinese_title_is_translated_for_an_english_reader():
+    message = parse_message("公开\n\n表: a.yaml\n标题: Maple Creek 通知公告（第 2 份） 2026-10-01\n")
+
+    with reader_reads(load_language(ROOT, "en")):
+        title = for_user(message.titles[0])
+
+    assert title.isascii()
+    assert title.startswith("Maple Creek ")
+    assert title.endswith(" (part 2) 2026-10-01")

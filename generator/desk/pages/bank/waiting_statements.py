@@ -111,7 +111,9 @@ def _file_village(context: AppContext, village: Village) -> None:
 
     if _due_statements(context, village):
         # Only township accounts have a packet. The reviewer whose request triggers this is not the author.
-        context.office.write_evidence(plan_under_lock, AccountRole.TOWNSHIP.label, context.clock())
+        context.office.write_evidence(
+            plan_under_lock, context.stored_role(AccountRole.TOWNSHIP), context.clock()
+        )
     for statement in accepted:
         context.require_county_desk().packets.delete(statement)
 

@@ -18,6 +18,7 @@ from generator.core.language import (
 )
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import user_language
+from generator.core.values.fixed_reasons import worded_reason
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem
 from generator.core.values.village import Village
@@ -28,7 +29,6 @@ from generator.desk.pages.clerk.rows.take_up import missing_rows
 from generator.desk.pages.clerk.submitting.barred_months import why_barred
 from generator.desk.pages.clerk.submitting.same_day_events import content_of, is_draft_of, is_same_event
 from generator.desk.pages.views.submission_view import submission_slug
-from generator.desk.pages.views.ticked_reasons import translatable_reason
 from generator.desk.stores.county_cache import CountySnapshot
 from generator.desk.stores.follow_ups import FollowUpKind
 from generator.desk.stores.record_status import RecordKey, RecordStatus
@@ -42,7 +42,7 @@ from generator.read.folders.find_files import LEDGER
 from generator.read.folders.stored_files import record_key
 from generator.read.record_path import numbered_subject, stored_subject
 from generator.render.parts.number_text import month_day
-from generator.render.parts.roles import role_text
+from generator.render.parts.roles import canonical_role, role_text
 
 # What the board says of a request that waits, and of one that was returned.
 _REQUEST_TASKS = {
@@ -438,7 +438,7 @@ class EntryMaker:
         if self._follow_ups.get(name, FollowUpKind.TAKE_UP) or self._is_made_good(submission):
             return
         account = self._context.account
-        if account and account.role.label == submission.withdrawn_by:
+        if account and account.role.label == canonical_role(submission.withdrawn_by):
             return
         entry = BoardEntry(_(", ").join(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
@@ -448,7 +448,7 @@ class EntryMaker:
                 else _("Returned because: “{reason}”")
             )
             note = text.format(
-                role=role_text(submission.withdrawn_by), reason=translatable_reason(submission.answer)
+                role=role_text(submission.withdrawn_by), reason=worded_reason(submission.answer)
             )
             button = (
                 Button(_("Go on correcting"), f"/submissions/{name}/take-up", {}) if self._prepares else None

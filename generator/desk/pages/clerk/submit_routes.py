@@ -15,6 +15,7 @@ from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.language import _
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.clerk.edit_conflicts import Form, apply_edit, changes_since
 from generator.desk.pages.clerk.rows.take_up import take_up_form
@@ -287,9 +288,7 @@ def take_up(name: str) -> AnyResponse:
     if submission.is_open and request.form.get("withdraw"):
         role = context.role_in({"role": submission.role})
         try:
-            submission = context.office.undo(
-                submission.name, role, _("Taken back to be edited"), context.clock()
-            )
+            submission = context.office.undo(submission.name, role, FixedReason.TAKEN_BACK, context.clock())
         except GitRefusedError:
             if upload is not None:
                 context.uploads.drop(upload.key)

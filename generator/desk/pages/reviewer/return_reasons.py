@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from werkzeug.datastructures import MultiDict
 
 from generator.core.language import _
+from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.pages.reviewer.table_review import TableReview
 from generator.desk.pages.reviewer.table_rows import RowCard
-from generator.desk.pages.views.ticked_reasons import TickedReason
 from generator.desk.web.form_input import TEXT_LIMIT, BadFormError, text_field
 
 _MAX_ABOUT_ROWS = 4
@@ -43,15 +43,15 @@ def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
     general = []
     for table in tables:
         if table.sums:
-            general += [TickedReason.WRONG_ENTRY.text, TickedReason.PASSBOOK_DIFFERS.text]
+            general += [FixedReason.WRONG_ENTRY.text, FixedReason.PASSBOOK_DIFFERS.text]
         elif table.is_list:
-            general += [TickedReason.WRONG_PERSON.text, TickedReason.WRONG_AMOUNT.text]
+            general += [FixedReason.WRONG_PERSON.text, FixedReason.WRONG_AMOUNT.text]
         elif not table.is_nil:
-            general += [TickedReason.UNTRUE.text, TickedReason.UNCLEAR.text]
+            general += [FixedReason.UNTRUE.text, FixedReason.UNCLEAR.text]
         else:
-            general.append(TickedReason.NOT_NIL.text)
+            general.append(FixedReason.NOT_NIL.text)
         if table.receipts:
-            general.append(TickedReason.BAD_RECEIPT.text)
+            general.append(FixedReason.BAD_RECEIPT.text)
     return [*list(particular)[:_MAX_ABOUT_ROWS], *map(ReturnReason, dict.fromkeys(general))]
 
 

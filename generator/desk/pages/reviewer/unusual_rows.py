@@ -7,11 +7,11 @@ from dataclasses import dataclass
 
 from generator.core.language import _, pgettext, translate_term
 from generator.core.language.translate import translated_as
+from generator.core.values.fixed_reasons import FixedReason
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Resource
 from generator.desk.pages.clerk.submitting.clerk_reminders import ClerkReminder
 from generator.desk.pages.reviewer.table_rows import RowCard
-from generator.desk.pages.views.ticked_reasons import TickedReason
 from generator.desk.stores.import_cache import IGNORED_CODES
 from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.money_sums import MoneySums
@@ -51,7 +51,7 @@ def unusual_in(
     # The checks have just said theirs again, and with the values.
     checked = {finding.code for finding in resource.findings}
     remarks += [
-        Remark(one.index, one.text, TickedReason.EXPLAIN.text if one.index is not None else "")
+        Remark(one.index, one.text, FixedReason.EXPLAIN.text if one.index is not None else "")
         for one in reminded
         if one.code not in checked
     ]
@@ -74,7 +74,7 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
     for finding in resource.findings:
         if not finding.is_error and finding.code not in IGNORED_CODES:
             index = indexes.get(finding.place.line or 0)
-            request = TickedReason.EXPLAIN.text if index is not None else ""
+            request = FixedReason.EXPLAIN.text if index is not None else ""
             text = finding.message
             line = str(finding.facts.get("line"))
             # A reviewer sees no line of the stored file.
@@ -96,11 +96,11 @@ def _without_receipt(payments: Sequence[LedgerEntry], rows: Sequence[RowCard]) -
         yield Remark(
             None,
             _("None of the {count} payments has a receipt").format(count=len(lacking)),
-            TickedReason.ADD_RECEIPT.text,
+            FixedReason.ADD_RECEIPT.text,
         )
     else:
         yield from (
-            Remark(index, _("No receipt is attached"), TickedReason.ADD_RECEIPT.text) for index in lacking
+            Remark(index, _("No receipt is attached"), FixedReason.ADD_RECEIPT.text) for index in lacking
         )
 
 

@@ -25,7 +25,7 @@ def new_key(context: AppContext, account: Account, password: str) -> str:
     consent = _("invitation by {role}").format(role=AccountRole.ADMINISTRATOR.label)
     if account.state is AccountState.ACTIVE:
         consent = _("the owner changed the password; replaces {name}").format(name=account.signer)
-    role = account.role.label
+    role = context.stored_role(account.role)
     moment = context.clock()
     return context.office.enrol(role, account.places, password, moment, invitation=consent).name
 

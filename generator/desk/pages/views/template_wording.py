@@ -13,8 +13,10 @@ from jinja2.filters import make_attrgetter, sync_do_join
 from jinja2.runtime import Context
 from markupsafe import Markup
 
+from generator.core.config.county_language import county_language
 from generator.core.language.translate import (
     LazyText,
+    current_language,
     desk_term,
     for_user,
     in_user_language,
@@ -25,8 +27,9 @@ from generator.core.language.translate import (
     translate_term,
 )
 from generator.core.system.template_messages import EnglishMessages
+from generator.core.values.fixed_reasons import worded_reason
 from generator.core.values.period import month_name
-from generator.desk.pages.views.ticked_reasons import translatable_reason
+from generator.desk.web.app_context import current_context
 from generator.render.parts.roles import role_text
 
 # HTML that ends inside the value of a form's field.
@@ -45,14 +48,14 @@ def add_wording(environment: Environment) -> None:
         said=translate_term,
         month_name=month_name,
         role=role_text,
-        reason=translatable_reason,
+        reason=worded_reason,
         worded=_worded,
         printed=_printed,
         join=_join,
         stored=_stored,
         labelled=_labelled,
     )
-    environment.globals["untranslated"] = _untranslated
+    environment.globals["as_county_stores"] = _as_county_stores
 
 
 def _gettext(message: str) -> str:
@@ -88,8 +91,10 @@ def _stored(value: object) -> object:
 
 
 @pass_context
-def _untranslated(context: Context, gettext: Callable[..., str], *arguments: object) -> object:
-    with reader_reads(None):
+def _as_county_stores(context: Context, gettext: Callable[..., str], *arguments: object) -> object:
+    with county_language(current_context().root):
+        language = current_language()
+    with reader_reads(language):
         return context.call(gettext, *arguments)
 
 
@@ -103,7 +108,7 @@ def _join(context: nodes.EvalContext, parts: Iterable[Any], mark: str = "", attr
 class _WordingCodeGenerator(CodeGenerator):
     """Translates the operands of ``~`` and of ``format``, both of which would drop a message's template.
 
-    The value of a form's field comes back and may be stored, so that value is never translated.
+    The value of a form's field comes back and may be stored, so that value never follows the reader.
     """
 
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
@@ -128,7 +133,9 @@ class _WordingCodeGenerator(CodeGenerator):
     def _field_value(self, value: nodes.Expr) -> nodes.Expr:
         if isinstance(value, nodes.Call) and getattr(value.node, "name", "") in GETTEXT_FUNCTIONS:
             value.args.insert(0, value.node)
-            value.node = nodes.Name("untranslated", "load", lineno=value.lineno, environment=self.environment)
+            value.node = nodes.Name(
+                "as_county_stores", "load", lineno=value.lineno, environment=self.environment
+            )
         return self._filtered(value, "stored")
 
     def _filtered(self, value: nodes.Expr, name: str) -> nodes.Expr:

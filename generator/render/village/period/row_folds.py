@@ -16,9 +16,9 @@ from generator.core.values.resource import UNREGISTERED, UNSTATED, Resource
 from generator.core.values.table import Table
 from generator.privacy.detectors.masking import without_any_name
 from generator.render.data.village_data import VillageData
-from generator.render.feeds.correction_reasons import first_public, offices_of
+from generator.render.feeds.correction_reasons import ACCOUNT, first_public, offices_of
 from generator.render.parts.number_text import capitalised, day
-from generator.render.parts.roles import DESK_ROLES, role_text
+from generator.render.parts.roles import DESK_ROLES, canonical_role, role_text
 from generator.render.village.corrected_rows import corrected_rows
 
 _FOLD = Markup('<details class="life"><summary>{}</summary>{}</details>')
@@ -150,11 +150,15 @@ class _Fold:
     def _roles(self, prepared: str, reviewed: str) -> str:
         """Return only roles that the desk or the register knows: a commit may name a person or an account."""
         lines = self._village_data.checked_village.package.publications
-        known = {*DESK_ROLES, *(role for one in lines for role in (one.prepared_by, one.reviewed_by))}
+        known = {
+            *DESK_ROLES,
+            *(canonical_role(role) for one in lines for role in (one.prepared_by, one.reviewed_by)),
+        }
         known -= {"", UNSTATED, UNREGISTERED}
         told = []
         for text, stated in ((_("Prepared by {role}"), prepared), (_("reviewed by {role}"), reviewed)):
-            roles = dict.fromkeys(one.partition("（")[0] for one in stated.replace("；", "、").split("、"))
+            signers = ACCOUNT.sub("", stated).replace("；", "、").split("、")
+            roles = dict.fromkeys(canonical_role(signer.partition("（")[0]) for signer in signers)
             if shown := [role_text(one) for one in roles if one in known and without_any_name(one) == one]:
                 told.append(text.format(role=_(", ").join(shown)))
         return redact_text(pgettext("clauses", ", ").join(told), "", offices_of(self._village_data))

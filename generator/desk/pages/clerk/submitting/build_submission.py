@@ -11,7 +11,8 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-from generator.core.language import _
+from generator.core.config.county_language import in_county_language
+from generator.core.language import _, join_texts, translate_term
 from generator.core.values.resource import WORDS, Publication, RegisterKind
 from generator.core.values.village import Village
 from generator.desk.pages.clerk.submitting.clerk_answers import document_answers, sheet_answers
@@ -133,7 +134,8 @@ def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSu
         for imported_table in (*imported.tables, *imported.following)
     )
     updates = [] if any(map(needs_reason, imported.tables)) else [table.update for table in imported.tables]
-    reason = next(filter(None, updates), form.get("reason", ""))
+    update = next(filter(None, updates), "")
+    reason = in_county_language(imported.snapshot.config.root, update) or form.get("reason", "")
     return NewSubmission(
         tables, form.get("role", ""), reason, beside=imported.report.confirmed | _invoice_files(imported)
     )
@@ -235,7 +237,7 @@ def _uncompared(table: ImportedTable) -> Iterator[str]:
             if lacking[0].opening is None
             else _("Not compared with the passbook or the cash")
         )
-        accounts = _(", ").join(" ".join(sums.names) for sums in lacking)
+        accounts = _(", ").join(join_texts(" ", map(translate_term, sums.names)) for sums in lacking)
         yield (
             text if len(lacking) == len(tallies) else _("{row}: {request}").format(row=accounts, request=text)
         )

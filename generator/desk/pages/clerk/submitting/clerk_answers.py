@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from generator.core.language import _, in_user_language, pgettext, translate_term
 from generator.core.language.stored_notes import translatable_note
 from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.names import names_in
 from generator.desk.pages.views.mapping_view import has_heading
 from generator.desk.pages.views.row_choices import answer_titles, choices_made
 from generator.desk.stores.import_cache import ImportedUpload
@@ -63,12 +64,13 @@ def _column_sentence(note: str) -> str:
 
 def _column_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, str]]:
     """Yield what the clerk said about each sheet's columns, one by one or by accepting a proposal."""
+    names = names_in(imported.snapshot.config.settings.language, table.draft.item.schema)
     for file, grid in _grids(table, imported):
         mapping = imported.report.new_mappings.get((file, grid.name), ColumnMapping())
         chosen = {text: name for text, name in imported.upload.columns.items() if has_heading(grid, text)}
         for heading, name in {**chosen, **mapping.columns}.items():
             # A note is one line of a commit message.
-            yield COLUMN, f"{name}={' '.join(heading.split())}"
+            yield COLUMN, f"{names.column(name)}={' '.join(heading.split())}"
         for phrase in notation_phrases(mapping):
             yield DECIDED, _("How the sheet is read: {answer}").format(answer=phrase)
 
@@ -144,7 +146,12 @@ def _custom_word_notes(table: ImportedTable) -> Iterator[tuple[str, str]]:
         text = _(
             "A word of the village's own under “{column}” counts as “{standard}” in all periods: {places}"
         )
-        yield DECIDED, text.format(column=line.column, standard=line.standard, places=places)
+        yield (
+            DECIDED,
+            text.format(
+                column=translate_term(line.column), standard=translate_term(line.standard), places=places
+            ),
+        )
 
 
 def _edits(table: ImportedTable, upload: Upload) -> Iterator[str]:
@@ -160,11 +167,11 @@ def _edits(table: ImportedTable, upload: Upload) -> Iterator[str]:
         places = _joined_rows(sorted(rows))
         if column in added:
             yield _("Filled in “{column}”, which the sheet lacks: {places}").format(
-                column=added[column], places=places
+                column=translate_term(added[column]), places=places
             )
         elif column in names:
             yield _("Changed the sheet's column “{column}”: {places}").format(
-                column=names[column], places=places
+                column=translate_term(names[column]), places=places
             )
         else:
             yield _("Changed the sheet: {places}").format(places=places)
@@ -172,11 +179,11 @@ def _edits(table: ImportedTable, upload: Upload) -> Iterator[str]:
     for field in draft.item.schema.fields:
         if field.name in upload.constants:
             yield _("The sheet has no “{column}”; the whole column was filled in at once").format(
-                column=field.name
+                column=translate_term(field.name)
             )
         if any(column == field.name for column, _spelling in replaced):
             yield _("Some spellings in “{column}” were replaced by the prescribed words").format(
-                column=field.name
+                column=translate_term(field.name)
             )
 
 

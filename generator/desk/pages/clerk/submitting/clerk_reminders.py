@@ -10,10 +10,13 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from generator.core.language import WORDING, _, ngettext
+from generator.core.config.county_language import county_language
+from generator.core.language import WORDING, _, ngettext, translate_term
+from generator.core.language.languages import ENGLISH
 from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import desk_term, translated_as
 from generator.core.values.finding import Finding
+from generator.core.values.names import Names, names_in
 from generator.core.values.table import Table
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.submissions.submission_message import BY_RULE, REMINDED
@@ -30,7 +33,8 @@ _FOR_THE_CLERK = frozenset({"sheet-personal-column", "sheet-scheme-withheld"})
 _POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
 _POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
 _CELL = re.compile(r"\{([^{}]+)\}")
-_NOTE = re.compile(r"(\S+) \[([0-9、]*)\] (.*)")
+_NOTE = re.compile(r"(\S+) \[([0-9、, ]*)\] (.*)")
+_CHINESE = re.compile(r"[\u3001-\u9fff\uff01-\uff5e]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,8 +46,17 @@ class ClerkReminder:
     text: str
 
 
-def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, str]]:
-    """Yield kind and text of a note for each reminder about a table, and for what was filled in by rule."""
+def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> list[tuple[str, str]]:
+    """Return kind and text of a note for each reminder about a table, and for what was filled in by rule."""
+    config = imported.snapshot.config
+    seen = list(_seen(table, imported))
+    with county_language(config.root):
+        return list(_notes(table, seen, names_in(config.settings.language, table.draft.item.schema)))
+
+
+def _notes(
+    table: ImportedTable, seen: Iterable[tuple[str, CellFinding]], names: Names
+) -> Iterator[tuple[str, str]]:
     draft = table.draft
     columns = [field.name for field in draft.item.schema.fields]
     standard_words = [
@@ -55,13 +68,13 @@ def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[t
         for index, record in enumerate(records)
     }
     grouped: dict[tuple[str, str, str], list[int]] = {}
-    for file, found in _seen(table, imported):
+    for file, found in seen:
         index = indexes.get((file, found.sheet, re.sub("^[A-Z]+", "", found.cell)))
         is_of_row = index is not None and not found.is_read_back
         cells = records[index].cells if index is not None and is_of_row else {}
         # A proposed category is in no cell, so the note has to spell it out.
         proposals = [word for word in standard_words if word not in cells.values()]
-        text = without_contents(found.finding, (*columns, *PARTY_HEADER, *proposals), cells)
+        text = without_contents(found.finding, (*columns, *PARTY_HEADER, *proposals), cells, names)
         if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
             text = _("{row}: {request}").format(row=place, request=text)
         rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
@@ -69,7 +82,8 @@ def reminder_notes(table: ImportedTable, imported: ImportedUpload) -> Iterator[t
             rows.append(index + 1)
     for (kind, code, text), rows in grouped.items():
         more = _(" ({count} such rows)").format(count=len(rows)) if len(rows) > _LISTED else ""
-        yield kind, f"{code} [{_AND.join(map(str, rows[:_LISTED]))}] {text}{more}"
+        numbers = _(", ").join(map(str, rows[:_LISTED]))
+        yield kind, f"{code} [{numbers}] {text}{more}"
 
 
 def _seen(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, CellFinding]]:
@@ -94,10 +108,12 @@ def _place(found: CellFinding, columns: Collection[str], is_sheet: bool) -> str:
         text = _("Original sheet, row {cell}") if found.cell.isdecimal() else _("Original sheet, {cell}")
         return text.format(cell=found.cell)
     column = found.finding.place.column or ""
-    return column if column in columns else ""
+    return translate_term(column) if column in columns else ""
 
 
-def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[str, str]) -> str:
+def without_contents(
+    finding: Finding, columns: Collection[str], cells: Mapping[str, str], names: Names
+) -> str:
     """Return a finding's message with only ``columns`` and positions filled in; ``cells`` are its row's."""
 
     def filled(placeholder: re.Match[str]) -> str:
@@ -105,8 +121,9 @@ def without_contents(finding: Finding, columns: Collection[str], cells: Mapping[
         parts = value.split(_AND)
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
         if value and (is_position or all(part in columns for part in parts)):
-            return desk_term(value)
-        return next((f"{{{name}}}" for name in columns if value and cells.get(name) == value), _OMITTED)
+            return _(", ").join(map(desk_term, parts))
+        column = next((name for name in columns if value and cells.get(name) == value), None)
+        return _OMITTED if column is None else f"{{{names.column(column)}}}"
 
     wording = WORDING.get(finding.code)
     text = re.sub(r"\{(\w+)[^}]*\}", filled, wording.message_for({})) if wording else ""
@@ -119,9 +136,16 @@ def reminders_in(notes: Iterable[tuple[str, str]], shown: Table | None) -> Itera
         indexes = [number - 1 for number in numbers if shown is not None and 0 < number <= len(shown)]
         for index in indexes:
             assert shown is not None
-            yield ClerkReminder(code, index, _with_cells(text, {n: c[index] for n, c in shown.texts.items()}))
+            yield ClerkReminder(code, index, _with_cells(text, _cells_of(shown, index)))
         if not indexes:
             yield ClerkReminder(code, None, _with_cells(text, {}))
+
+
+def _cells_of(table: Table, index: int) -> dict[str, str]:
+    """Return the cells of a row under the names that a Chinese and an English note have for its columns."""
+    english = names_in(ENGLISH, table.schema)
+    cells = {name: texts[index] for name, texts in table.texts.items()}
+    return cells | {english.column(name): english.cell(name, cell) for name, cell in cells.items()}
 
 
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
@@ -136,12 +160,15 @@ def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
 def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str, list[int], str]]:
     for kind, text in notes:
         if kind == wanted and (match := _NOTE.fullmatch(text)):
-            yield match[1], [int(number[:9]) for number in match[2].split(_AND) if number], match[3]
+            yield match[1], [int(number[:9]) for number in re.findall("[0-9]+", match[2])], match[3]
 
 
 def _with_cells(text: str, cells: Mapping[str, str]) -> str:
     """Return a note with its row's cells; a clause whose value was not kept is left out."""
     text = _CELL.sub(lambda name: name[0] if cells.get(name[1]) else _OMITTED, text)
+    if not _CHINESE.search(text):
+        # The clauses of an English note depend on each other, so none is left out.
+        return _CELL.sub(lambda name: cells[name[1]], text)
     whole = translatable_note(text, cells)
     clauses = re.split("(?<=[，；：。])", text.replace(f"「{_OMITTED}」", _("the text (see the original)")))
     text = "".join(clause for clause in clauses if _OMITTED not in clause).rstrip("，；：")
