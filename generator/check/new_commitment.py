@@ -12,7 +12,7 @@ from generator.check.arithmetic.stray_totals import doubts_about_totals
 from generator.check.row_rules import Repeated
 from generator.core.values.list_commitment import ListCommitment, commitment_of
 from generator.core.values.resource import Resource
-from generator.read.tables.row_doubts import NOT_PAID, with_title_doubt
+from generator.read.tables.row_doubts import UNSUMMED, with_title_doubt
 
 
 def new_commitment(resource: Resource, salt: str) -> ListCommitment:
@@ -27,4 +27,4 @@ def is_outdated(commitment: ListCommitment, resource: Resource) -> bool:
     """Return whether a commitment that binds a list would give a false total once the list has expired."""
     # Version 0.1 counted a total row as a person.
     has_other_count = commitment.rows != len(resource.table)
-    return has_other_count or (NOT_PAID in commitment.warnings) != resource.is_not_paid
+    return has_other_count or (UNSUMMED in commitment.warnings) != resource.is_unsummed

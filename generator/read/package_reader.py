@@ -258,9 +258,9 @@ class PackageReader:
         """Return a record with the names of its books, and the findings about what its words mean."""
         resource = with_unpaid_questions(resource, self._shown)
         resource = with_stated_books(resource, self._shown)
-        if resource.table.other_currency and not resource.errors and not resource.item.is_private:
-            # Only a published file has no error for its currency. It keeps its page, and leaves the totals.
-            return replace(resource, is_uncounted=True)
+        if resource.table.other_currency and not resource.errors:
+            # Only a published file has no error for its currency.
+            return resource.left_out_of_totals()
         return self.with_checked_titles(resource, listing)
 
     def with_checked_titles(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:

@@ -148,8 +148,11 @@ def test_a_published_plan_of_subsidies_keeps_its_page_and_leaves_the_totals(tmp_
     assert pages_with(county, "1,777") == ["liuhe/subsidy_totals/2026Q4/"]
 
 
-@pytest.mark.parametrize(("title", "is_counted"), [("Proposed payments", False), ("Payments", True)])
-def test_a_published_list_of_planned_payments_leaves_the_totals(tmp_path, title, is_counted):
+@pytest.mark.parametrize(
+    ("title", "is_counted"),
+    [("Proposed payments", False), ("All amounts in US dollars", False), ("Payments", True)],
+)
+def test_a_published_list_is_counted_only_if_it_was_paid_in_yuan(tmp_path, title, is_counted):
     county = SmallCounty(tmp_path)
     seal_with_title(county, title)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -112,9 +112,9 @@ class Resource:
     # Set for a plan or another body's table that was published before such files were refused. Its own
     # page keeps its rows. Everything else treats it as held back, so that no figure counts it.
     is_uncounted: bool = False
-    # Set for a published list of persons whose title says that it is a plan, or not the village's payment.
+    # Set for a published list of persons that is a plan, another body's, or in another currency.
     # The list is displayed and expires as usual, but no figure adds its amounts.
-    is_not_paid: bool = False
+    is_unsummed: bool = False
     # The encoding in which the file was read; "" if there is no readable file.
     encoding: str = field(default="", compare=False)
     # An unconfirmed scheme that a list's file states in its name, title or a column. No page may show it.
@@ -134,6 +134,12 @@ class Resource:
         object.__setattr__(self, "stem", stem_of(self.period, self.slug))
         object.__setattr__(self, "is_withheld", is_withheld)
         object.__setattr__(self, "is_held_back", is_withheld or bool(self.findings and self.is_uncounted))
+
+    def left_out_of_totals(self) -> Resource:
+        """Return this published record, marked so that it keeps its page and no figure counts it."""
+        if self.item.is_private:
+            return replace(self, is_unsummed=True)
+        return replace(self, is_uncounted=True)
 
     @property
     def matches_commitment(self) -> bool:

@@ -59,11 +59,9 @@ class TitleCheck:
             # The file's other mistakes are not worth fixing.
             return replace(resource, findings=(finding,))
         noted = replace(resource, findings=(*resource.findings, as_note(finding)))
-        if code not in _NOT_THE_VILLAGES:
-            return noted
-        if resource.item.is_private:
-            return replace(noted, is_not_paid=True)
-        return replace(noted, is_uncounted=reports_money(resource.item))
+        if code in _NOT_THE_VILLAGES and reports_money(resource.item):
+            return noted.left_out_of_totals()
+        return noted
 
     def _objections(self, resource: Resource) -> Iterator[TitleObjection]:
         item = resource.item

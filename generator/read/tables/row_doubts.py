@@ -22,9 +22,9 @@ _OF_THE_LAYOUT = ("sheet-vouchers", "trial-balance-unused", "currency-other")
 MISTAKES = (*PUNCTUATION, *_OF_THE_LAYOUT, "months-missing", "sheet-opening-late")
 NOTE = "shown-error"
 _DOUBTFUL_TOTALS = ("total-suspected", "total-unlabelled")
-# The doubt about a list of persons that ``is_not_paid``.
-NOT_PAID = "sheet-other-list"
-_WITHOUT_SUM = (*_DOUBTFUL_TOTALS, NOT_PAID)
+# The doubt about a list of persons that ``is_unsummed``.
+UNSUMMED = "sheet-other-list"
+_WITHOUT_SUM = (*_DOUBTFUL_TOTALS, UNSUMMED)
 # The codes of the warnings about a list of persons that put its public totals in doubt.
 DOUBTS_OF_A_LIST = ("repeated", *_WITHOUT_SUM)
 _ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")
@@ -37,8 +37,8 @@ _NAMES = {
 
 
 def has_no_reliable_sum(resource: Resource) -> bool:
-    """Return whether a row may be the sum of others, or a list's title says that it was not paid."""
-    if resource.is_not_paid:
+    """Return whether a row may be the sum of others, or a list is not of the village's payments in yuan."""
+    if resource.is_unsummed:
         return True
     if resource.commitment is not None and resource.commitment.warnings:
         return any(code in _WITHOUT_SUM for code in list_warnings(resource))
@@ -56,9 +56,9 @@ def list_warnings(resource: Resource) -> tuple[str, ...]:
 
 
 def with_title_doubt(codes: Sequence[str], resource: Resource) -> tuple[str, ...]:
-    """Return the ``codes`` of a readable list's doubts, with ``NOT_PAID`` only if that holds today."""
-    of_rows = tuple(code for code in codes if code != NOT_PAID)
-    return (*of_rows, NOT_PAID) if resource.is_not_paid else of_rows
+    """Return the ``codes`` of a readable list's doubts, with ``UNSUMMED`` only if that holds today."""
+    of_rows = tuple(code for code in codes if code != UNSUMMED)
+    return (*of_rows, UNSUMMED) if resource.is_unsummed else of_rows
 
 
 def doubts_among(findings: Iterable[Finding]) -> tuple[str, ...]:

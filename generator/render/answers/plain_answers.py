@@ -12,7 +12,7 @@ from generator.core.values.answer_rule import TITLE
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.list_commitment import COUNTED_UNITS
 from generator.core.values.resource import Resource
-from generator.read.tables.row_doubts import NOT_PAID, list_warnings
+from generator.read.tables.row_doubts import UNSUMMED, list_warnings
 from generator.render.answers.answer import Answer
 from generator.render.answers.documents import change_remarks
 from generator.render.answers.remarks.batch_doubts import list_total_doubts
@@ -120,7 +120,7 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
             title=title, count=totals.rows
         )
     ]
-    if NOT_PAID in list_warnings(resource):
+    if UNSUMMED in list_warnings(resource):
         return _("{text}.").format(text=join_phrases(phrases))
     for name, total in totals.sums.items():
         field = resource.item.schema.field_named(name)

@@ -15,6 +15,7 @@ from generator.core.values.list_commitment import group_totals_of, standard_of, 
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.formats.csv_text import format_csv
+from generator.read.tables.stated_currency import in_stated_currency
 from generator.render.data.list_masks import masked
 
 UTF8_BOM = b"\xef\xbb\xbf"
@@ -32,7 +33,7 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     name_mode = item.names_during if is_on_display(obligation) else item.names_after
     if resource.is_forgotten or name_mode == "totals" or resource.shows_only_totals:
         return None
-    return table if name_mode == "full" else masked(table)
+    return in_stated_currency(table if name_mode == "full" else masked(table))
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,7 +17,7 @@ from generator.core.values.book_names import book_name
 from generator.core.values.per_village import per_village
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, only_held_back, publishable
-from generator.read.tables.row_doubts import NOT_PAID, list_warnings
+from generator.read.tables.row_doubts import UNSUMMED, list_warnings
 from generator.render.answers.answer import Doubt, is_note
 from generator.render.answers.remarks.carried_books import balance_in, carried_remark
 from generator.render.answers.remarks.doubts import record_doubts
@@ -42,7 +42,7 @@ _WARNINGS = {
     "total-suspected": (_TOTAL, False),
     "total-unlabelled": (_TOTAL, False),
     "repeated": (N_("The table has duplicate rows, so some amounts may have been counted twice."), False),
-    NOT_PAID: (N_("The list's title suggests that this money was not paid, so it is not counted."), False),
+    UNSUMMED: (N_("This list may be a plan, or not in yuan, so its amounts are not added up."), False),
     "balance-unknown": (_OPENING, False),
     "opening-undeclared": (_OPENING, False),
     "category-opening": (
