@@ -51,6 +51,7 @@ class CellFinding:
     file: str = ""
     is_routine: bool = False
     is_unread: bool = False  # the cell could not be parsed, for example as a number or a date
+    acceptable: str = ""  # the words of a title or note that the clerk may accept as they are
     choices: tuple[tuple[str, str], ...] = ()  # the key and the text of each proposed mapping
     answers: frozenset[tuple[str, str, str]] = frozenset()  # the identity of each error that they answer
     covers: frozenset[tuple[str, str]] = frozenset()  # the village and period of each table that they give

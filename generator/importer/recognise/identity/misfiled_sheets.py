@@ -100,7 +100,8 @@ def _unanswered(
         answer = _('Only if the record is right as it is, add --map "title-words:{words}=accept"')
         answer = answer.format(words=words or _("THE WHOLE TEXT"))
         row = None if text.line is None else text.line - 1
-        return sheet.reporter.finding(code, row, text.column, under=None, option_hint=answer, **facts)
+        asked = sheet.reporter.finding(code, row, text.column, under=None, option_hint=answer, **facts)
+        return replace(asked, acceptable=words)
     return None
 
 
