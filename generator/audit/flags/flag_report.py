@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import partial
 from textwrap import indent
 from typing import TypedDict
 
@@ -17,8 +18,10 @@ from generator.audit.flags.read_flags import CountyFlags
 from generator.check.figures import money
 from generator.core.config.county_config import mask_digits
 from generator.core.language import N_, NP_, _, join_texts, ngettext, translate_message
+from generator.core.language.json_wording import worded_json
 from generator.core.language.report_lines import lines_text, one_line
-from generator.core.values.flag import Flag, in_file_order
+from generator.core.values.flag import Flag, FlaggedRow, in_file_order
+from generator.core.values.names import names_in
 from generator.core.values.period import Period, read_stem
 from generator.core.values.village import distinct_names
 from generator.read.formats.cells.damaged_text import spreadsheet_text, without_unseen
@@ -91,7 +94,10 @@ class FlagReport:
 
     def dicts(self) -> Iterator[FlagDict]:
         """Yield the flags as plain values, most money first."""
-        return (flag for flag, _status in self._listed())
+        flags = (flag for flag, _status in self._listed())
+        # Each flag is worded as it is made, because a county's flags need not be in memory at once.
+        while flag := worded_json(partial(next, flags, None), self.found.config.settings.language):
+            yield flag
 
     def _listed(self) -> Iterator[tuple[FlagDict, FlagStatus]]:
         red_flags = red_flags_of(self.found.config)
@@ -127,7 +133,7 @@ class FlagReport:
                         village=row.village,
                         file=row.file,
                         line=row.line or None,
-                        cells=dict(row.cells),
+                        cells=self._named_cells(row),
                         receipts=list(row.receipts),
                     )
                     for row in flag.rows
@@ -135,6 +141,16 @@ class FlagReport:
                 steps=[_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps],
             )
             yield values, status
+
+    def _named_cells(self, row: FlaggedRow) -> dict[str, str]:
+        """Return a row's cells with their columns and choices as the county names them."""
+        config = self.found.config
+        cells = dict(row.cells)
+        item = config.catalogue.versions.get(row.item, (config.catalogue.register,))[-1]
+        # A row may be in any of a document's lists.
+        schemas = (item.schema, *item.parts.values())
+        schema = max(schemas, key=lambda schema: sum(field.name in cells for field in schema.fields))
+        return names_in(config.settings.language, schema).record(cells)
 
     def json(self) -> Iterator[str]:
         """Yield the parts of one list."""
@@ -145,9 +161,9 @@ class FlagReport:
         yield "[]\n" if separator == "[" else "\n]\n"
 
     def csv(self) -> Iterator[str]:
-        """Yield the heading and a line for each flag."""
+        """Yield the heading, and a line for each flag with its sentences in the user's language."""
         yield _csv_line(_CSV_COLUMNS)
-        for flag in self.dicts():
+        for flag, _status in self._listed():
             rows = "\n".join(_places_in_order(flag["rows"]))
             steps = "\n".join(map(_step_line, flag["steps"]))
             cells: dict[str, object] = {**flag, "rows": rows, "steps": steps, "likely": int(flag["likely"])}
@@ -386,4 +402,4 @@ def _lines(flag: FlagDict, state: str) -> Iterator[str]:
 
 
 def _csv_line(cells: Iterable[object]) -> str:
-    return format_csv([("" if cell is None else spreadsheet_text(str(cell)) for cell in cells)])
+    return format_csv([("" if cell is None else spreadsheet_text(format(cell)) for cell in cells)])

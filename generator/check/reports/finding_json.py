@@ -7,6 +7,7 @@ from typing import TypedDict
 from generator.core.config.county_config import mask_digits
 from generator.core.language import for_user
 from generator.core.values.finding import Finding, Place, Severity
+from generator.core.values.names import names_in
 
 
 class FindingDict(TypedDict):
@@ -28,7 +29,7 @@ def masked(finding: Finding) -> Finding:
 
 
 def finding_as_dict(finding: Finding) -> FindingDict:
-    """Return a finding as ``check --format json`` prints it."""
+    """Return a finding's values, with its column as the schema names it."""
     return {
         "file": mask_digits(finding.place.file),
         "line": finding.place.line,
@@ -40,9 +41,16 @@ def finding_as_dict(finding: Finding) -> FindingDict:
     }
 
 
-def printed_finding(finding: Finding) -> FindingDict:
-    """Return the same in the user's language."""
-    return finding_as_dict(finding) | {"message": for_user(finding.message), "hint": for_user(finding.hint)}
+def named_finding(finding: Finding, county_language: str) -> FindingDict:
+    """Return a finding's values, with its column as the county names it."""
+    column = finding.place.column
+    return finding_as_dict(finding) | {"column": column and names_in(county_language).column(column)}
+
+
+def printed_finding(finding: Finding, county_language: str) -> FindingDict:
+    """Return a finding as ``check --format json`` prints it, with its sentences in the user's language."""
+    values = named_finding(finding, county_language)
+    return values | {"message": for_user(finding.message), "hint": for_user(finding.hint)}
 
 
 def finding_from_dict(fields: FindingDict) -> Finding:

@@ -13,6 +13,7 @@ from generator.check.reports.finding_json import printed_finding
 from generator.check.reports.finding_store import FindingStore
 from generator.check.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator.check.reports.report_formats import REPORTS
+from generator.core.config.staff_language import staff_language
 from generator.core.language import _, for_user, translate_term
 from generator.core.values.finding import Finding
 
@@ -41,7 +42,7 @@ def report_parts(
     if form in REPORTS:
         yield REPORTS[form](list(worded), _("Village affairs disclosure check"), summary)
     elif form == "json":
-        yield from _json_parts(findings)
+        yield from _json_parts(findings, staff_language(root))
     elif form == "github":
         yield from (f"{annotation(finding)}\n" for finding in worded)
     else:
@@ -79,11 +80,12 @@ def _files_of(
         yield file, sources.in_own_words(file, found) if sources else found
 
 
-def _json_parts(findings: Iterable[Finding]) -> Iterator[str]:
+def _json_parts(findings: Iterable[Finding], county_language: str) -> Iterator[str]:
     """Yield the findings as JSON, one after the other."""
     separator = "["
     for finding in findings:
-        text = json.dumps(printed_finding(finding), ensure_ascii=False, indent=1).replace("\n", "\n ")
+        values = printed_finding(finding, county_language)
+        text = json.dumps(values, ensure_ascii=False, indent=1).replace("\n", "\n ")
         yield f"{separator}\n {text}"
         separator = ","
     yield "[]\n" if separator == "[" else "\n]\n"

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 import click
@@ -52,13 +53,16 @@ from generator.compare.diff.diff_html import html_comparison
 from generator.compare.diff.diff_json import diff_as_dict
 from generator.compare.diff.diff_markdown import markdown_comparison
 from generator.compare.diff.diff_text import comparison_lines
+from generator.compare.diff.table_names import TableNames
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.settings import load_settings
+from generator.core.config.staff_language import staff_language
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.git_log import is_shallow
 from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver, remove_driver
 from generator.core.git.run_git import git_output
-from generator.core.language import N_, _, in_user_language, use_language
+from generator.core.language import N_, _, in_user_language
+from generator.core.language.json_wording import worded_json
 from generator.core.language.report_lines import report_text
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.village import Village
@@ -69,35 +73,46 @@ def _text(comparison: SnapshotDiff) -> str:
     return report_text(comparison_lines(comparison))
 
 
-def _json(comparison: SnapshotDiff) -> str:
-    return json.dumps(diff_as_dict(comparison), ensure_ascii=False, indent=1) + "\n"
+def _json(comparison: SnapshotDiff, county_language: str) -> str:
+    values = worded_json(partial(diff_as_dict, comparison, county_language), county_language)
+    return json.dumps(values, ensure_ascii=False, indent=1) + "\n"
 
 
-def _highlighter(comparison: SnapshotDiff) -> str:
+def _highlighter(comparison: SnapshotDiff, county_language: str) -> str:
     """Return the one table that differs; raises UsageError where there are several."""
-    tables = [table for file in comparison.files for table in file.changes.tables]
+    tables = [(file, table) for file in comparison.files for table in file.changes.tables]
     if len(tables) > 1:
         raise click.UsageError(
             _("The highlighter format writes one table at a time, but there are {count}; give a path").format(
                 count=len(tables)
             )
         )
-    return highlight(tables[0].difference, tables[0].after) if tables else ""
+    if not tables:
+        return ""
+    file, table = tables[0]
+    return highlight(table.difference, table.after, TableNames(table, file.subject.schema, county_language))
 
 
-_CORRECTION_FORMATS = {
-    "text": corrections_text,
-    "json": corrections_json,
-    "html": corrections_html,
-    "csv": corrections_csv,
-}
-_FORMATS: Mapping[str, Callable[[SnapshotDiff], str]] = {
-    "text": _text,
-    "json": _json,
-    "html": html_comparison,
-    "markdown": markdown_comparison,
-    "highlighter": _highlighter,
-}
+_CORRECTION_FORMATS = ("text", "json", "html", "csv")
+_CORRECTIONS_FOR_PEOPLE = {"text": corrections_text, "html": corrections_html, "csv": corrections_csv}
+_FORMATS = ("text", "json", "html", "markdown", "highlighter")
+# These formats follow the user's language, and the formats for programs follow the county's.
+_FOR_PEOPLE = {"text": _text, "html": html_comparison, "markdown": markdown_comparison}
+_FOR_PROGRAMS = {"json": _json, "highlighter": _highlighter}
+
+
+def _comparison_report(comparison: SnapshotDiff, form: str, county_language: str) -> str:
+    if form in _FOR_PROGRAMS:
+        return _FOR_PROGRAMS[form](comparison, county_language)
+    with in_user_language():
+        return _FOR_PEOPLE[form](comparison)
+
+
+def _corrections_report(corrections: CountyCorrections, form: str, county_language: str) -> str:
+    if form == "json":
+        return corrections_json(corrections, county_language)
+    with in_user_language():
+        return _CORRECTIONS_FOR_PEOPLE[form](corrections)
 
 
 @click.command(context_settings={"ignore_unknown_options": False})
@@ -156,8 +171,6 @@ def diff(
         raise click.UsageError(
             _("--names prints only to your screen: not in a pipeline, a report, a file or another format")
         )
-    # Programs read the other formats.
-    language = in_user_language() if form in ("text", "markdown", "html") else use_language(None)
     if action in ("install", "uninstall"):
         _set_driver(root, action)
     elif action == "textconv":
@@ -172,14 +185,12 @@ def diff(
                 )
             )
         corrections = _corrections(root, names)
-        with language:
-            write_report(_CORRECTION_FORMATS[form](corrections), output)
+        write_report(_corrections_report(corrections, form, staff_language(root)), output)
     elif form not in _FORMATS:
         raise click.UsageError(_("The csv format requires --corrections"))
     else:
         comparison = _compare(root, names, periods, shows_names=shows_names)
-        with language:
-            write_report(_FORMATS[form](comparison), output)
+        write_report(_comparison_report(comparison, form, staff_language(root)), output)
         if form == "text" and len(names) > 1 and all(map(DAY.fullmatch, names[:2])):
             days = " ".join(names[:2])
             warn(

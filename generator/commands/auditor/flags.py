@@ -120,10 +120,11 @@ def flags(
     elif form == "text":
         write_report_parts(report.text(), output)
     else:
-        # A spreadsheet knows UTF-8 only by this mark.
-        write_parts(
-            report.json() if form == "json" else chain("\ufeff" if output else "", report.csv()), output
-        )
+        if form == "json":
+            write_parts(report.json(), output)
+        else:
+            # A spreadsheet knows UTF-8 only by this mark.
+            write_report_parts(chain("\ufeff" if output else "", report.csv()), output)
         for note in report.notes():
             warn(note)
     if found.failures:

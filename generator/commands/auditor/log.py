@@ -12,6 +12,7 @@ from generator.commands.common_options import output_option, root_option, write_
 from generator.commands.terminal import warn
 from generator.compare.row_history.asked_rows import UnknownRowError
 from generator.compare.row_history.row_log import asked_row_log
+from generator.compare.row_history.row_log_json import log_as_dict
 from generator.compare.row_history.row_log_text import row_log_lines
 from generator.core.language import N_, for_user, in_user_language
 from generator.core.language.report_lines import one_line
@@ -39,14 +40,14 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
     path = Path(names[0]).resolve()
     if path.parent != root and root in path.parents and os.path.exists(path):  # noqa: PTH110 (any words)
         names = (path.relative_to(root).as_posix(), *names[1:])
+    config, county = load_county(root)
     try:
-        found = asked_row_log(" ".join(names), *load_county(root), copied_histories(root))
+        found = asked_row_log(" ".join(names), config, county, copied_histories(root))
     except UnknownRowError as unknown:
         warn(str(unknown))
         raise SystemExit(2) from None
     if form == "json":
-        values = {"rows": found, "changes": found.changes, "notes": found.notes}
-        lines = [json.dumps(values, ensure_ascii=False, indent=1)]
+        lines = [json.dumps(log_as_dict(found, config), ensure_ascii=False, indent=1)]
     else:
         with in_user_language():
             lines = [one_line(for_user(line)) for line in row_log_lines(found)]

@@ -13,6 +13,7 @@ import click
 
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import TERMINAL
+from generator.core.config.staff_language import staff_language
 from generator.core.language import N_, _
 from generator.core.system.verbose import is_verbose
 from generator.publish.http_client import is_web_address
@@ -88,6 +89,6 @@ def verify(
     notes_head = is_verbose() or form == "json"
     options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
     result = verify_county(root, options, effective_date(None, None))
-    print_verification(result, TERMINAL, form)
+    print_verification(result, TERMINAL, form, staff_language(root))
     if any(finding.is_error for finding in result.findings):
         raise SystemExit(1)

@@ -15,7 +15,15 @@ from generator.commands.clerk.attach_invoices import attach_proposed, read_store
 from generator.commands.common_options import as_of_option, effective_date, root_option
 from generator.commands.terminal import say, warn
 from generator.core.config.county_config import CountyConfig, load_config
-from generator.core.language import N_, _, ngettext, stored_word, translate_message
+from generator.core.language import (
+    N_,
+    _,
+    join_texts,
+    ngettext,
+    stored_word,
+    translate_message,
+    translate_term,
+)
 from generator.core.language.languages import ENGLISH
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
@@ -419,7 +427,8 @@ def _receipt_line(config: CountyConfig, reference: ReceiptReference) -> str:
     elif not reference.stored.kind:
         state = _(" (image not in the receipt store)")
     caption, digest = reference.receipt.caption, reference.receipt.sha256
-    return f"{reference.village.name} {title} {reference.stem} {where} {caption} {digest}{state}"
+    words = (reference.village.name, translate_term(title), reference.stem, where, caption, digest)
+    return join_texts(" ", words) + state
 
 
 def _print_unused(config: CountyConfig, county: County) -> None:

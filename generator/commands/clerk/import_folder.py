@@ -79,13 +79,14 @@ class FolderReport:
     readings: list[Reading] = field(default_factory=list)
     # The names that the printed report must hide.
     hidden_names: set[str] = field(default_factory=set)
+    county_language: str = ""
 
     def add(self, report: ImportReport, files: Sequence[str] = ()) -> None:
         """Take in the report of one village, which is about ``files``."""
         self._count_files(report, files)
         self.hidden_names |= names_in_titles(report)
         if self.facts:
-            for key, entries in report_facts(report).items():
+            for key, entries in report_facts(report, self.county_language).items():
                 self.facts[key] += entries
             self.findings += report_findings(report)
         self._add_findings(report)

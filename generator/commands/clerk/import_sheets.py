@@ -375,7 +375,7 @@ def import_sheets(
     unused.note(report)
     report.findings += unused.findings()
     add_readings(report, config, day)
-    text = _render_report(report, form, is_dry=dry_run)
+    text = _render_report(report, form, config.settings.language, is_dry=dry_run)
     write_report(without_names(text, names_in_titles(report)), output)
     for note in notes:
         (warn if form != "text" else say)(note)
@@ -399,7 +399,8 @@ def _import_folders(
     form: str,
     output: Path | None,
 ) -> None:
-    summary = FolderReport({} if form == "text" else report_facts(ImportReport()))
+    facts = {} if form == "text" else report_facts(ImportReport())
+    summary = FolderReport(facts, county_language=run.config.settings.language)
     unused = _unused_options(run)
     for batch, report in import_folder(
         folder_files(named_paths, files), unread_in(named_paths, files), run, summary
@@ -417,9 +418,9 @@ def _import_folders(
         raise SystemExit(1)
 
 
-def _render_report(report: ImportReport, form: str, *, is_dry: bool) -> str:
+def _render_report(report: ImportReport, form: str, county_language: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
-    json_report = report_facts(report) if form == "json" else {}
+    json_report = report_facts(report, county_language) if form == "json" else {}
     with in_user_language():
         lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
     return _rendered(json_report, report_findings(report), lines, form)

@@ -15,8 +15,9 @@ import click
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig, load_config
-from generator.core.language import N_, _, ngettext, pgettext, translate_term
+from generator.core.language import N_, _, for_user, ngettext, pgettext, translate_term
 from generator.core.values.item import DisclosureItem
+from generator.core.values.names import names_in
 
 
 @click.command()
@@ -34,7 +35,8 @@ def items(root: Path, form: str) -> None:
     all_items = (*config.catalogue.latest(), config.catalogue.register)
     entries = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
     if form == "json":
-        say(json.dumps(entries, ensure_ascii=False, indent=1))
+        named = [_named(entry, config.settings.language) for entry in entries]
+        say(json.dumps(named, ensure_ascii=False, indent=1))
         return
     for entry in entries:
         rows = _(", ").join(map(str, entry["institutions"]))
@@ -52,6 +54,15 @@ def items(root: Path, form: str) -> None:
             count=len(config.catalogue.latest())
         )
     )
+
+
+def _named(entry: dict[str, Any], county_language: str) -> dict[str, Any]:
+    """Return an item's description with its title and its columns as the county names them."""
+    names = names_in(county_language)
+    if not names.is_english:
+        return entry
+    privacy = dict(zip(names.columns(entry["privacy"]), entry["privacy"].values(), strict=True))
+    return entry | {"title": for_user(translate_term(entry["title"])), "privacy": privacy}
 
 
 # This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
+from functools import partial
 from itertools import pairwise
 
 from generator.check.reports.report_html import render_report
@@ -16,8 +17,11 @@ from generator.compare.corrections.worded_corrections import (
     joined_entries,
     worded_entries,
 )
-from generator.core.language import _, ngettext, pgettext
+from generator.core.language import _, for_user, join_texts, ngettext, pgettext
+from generator.core.language.json_wording import worded_json
+from generator.core.language.languages import ENGLISH
 from generator.core.language.report_lines import report_text
+from generator.core.values.names import readers_language
 from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.read.formats.csv_text import format_csv
 
@@ -57,7 +61,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             ),
             *(
                 _("Reason"),
-                _("Submit"),
+                _commit_heading(),
                 _("First publication"),
                 _("Published and changed within the period"),
                 _("What changed"),
@@ -80,7 +84,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             entry.commit,
             entry.published,
             _("Yes") if entry.is_new else "",
-            "\n".join(entry.rows),
+            join_texts("\n", entry.rows),
             entry.path,
             entry.author,
         )
@@ -88,18 +92,32 @@ def corrections_csv(found: CountyCorrections) -> str:
             [
                 _category(entry),
                 "" if entry.is_unknown else f"{entry.money:.2f}",
-                *map(spreadsheet_text, (*cells, *more)),
+                *map(_cell, (*cells, *more)),
             ]
         )
     for record in found.new:
         new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
-        rows.append([_("Newly published"), "", *map(spreadsheet_text, new_record)])
+        rows.append([_("Newly published"), "", *map(_cell, new_record)])
     # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
     return "\ufeff" + format_csv(rows, "\r\n")
 
 
-def corrections_json(found: CountyCorrections) -> str:
+def _commit_heading() -> str:
+    """Return the heading of a commit's id. Its Chinese text is also that of the desk's button "Submit"."""
+    return "Commit" if readers_language() == ENGLISH else _("Submit")
+
+
+def _cell(text: str) -> str:
+    return spreadsheet_text(for_user(text))
+
+
+def corrections_json(found: CountyCorrections, county_language: str = "") -> str:
     """Return the report as JSON."""
+    report = worded_json(partial(_report_values, found), county_language)
+    return json.dumps(report, ensure_ascii=False, indent=1) + "\n"
+
+
+def _report_values(found: CountyCorrections) -> dict[str, object]:
     corrections = [
         {
             **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
@@ -124,8 +142,7 @@ def corrections_json(found: CountyCorrections) -> str:
         for record in found.new
     ]
     span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
-    report = {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
-    return json.dumps(report, ensure_ascii=False, indent=1) + "\n"
+    return {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
 
 
 def corrections_html(found: CountyCorrections) -> str:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from generator.compare.changes.rows.table_diff import RowChange, TableDiff
 from generator.compare.changes.rows.text_table import Row, TextTable
+from generator.compare.diff.table_names import TableNames
 from generator.read.formats.cells.damaged_text import harmless
 from generator.read.formats.csv_text import format_csv
 
@@ -17,19 +18,20 @@ SKIPPED = "..."
 SCHEMA = "!"
 
 
-def highlight(difference: TableDiff, after: TextTable) -> str:
+def highlight(difference: TableDiff, after: TextTable, names: TableNames | None = None) -> str:
     """Return ``difference`` as CSV, with "..." in place of unchanged rows.
 
-    ``after`` is the later version, which supplies the cells of added columns.
+    ``after`` is the later version, which supplies the cells of added columns. Without ``names``, columns
+    and choices are named as in the schema.
     """
     written: list[Sequence[str]] = []
     columns = difference.columns
-    tags = tuple(_tag(name, difference) for name in columns.names)
+    tags = tuple(_tag(name, difference, names) for name in columns.names)
     if any(tags):
         written.append((SCHEMA, *tags))
-    written.append((HEADER, *map(harmless, columns.names)))
+    written.append((HEADER, *map(harmless, names.headings if names else columns.names)))
     last = 1
-    for line, cells in _rows(difference, after):
+    for line, cells in _rows(difference, after, names):
         if line > last + 1:
             written.append([SKIPPED] * (len(columns.names) + 1))
         # Neutralise spreadsheet formulas: an old version may contain cells that validation would reject.
@@ -44,14 +46,17 @@ def _end(after: TextTable) -> int:
     return after.lines[-1] if len(after) else 1
 
 
-def _tag(name: str, difference: TableDiff) -> str:
+def _tag(name: str, difference: TableDiff, names: TableNames | None) -> str:
     columns = difference.columns
     if name in columns.added:
         return ADDED
     if name in columns.removed:
         return REMOVED
     renamed = {_current_name(pair, difference): pair[0] for pair in columns.renamed}
-    return f"({renamed[name]})" if name in renamed else ""
+    if name not in renamed:
+        return ""
+    former = names.names.column(renamed[name]) if names else renamed[name]
+    return f"({former})"
 
 
 def _current_name(pair: tuple[str, str], difference: TableDiff) -> str:
@@ -60,36 +65,44 @@ def _current_name(pair: tuple[str, str], difference: TableDiff) -> str:
     return next(name for name in names if name in pair) if set(pair) & set(names) else pair[1]
 
 
-def _rows(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, Row]]:
+def _rows(difference: TableDiff, after: TextTable, names: TableNames | None) -> Iterator[tuple[int, Row]]:
     """Yield the output rows in order, each with the line of the later version at which it belongs."""
     rows: list[tuple[int, int, Row]] = []
     for removed in difference.removed:
-        rows.append((removed.line, 0, (REMOVED, *removed.cells)))
+        rows.append((removed.line, 0, (REMOVED, *_named(removed.cells, names))))
     for row in difference.changed:
-        rows.append((row.after.line, 1, _changed(row, difference.columns.names)))
+        rows.append((row.after.line, 1, _changed(row, difference.columns.names, names)))
     for new in difference.added:
-        rows.append((new.line, 1, (ADDED, *new.cells)))
-    rows.extend(_filled(difference, after))
+        rows.append((new.line, 1, (ADDED, *_named(new.cells, names))))
+    for line, cells in _filled(difference, after):
+        rows.append((line, 1, (FILLED, *_named(cells, names))))
     rows.sort(key=lambda entry: entry[:2])
     for line, _order, cells in rows:
         yield line, cells
 
 
-def _changed(row: RowChange, names: Sequence[str]) -> Row:
+def _named(cells: Sequence[str], names: TableNames | None) -> Sequence[str]:
+    return names.cells(cells) if names else cells
+
+
+def _changed(row: RowChange, columns: Sequence[str], names: TableNames | None) -> Row:
     former = {cell.column: cell.before for cell in row.cells}
-    everything = (*row.after.cells, *former.values())
+    if names:
+        former = {column: names.cell(row.after.cells, column, text) for column, text in former.items()}
+    current = _named(row.after.cells, names)
+    everything = (*current, *former.values())
     arrow = "->"
     while any(arrow in cell for cell in everything):
         arrow = f"-{arrow}"
     cells = (
         f"{former[name]}{arrow}{cell}" if name in former else cell
-        for name, cell in zip(names, row.after.cells, strict=True)
+        for name, cell in zip(columns, current, strict=True)
     )
     return (arrow, *cells)
 
 
-def _filled(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, int, Row]]:
-    """Yield the rows whose only change is the cells of an added column."""
+def _filled(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, Row]]:
+    """Yield the line and the cells of each row whose only change is the cells of an added column."""
     columns = difference.columns
     if not columns.added:
         return
@@ -97,4 +110,4 @@ def _filled(difference: TableDiff, after: TextTable) -> Iterator[tuple[int, int,
     indexes = columns.positions[1]
     for cells, line in zip(after.rows(), after.lines, strict=True):
         if line not in written:
-            yield line, 1, (FILLED, *(cells[index] if index is not None else "" for index in indexes))
+            yield line, tuple(cells[index] if index is not None else "" for index in indexes)

@@ -11,7 +11,7 @@ from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.diff.compare_snapshots import FileDiff, SnapshotDiff
 from generator.compare.diff.diff_phrases import column_lines, refusal_text, renumbered_lines, row_label
 from generator.compare.diff.diff_text import file_notes, file_status, summary_lines, table_summary
-from generator.core.language import _, translate_term
+from generator.core.language import _, glossed, translate_term
 
 
 class _RowView(NamedTuple):
@@ -83,9 +83,10 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
         _RowView(style, row_label(row, table.difference, table.schema), [cells[index] for index in used])
         for (row, style, _changed), cells in zip(rows, grid, strict=True)
     ]
-    return _TableView(translate_term(table.part), lines, [names[index] for index in used], views)
+    columns = [translate_term(names[index], "1") for index in used]
+    return _TableView(translate_term(table.part), lines, columns, views)
 
 
 def _cells(row: RowAt, changed: Sequence[CellChange], names: Sequence[str]) -> list[tuple[str | None, str]]:
-    changes = {cell.column: (cell.before, cell.after) for cell in changed}
-    return [changes.get(name, (None, row.cells[index])) for index, name in enumerate(names)]
+    changes = {cell.column: (glossed(cell.before), glossed(cell.after)) for cell in changed}
+    return [changes.get(name, (None, glossed(row.cells[index]))) for index, name in enumerate(names)]

@@ -15,7 +15,7 @@ from generator.compare.diff.diff_phrases import (
     row_label,
 )
 from generator.compare.diff.diff_text import file_notes, file_status, summary_lines, table_summary
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, glossed, ngettext, translate_term
 
 # A bot uses this marker to find the comment that it posted earlier on the merge request.
 MARKER = "<!-- cunwu-diff -->"
@@ -87,7 +87,7 @@ def _rows(table: TableChange) -> Iterator[str]:
     for change in manual.changed:
         label = row_label(change.after, difference, table.schema)
         for cell in change.cells:
-            cells = (label, cell.column, cell.before, cell.after)
+            cells = (label, translate_term(cell.column, "1"), glossed(cell.before), glossed(cell.after))
             yield f"| {' | '.join(map(quoted, cells))} |"
     for row in manual.added:
         label = row_label(row, difference, table.schema)

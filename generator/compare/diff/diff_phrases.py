@@ -79,11 +79,11 @@ def filled_cells(row: RowAt, difference: TableDiff) -> str:
 def column_lines(columns: ColumnMatch) -> Iterator[str]:
     """Yield one line for each added, removed or renamed column."""
     for name in columns.added:
-        yield _("Column “{column}” added").format(column=name)
+        yield _("Column “{column}” added").format(column=translate_term(name, "1"))
     for name in columns.removed:
-        yield _("Column “{column}” removed").format(column=name)
+        yield _("Column “{column}” removed").format(column=translate_term(name, "1"))
     for old, new in columns.renamed:
-        yield _("Column “{old}” renamed “{new}”").format(old=old, new=new)
+        yield _("Column “{old}” renamed “{new}”").format(old=glossed(old), new=glossed(new))
 
 
 def renumbered_lines(cells: Iterable[CellChange]) -> Iterator[str]:

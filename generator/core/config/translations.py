@@ -84,12 +84,17 @@ def load_language(root: Path, code: str) -> Language:
     return _read(code, root, tuple((path, path.stat().st_mtime_ns, path.stat().st_size) for path in paths))
 
 
-def load_user_language(root: Path, code: str) -> Language:
-    """Return the language that a user asks for; raises HaltError if there is none."""
+def load_user_language(root: Path, code: str, county_language: str) -> Language:
+    """Return the language that a user asks for in a county; raises HaltError if there is none."""
     if not any(path.is_file() for path in _paths(root, code)):
         # In English, since whoever asks for a language may read no Chinese.
         raise HaltError(f"No such language: {code} (--lang, {ASKED}: en, {SOURCE}, zh-Hant)")
-    return load_language(root, code)
+    language = load_language(root, code)
+    if code == county_language == ENGLISH:
+        from generator.core.config.english_facts import english_fact
+
+        return replace(language, name_fact=english_fact)
+    return language
 
 
 def in_english(text: str) -> str:

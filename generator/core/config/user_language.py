@@ -14,7 +14,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator.core.config.staff_language import is_checkout_sample, staff_language
+from generator.core.config.staff_language import SETTINGS, is_checkout_sample, staff_language
 from generator.core.language.languages import ASKED, ENGLISH, SOURCE, SOURCE_CODES
 from generator.core.language.system_language import is_system_chinese
 from generator.core.language.translate import terminal_language, user_reads
@@ -43,7 +43,10 @@ class LanguageChoice:
             return nullcontext()
         from generator.core.config.translations import load_user_language
 
-        return user_reads(load_user_language(root, self.code), is_from_locale=not self.stated)
+        # A server's hooks run outside the county's folder, and state the county's language themselves.
+        county_language = staff_language(root) if (root / SETTINGS).is_file() else self.stated
+        language = load_user_language(root, self.code, county_language)
+        return user_reads(language, is_from_locale=not self.stated)
 
 
 def choice_in_county(root: Path, asked: str = "") -> LanguageChoice:

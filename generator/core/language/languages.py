@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 # Simplified Chinese: the language of stored text, and the one that counties translate from.
@@ -46,6 +46,9 @@ class Language:
     ``code`` is a BCP 47 tag and ``name`` the native name. ``messages`` are the program's, ``terms`` those of
     schemas and settings. ``plurals`` holds the plural forms; ``plural_of`` gives the form's index for 0 to
     399, and repeats modulo 200 above that.
+
+    ``name_fact`` is set only for a reader of the language in which the county keeps its files. It takes a
+    message's placeholder and its value, and returns the value as those files spell it.
     """
 
     code: str
@@ -55,6 +58,7 @@ class Language:
     plurals: Mapping[str, tuple[str, ...]] = field(default_factory=dict, repr=False)
     plural_of: tuple[int, ...] = field(default=(0,), repr=False)
     is_rtl: bool = False
+    name_fact: Callable[[str, str], str] | None = field(default=None, repr=False)
 
     def say(self, message: str) -> str:
         """Return ``message`` in this language, or unchanged if it has no translation."""

@@ -131,13 +131,27 @@ def lazy_term(term: str) -> FormattedMessage:
 
 
 def glossed(text: str) -> str:
-    """Return a word of a file; in a report in the user's language, a term with its meaning: 现金 (Cash)."""
-    if user_language() is None or _language.get() is not user_language():
+    """Return a word of a file; in a report in the user's language, a term with its meaning: 现金 (Cash).
+
+    If the county's files are in that language too, a term has its name alone.
+    """
+    language = user_language()
+    if language is None or _language.get() is not language:
         return text
+    if language.name_fact is not None:
+        return _named(language.name_fact, "choice", text)
     if isinstance(text, JoinedMessage):
         return translate_message(text.mark).join(format(glossed(part)) for part in text.parts)
     meaning = text if isinstance(text, LazyText) else translate_term(text)
     return text if meaning == text else f"{text} ({meaning})"
+
+
+def _named(name_fact: Callable[[str, str], str], placeholder: str, text: str) -> str:
+    """Return the value of a ``placeholder`` as the county's files spell it. A message is left as it is."""
+    if type(text) is JoinedMessage:
+        parts = [_named(name_fact, placeholder, part) for part in text.parts]
+        return JoinedMessage(text.mark, parts, str(text))
+    return text if isinstance(text, LazyText) else name_fact(placeholder, text)
 
 
 def desk_term(name: str) -> str:
@@ -437,6 +451,17 @@ def _is_known_term(text: str) -> bool:
     return language is not None and text in language.terms
 
 
+def _spelt(message: str, placeholder: str, text: str) -> str:
+    """Return the value of a message's placeholder, with columns and choices as the reader must write them."""
+    if placeholder in _TERM_FACTS:
+        return text
+    language = _language.get()
+    if language is not None and language.name_fact is not None:
+        return _named(language.name_fact, placeholder, text)
+    # A command is there to be copied.
+    return glossed(text) if placeholder in _SPELT_FACTS and "--" not in message else text
+
+
 def _reworded(fact: object, *, guesses_terms: bool) -> object:
     if isinstance(fact, SubstitutedMessage) and _language.get() is None:
         fact = str(fact)
@@ -444,11 +469,9 @@ def _reworded(fact: object, *, guesses_terms: bool) -> object:
         # A message can have the same Chinese text as a term: the column 日期 is "Date", and not "a date".
         if fact.message == _TERM and _is_known_term(str(fact)):
             return translate_term(str(fact))
-        # A command is there to be copied.
-        spelt = () if "--" in fact.message else _SPELT_FACTS
         facts = {}
         for name, value in fact.facts.items():
-            shown = glossed(value) if name in spelt and isinstance(value, str) else value
+            shown = _spelt(fact.message, name, value) if isinstance(value, str) else value
             facts[name] = _reworded(shown, guesses_terms=guesses_terms or name in _TERM_FACTS)
         number = getattr(fact.message, "number", None)
         message = str(fact.message)

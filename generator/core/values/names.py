@@ -16,6 +16,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
 from generator.core.language.languages import ENGLISH
+from generator.core.language.translate import user_language
 from generator.core.values.english_names import (
     choice_in_english,
     english_columns,
@@ -52,6 +53,10 @@ class Names:
     def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
         """Return a row whose ``texts`` are in the order of ``columns``, with its choices named."""
         return list(texts)
+
+    def record(self, cells: Mapping[str, str]) -> dict[str, str]:
+        """Return a row that has its ``cells`` by column, with its columns and choices named."""
+        return dict(zip(self.columns(cells), self.cells(list(cells), cells.values()), strict=True))
 
 
 class _EnglishNames(Names):
@@ -136,6 +141,12 @@ def _choices_of(field: Field) -> set[str]:
     if field.role == "post":
         words.update(STATUTORY_POSTS)
     return words
+
+
+def readers_language() -> str:
+    """Return the argument of ``names_in`` for a report that a person reads."""
+    language = user_language()
+    return language.code if language else ""
 
 
 def _english_choices(field: Field) -> dict[str, str]:

@@ -15,7 +15,7 @@ import flask
 from flask import Blueprint, Flask, abort, g, redirect, request
 from werkzeug.wrappers import Response
 
-from generator.core.config.translations import load_language
+from generator.core.config.translations import load_user_language
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.language.translate import for_user, reader_reads, user_language
 from generator.desk.web.app_context import current_context
@@ -68,7 +68,7 @@ def _enter_language() -> None:
     code = request.cookies.get(_COOKIE, "")
     if code not in _offered_codes():
         code = _county_code()
-    language = None if code == SOURCE else load_language(current_context().root, code)
+    language = None if code == SOURCE else load_user_language(current_context().root, code, _county_code())
     g.language_scope = ExitStack()
     g.language_scope.enter_context(reader_reads(language))
 

@@ -14,7 +14,8 @@ from generator.core.config.county_config import CountyConfig, printable
 from generator.core.language import _
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import Finding, Place
-from generator.core.values.item import DisclosureItem
+from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.values.names import Names, names_in
 from generator.core.values.period import Period, read_stem
 from generator.core.values.village import Village
 from generator.importer.account.source_lines import OPEN, SourceLine
@@ -57,13 +58,20 @@ from generator.importer.staging.register_entry import (
     register_path,
 )
 from generator.importer.write.masked_wording import masked_finding
-from generator.read.documents.document_yaml import field_name, given_name, rows_of, with_round_of_file
+from generator.read.documents.document_keys import is_english_name
+from generator.read.documents.document_yaml import (
+    field_name,
+    given_name,
+    named_field,
+    rows_of,
+    with_round_of_file,
+)
 from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_stem
 from generator.read.formats.office.text_blocks import Block
 from generator.read.grids.cell_findings import CellFinding
 
-_NONE = "无"
+_NONE = ("无", "none")
 
 
 @dataclass(frozen=True, slots=True)
@@ -292,14 +300,33 @@ def _recognise(source: _Source) -> RecognisedDocument:
 def _read_overrides(source: _Source, options: ImportOptions) -> _Overrides:
     """Return the clerk's --set options; raises _RefusedError for a field that the item does not have."""
     item = source.item
-    given = options.confirmed.constants
-    dropped = [key for key, text in given.items() if text == _NONE and _row_prefix(item, key)]
+    given = {_in_schema_names(item, key): text for key, text in options.confirmed.constants.items()}
+    dropped = [key for key, text in given.items() if text.lower() in _NONE and _row_prefix(item, key)]
     values = {key: text for key, text in given.items() if key not in dropped}
     for key in values:
         if _form_name(item, key) is None:
             names = _(", ").join([*(column.name for column in item.schema.fields), *item.parts])
             raise _refusal("document-field-unknown", source.file, item=item.title, name=key, names=names)
     return _Overrides(values, dropped)
+
+
+def _in_schema_names(item: DisclosureItem, key: str) -> str:
+    """Return a key of --set with the English name of its list or column replaced by the schema's."""
+    first, *rest = key.split(".")
+    if not rest and (name := _column_called(first, item.schema)):
+        return name
+    list_name = next((name for name in item.parts if is_english_name(first, name, item.schema)), first)
+    if rest and list_name in item.parts:
+        rest[-1] = _column_called(rest[-1], item.parts[list_name]) or rest[-1]
+    return ".".join((list_name, *rest))
+
+
+def _column_called(key: str, schema: TableSchema) -> str:
+    """Return the column whose name or English name is ``key``, or ""."""
+    names = [column.name for column in schema.fields]
+    if key in names:
+        return key
+    return next((name for name in names if is_english_name(key, name, schema)), "")
 
 
 def _filed_stem(source: _Source) -> str:
@@ -336,7 +363,8 @@ def _mask_and_check(
         if text != draft.fields[name]
     ]
     table.findings = list(map(_with_cli_field_name, table.findings))
-    table.findings = list(_with_absent_lists(source.item, final.fields, table.findings))
+    names = names_in(run.config.settings.language)
+    table.findings = list(_with_absent_lists(source.item, final.fields, table.findings, names))
     if source.record:
         table.findings += map(CellFinding, source.record.findings)
     return table, dict(final.fields)
@@ -364,7 +392,7 @@ def _row_prefix(item: DisclosureItem, key: str) -> str:
 
 
 def _with_absent_lists(
-    item: DisclosureItem, fields: Mapping[str, str], findings: Sequence[CellFinding]
+    item: DisclosureItem, fields: Mapping[str, str], findings: Sequence[CellFinding], names: Names
 ) -> Iterator[CellFinding]:
     """Yield the findings; where a total fails for lack of its list, say how to supply that."""
     absent = {list_name: schema for list_name, schema in item.parts.items() if not rows_of(fields, list_name)}
@@ -377,9 +405,9 @@ def _with_absent_lists(
             yield cell_finding
         elif list_name not in reported:
             reported.add(list_name)
-            options = " ".join(
-                f"--set {list_name}.1.{c.name}=…" for c in absent[list_name].fields if c.is_required
-            )
+            required = (column.name for column in absent[list_name].fields if column.is_required)
+            keys = (named_field(f"{list_name}.1.{name}", names) for name in required)
+            options = " ".join(f"--set {key}=…" for key in keys)
             finding = Finding.of(
                 "document-list-absent", cell_finding.finding.place, part=list_name, options=options
             )

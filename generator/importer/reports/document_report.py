@@ -12,9 +12,10 @@ from collections.abc import Iterator, Sequence
 
 from generator.check.reports.reading_text import reading_lines
 from generator.core.language import N_, _, join_texts, ngettext, translate_message, translate_term
+from generator.core.values.names import names_in, readers_language
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator.importer.import_results import ImportedDocument, ImportedTable
-from generator.read.documents.document_yaml import given_name, rows_of
+from generator.read.documents.document_yaml import given_name, named_field, rows_of
 
 _STATES = {
     "new": N_("wrote {path}"),
@@ -41,31 +42,47 @@ def identity_facts(table: ImportedTable) -> dict[str, object]:
     }
 
 
-def document_facts(document: ImportedDocument) -> dict[str, object]:
+def document_facts(document: ImportedDocument, language: str) -> dict[str, object]:
     """Return what ``--format json`` says of a document; the lines of its text are never quoted."""
     table, draft = document.table, document.table.draft
+    names = names_in(language)
     return {
         "file": table.file,
         "sheet": draft.sheet,
         **identity_facts(table),
         "register": table.register,
-        "fields": _printable_fields(document),
+        "fields": _printable_fields(document, language),
         "account": [
-            {"line": line.number, "fate": line.disposition, "fields": list(line.fields), "why": line.why}
+            {
+                "line": line.number,
+                "fate": line.disposition,
+                "fields": [named_field(name, names) for name in line.fields],
+                "why": line.why,
+            }
             for line in document.lines
         ],
     }
 
 
-def _printable_fields(document: ImportedDocument) -> dict[str, str]:
+def _printable_fields(document: ImportedDocument, language: str) -> dict[str, str]:
     """Return the fields by the names that --set takes; none if something personal was found in them."""
     if document.table.hidden:
         return {}
-    return {given_name(name): text for name, text in document.fields.items()}
+    item = document.table.draft.item
+    names_by_list = {name: names_in(language, schema) for name, schema in item.parts.items()}
+    head_names = names_in(language, item.schema)
+    fields = {}
+    for name, text in document.fields.items():
+        *place, column = name.split(".")
+        names = names_by_list.get(place[0], head_names) if place else head_names
+        fields[named_field(given_name(name), names)] = names.cell(column, text)
+    return fields
 
 
 def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> Iterator[str]:
     """Yield the outcome of each document, what was read, and what became of the lines of its text."""
+    language = readers_language()
+    names = names_in(language)
     for document in documents:
         table, draft = document.table, document.table.draft
         text = translate_message((_DRY_STATES if is_dry else _STATES)[table.state]).format(
@@ -75,7 +92,7 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         yield _("{title}: {text}").format(title=title, text=text)
         if table.reading:
             yield from ("  " + line for line in reading_lines(table.reading))
-        for name, text in _printable_fields(document).items():
+        for name, text in _printable_fields(document, language).items():
             if "." not in name:
                 words = " ".join(text.split())
                 cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
@@ -83,22 +100,26 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         for list_name in draft.item.parts:
             if count := len(rows_of(document.fields, list_name)):
                 yield "  " + _("{title}: {text}").format(
-                    title=list_name, text=ngettext("{count} row", "{count} rows", count).format(count=count)
+                    title=names.column(list_name),
+                    text=ngettext("{count} row", "{count} rows", count).format(count=count),
                 )
         missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
         if missing:
-            options = " ".join(f"--set {name}=…" for name in missing[:_MAX_MISSING_LISTED])
+            options = " ".join(
+                f"--set {named_field(name, names)}=…" for name in missing[:_MAX_MISSING_LISTED]
+            )
             yield "  " + _("Fill in the missing or uncertain fields with: {options}").format(options=options)
         elif document.lines and table.state != "same" and (lead := draft.item.schema.name_of("lead")):
             yield "  " + _("Compare with the original; to change a field: {options}").format(
-                options=f"--set {lead}=…" + ("" if is_dry or not table.is_sound else " --replace")
+                options=f"--set {names.column(lead)}=…"
+                + ("" if is_dry or not table.is_sound else " --replace")
             )
         twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
         for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
                 'If no counts were recorded for “{part}”, leave it empty with --set "{part}=无"; '
                 'drop one row with --set "{part}.2=无"'
-            ).format(part=list_name)
+            ).format(part=names.column(list_name))
         dispositions = Counter(line.disposition for line in document.lines)
         counts = {
             disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)

@@ -13,10 +13,11 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from functools import partial
 from string import ascii_uppercase
 from typing import Any
 
-from generator.check.reports.finding_json import finding_as_dict
+from generator.check.reports.finding_json import named_finding
 from generator.check.reports.finding_text import SHOWN_ALIKE, finding_lines
 from generator.core.language import (
     N_,
@@ -29,8 +30,10 @@ from generator.core.language import (
     translate_term,
 )
 from generator.core.language.counts import finding_counts
+from generator.core.language.json_wording import worded_json
 from generator.core.values.finding import Finding
-from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan
+from generator.core.values.names import names_in, readers_language
+from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator.importer.reports.document_report import (
     document_facts,
@@ -41,6 +44,7 @@ from generator.importer.reports.import_readings import read_back_lines
 from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
+from generator.read.documents.document_yaml import named_field
 from generator.read.formats.decode_text import NAMES
 from generator.read.grids.cell_findings import CellFinding, without_answered
 
@@ -48,12 +52,17 @@ _MAX_ROWS_LISTED = 10
 _FORMS = {"picture": N_("picture"), **NAMES}
 
 
-def report_facts(report: ImportReport) -> dict[str, object]:
-    """Return what ``--format json`` prints."""
+def report_facts(report: ImportReport, language: str = "") -> dict[str, object]:
+    """Return what ``--format json`` prints in a county with this ``language``."""
+    return worded_json(partial(_report_values, report, language), language)
+
+
+def _report_values(report: ImportReport, language: str) -> dict[str, object]:
     return {
-        "rows": [row for imported in report.placed for row in imported.rows()],
+        "rows": [row for imported in report.placed for row in _named_rows(imported, language)],
         "findings": [
-            _finding_json(file, finding) for file, finding in report.in_own_cells(report.all_findings())
+            _finding_json(file, finding, language)
+            for file, finding in report.in_own_cells(report.all_findings())
         ],
         "skipped": [
             {
@@ -62,12 +71,12 @@ def report_facts(report: ImportReport) -> dict[str, object]:
                 "row": skipped.row,
                 "column": skipped.column,
                 "why": skipped.why,
-                "amounts": dict(skipped.amounts),
+                "amounts": names_in(language).record(dict(skipped.amounts)),
             }
             for file, skipped in report.skipped
         ],
         "files": [{"file": file, "form": form} for file, form in report.forms.items()],
-        "tables": [_table_json(imported) for imported in report.placed],
+        "tables": [_table_json(imported, language) for imported in report.placed],
         "nothing": [
             {
                 "file": empty.file,
@@ -81,25 +90,31 @@ def report_facts(report: ImportReport) -> dict[str, object]:
             for empty in report.nothing
         ],
         "filled": [
-            _finding_json(file, finding) | {"severity": "note"}
+            _finding_json(file, finding, language) | {"severity": "note"}
             for file, finding in report.in_own_cells(report.read_back())
         ],
-        "account": account_facts(report),
+        "account": account_facts(report, language),
         **following_facts(report),
-        "documents": [document_facts(document) for document in report.documents],
+        "documents": [document_facts(document, language) for document in report.documents],
     }
 
 
-def _finding_json(file: str, finding: CellFinding) -> dict[str, object]:
+def _named_rows(imported: ImportedTable, language: str) -> list[dict[str, str]]:
+    names = names_in(language, imported.draft.item.schema)
+    return [names.record(row) for row in imported.rows()]
+
+
+def _finding_json(file: str, finding: CellFinding, language: str) -> dict[str, object]:
+    values = named_finding(finding.finding, language)
     return {
         "file": file,
         "sheet": finding.sheet,
-        "cell": finding.cell,
-        **{key: value for key, value in finding_as_dict(finding.finding).items() if key != "file"},
+        "cell": named_field(finding.cell, names_in(language)),
+        **{key: value for key, value in values.items() if key != "file"},
     }
 
 
-def _table_json(imported: ImportedTable) -> dict[str, object]:
+def _table_json(imported: ImportedTable, language: str) -> dict[str, object]:
     draft = imported.draft
     changes = imported.target.difference
     return {
@@ -114,7 +129,7 @@ def _table_json(imported: ImportedTable) -> dict[str, object]:
         "register": imported.register,
         "registered": imported.is_registered,
         "register_proposed": proposed_line(imported.entry) if imported.entry else "",
-        **verdict_facts(imported),
+        **verdict_facts(imported, language),
     }
 
 
@@ -250,6 +265,9 @@ def report_findings(report: ImportReport) -> list[Finding]:
 
 
 def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
+    if cell and cell == finding.cell:
+        # In a document, the cell is the name of a field.
+        cell = named_field(cell, names_in(readers_language()))
     label = finding.sheet + " " + cell if finding.sheet or cell else ""
     return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
 
@@ -291,12 +309,13 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
     changes = imported.target.difference
     schema = imported.draft.item.schema
     names = [column.name for column in schema.fields]
+    choices = names_in(readers_language(), schema)
 
     def row_text(row: Row) -> str:
         keys = schema.primary_key or (names[0],)
         if imported.draft.item.is_private:
             return join_texts(NP_("clauses", ", "), (row[names.index(key)] for key in keys))
-        return ",".join(row)
+        return ",".join(choices.cells(names, row))
 
     for sign, rows in (("+", changes.added), ("-", changes.removed)):
         yield from (f"  {sign} {row_text(row)}" for row in rows[:_MAX_ROWS_LISTED])
@@ -311,7 +330,7 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
         if imported.draft.item.is_private:
             yield "  ~ " + row_text(after) + _(": ") + join_texts(N_(", "), columns)
         else:
-            pairs = zip(titles, before, after, strict=True)
+            pairs = zip(titles, choices.cells(names, before), choices.cells(names, after), strict=True)
             yield "  ~ " + join_texts(
                 NP_("clauses", ", "), (f"{name} {old}→{new}" for name, old, new in pairs if old != new)
             )
@@ -381,28 +400,33 @@ def _changed_row_count(table: ImportedTable) -> int:
     return len(changes.added) + len(changes.changed) + len(changes.followed)
 
 
-def account_facts(report: ImportReport) -> list[dict[str, object]]:
+def account_facts(report: ImportReport, language: str = "") -> list[dict[str, object]]:
     """Return the disposition of every filled cell, in spans of one column."""
-    return [_span_json(file, span) for file, span in report.dispositions]
+    return [_span_json(file, span, language) for file, span in report.dispositions]
 
 
-def _span_json(file: str, span: CellSpan) -> dict[str, object]:
+def _span_json(file: str, span: CellSpan, language: str) -> dict[str, object]:
     place = {"file": file, "sheet": span.sheet, "cells": span.cells}
-    return place | {"count": span.count, "fate": span.disposition.value, "why": span.why}
+    why = span.why
+    if span.disposition is Disposition.TAKEN:
+        # The reason for an imported cell is the column that it went into.
+        why = names_in(language).column(why)
+    return place | {"count": span.count, "fate": span.disposition.value, "why": why}
 
 
-def verdict_facts(table: ImportedTable) -> dict[str, object]:
+def verdict_facts(table: ImportedTable, language: str = "") -> dict[str, object]:
     """Return whether a table is proved, by what, and its sums."""
     return {
         "proved": table.is_proved,
         "proved_by": [witness.value for witness in table.verdict.witnesses if table.is_proved],
-        "sums": [_sums_json(sums) for sums in table.verdict.tallies],
+        "sums": [_sums_json(sums, language) for sums in table.verdict.tallies],
         "read_back": list(read_back_lines(table)),
     }
 
 
-def _sums_json(sums: TableSums) -> dict[str, object]:
-    result: dict[str, object] = {"names": list(sums.names), "rows": sums.incomes + sums.expenses}
+def _sums_json(sums: TableSums, language: str) -> dict[str, object]:
+    names = [names_in(language).choice(name) for name in sums.names]
+    result: dict[str, object] = {"names": names, "rows": sums.incomes + sums.expenses}
     if sums.opening is None:
         result["total"] = _plain(sums.result)
     else:

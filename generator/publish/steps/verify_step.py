@@ -15,14 +15,16 @@ from generator.publish.verify.verify_county import (
 _MAX_LISTED = 50
 
 
-def print_verification(result: Verification, console: Console, form: str = "text") -> None:
-    """Print what was checked, the mismatches and the verdict."""
+def print_verification(
+    result: Verification, console: Console, form: str = "text", county_language: str = ""
+) -> None:
+    """Print what was checked, the mismatches and the verdict. JSON names columns as the county does."""
     findings = result.findings
     notes = [*result.notes, *result.skipped]
     if form == "json":
         report = {
             "told": list(map(for_user, notes)),
-            "findings": [printed_finding(finding) for finding in findings],
+            "findings": [printed_finding(finding, county_language) for finding in findings],
         }
         console.say(json.dumps(report, ensure_ascii=False, indent=1))
         return

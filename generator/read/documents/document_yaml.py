@@ -14,6 +14,7 @@ from dataclasses import dataclass
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
+from generator.core.values.names import Names
 from generator.read.documents.document_file import known_values, typed_document
 from generator.read.documents.document_keys import main_list
 from generator.read.documents.elections.stated_round import take_stated_round
@@ -54,6 +55,11 @@ def field_name(part: str, row: int, column: str) -> str:
 def given_name(name: str) -> str:
     """Return a form field's name for display, with rows counted from 1: "list.0.x" becomes "list.1.x"."""
     return ".".join(str(int(word) + 1) if word.isdecimal() else word for word in name.split("."))
+
+
+def named_field(name: str, names: Names) -> str:
+    """Return a field's name for --set, such as "list.1.x", with its list and its column in ``names``."""
+    return ".".join(map(names.column, name.split(".")))
 
 
 def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
