@@ -42,6 +42,7 @@ from generator.core.config.permissions import BANK_MARKS
 from generator.core.language import N_, _, for_user, in_user_language, translate_message
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
+from generator.core.values.names import names_in, readers_language
 from generator.importer.bank.take_statement import BroughtFile, take_statement
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import walk_county
@@ -82,12 +83,15 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
         if isinstance(error, WhichBookError):
             advice = _(" Give the book's name with --entity.")
         if isinstance(error, ColumnsError) and error.columns:
+            names = names_in(readers_language())
             advice = _(
                 "\nCurrent column mapping: {read}\nTo correct it, use --map HEADING=COLUMN; "
                 "the mapping is remembered. The columns are: {names}"
             ).format(
-                read=_(", ").join(f"{heading}={name}" for heading, name in error.columns.items()),
-                names=_(", ").join(COLUMN_NAMES),
+                read=_(", ").join(
+                    f"{heading}={names.column(name)}" for heading, name in error.columns.items()
+                ),
+                names=_(", ").join(names.columns(COLUMN_NAMES)),
             )
         warn(
             _("Nothing was changed: {problem}.").format(problem=for_user(str(error)).rstrip("。. ")) + advice

@@ -23,7 +23,9 @@ from generator.check.bank_marks.lines import (
 from generator.check.books.parties import is_ours
 from generator.check.books.village_books import Books
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.values.book_kinds import OwnerKind, owner_kind
+from generator.core.values.names import names_in
 from generator.importer.bank.clean_export import CleanExport
 from generator.subjects.finance.books import Book
 
@@ -89,7 +91,7 @@ def _given_key(books: Books, candidates: _Candidates, given: str) -> str:
     named = [
         key
         for key, (*_earlier, month) in candidates.items()
-        if month.book and given in (month.name, *_names_of(month.book))
+        if month.book and any(_is_called(name, given) for name in (key, month.name, *_names_of(month.book)))
     ]
     if len(named) > 1:
         raise _which_book(candidates, named)
@@ -98,6 +100,12 @@ def _given_key(books: Books, candidates: _Candidates, given: str) -> str:
         known = _(", ").join(candidates) or _("(none)")
         raise BankError(problem.format(village=books.village.name, known=known))
     return named[0]
+
+
+def _is_called(name: str, given: str) -> bool:
+    """Return whether ``given`` is a book's name, or that name with its standard words in English."""
+    in_english = " ".join(map(names_in(ENGLISH).choice, name.split(" ")))
+    return given == name or given.casefold() == in_english.casefold()
 
 
 def _names_of(book: Book) -> tuple[str, ...]:

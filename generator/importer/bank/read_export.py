@@ -20,6 +20,7 @@ from generator.importer.bank.export_notes import (
     beside_labels,
     cell_text,
     read_note,
+    row_text,
 )
 from generator.importer.bank.export_rows import Columns, ExportRow, take_row
 from generator.importer.workbooks.open_file import open_workbook
@@ -54,13 +55,17 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
     columns = Columns()
     for grid in grids:
         number = 0
+        below_heading = -1
         padding = [BLANK] * (max(map(max, columns.values()), default=0) + 1 - grid.width)
         while number < len(grid.rows):
             cells = [*grid.rows[number], *padding]
             depth = 1
             day = _day(cells[columns["date"][0]], grid) if columns else None
-            if day is None and (found := _heading(grid, number, vocabulary)):
+            # A bilingual statement repeats its headings in English, where fewer of them are known.
+            is_translation = number == below_heading and row_text(cells).isascii()
+            if day is None and not is_translation and (found := _heading(grid, number, vocabulary)):
                 depth, columns = found
+                below_heading = number + depth
             elif day is None and (labelled := beside_labels(grid.rows[number : number + 2])):
                 depth = 2
                 cells = labelled

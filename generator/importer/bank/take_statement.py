@@ -44,7 +44,12 @@ from generator.importer.bank.find_account import find_account
 from generator.importer.bank.prove_export import prove_export
 from generator.importer.bank.read_export import headings_of, open_export, read_export
 from generator.read.folders.find_files import COUNTY, TOWNSHIP
-from generator.read.formats.bank.statement_names import COLUMN_NAMES, STATEMENT, statement_vocabulary
+from generator.read.formats.bank.statement_names import (
+    COLUMN_NAMES,
+    STATEMENT,
+    column_named,
+    statement_vocabulary,
+)
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.registers.mapping_file import (
@@ -78,7 +83,7 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
     folder = f"{books.village.township}/{TOWNSHIP}"
     known = known_columns(config, books.village.township)
     shown = _columns(grids, known)
-    given = {normalise_label(x): name for x, name in file.columns.items()}
+    given = {normalise_label(x): column_named(name) for x, name in file.columns.items()}
     new = {heading: name for heading, name in given.items() if shown.get(heading) != name}
     try:
         if not (new.keys() <= shown.keys() and {*new.values()} <= {"", *COLUMN_NAMES}):

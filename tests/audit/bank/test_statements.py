@@ -75,6 +75,42 @@ def as_csv(rows):
     return "\n".join(",".join(map(str, row)) for row in rows).encode()
 
 
+@pytest.mark.parametrize(
+    ("heading", "cells"),
+    [
+        (
+            "Transaction Date,Amount (CNY),Running Balance",
+            lambda day, amount, balance: [day, amount, balance],
+        ),
+        (
+            "Date,Debit,Credit,Balance",
+            lambda day, amount, balance: [day, max(-amount, 0), max(amount, 0), balance],
+        ),
+    ],
+)
+def test_a_statement_with_english_headings_is_read(village, heading, cells):
+    (result,) = village.bring(as_csv(table(heading.split(","), cells)), Override.WHOLE)
+
+    assert result.agrees
+
+
+def test_a_mapping_takes_the_english_name_of_a_column(village):
+    rows = table(["When", "Amount", "Left"], lambda day, amount, balance: [day, amount, balance])
+
+    (result,) = village.bring(
+        as_csv(rows), Override.WHOLE, columns={"When": "date", "Left": "Running balance"}
+    )
+
+    assert result.agrees
+
+
+def test_an_english_heading_in_another_unit_is_not_read_as_yuan(village):
+    rows = table(["Date", "Amount ('000)", "Balance"], lambda day, amount, balance: [day, amount, balance])
+
+    with pytest.raises(BankError):
+        village.bring(as_csv(rows), Override.WHOLE)
+
+
 SIDES = table(
     ["记账日期", "借方", "贷方", "余额"], lambda d, x, b: [d, float(max(x, 0)), float(max(-x, 0)), float(b)]
 )

@@ -7,9 +7,11 @@ from collections.abc import Mapping
 from functools import cache
 from itertools import product
 
+from generator.core.language.languages import ENGLISH
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.names import names_in
 from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.normalise_label import without_brackets
+from generator.read.formats.cells.normalise_label import folded, without_brackets
 
 # The key of a statement's headings in a file of mappings.
 STATEMENT = "bank_statement"
@@ -44,6 +46,24 @@ _COLUMNS = (
     ("本方户名", "holder", "|本方|账户|客户 户名", "|本方 账户|客户|账号 名称"),
 )
 COLUMN_NAMES = tuple(column[0] for column in _COLUMNS)
+# The headings of an English statement, in the same notation. A bank debits the money that goes out.
+_ENGLISH_HEADINGS = {
+    "记账日期": ("booking|posting|posted|post date",),
+    "日期": ("|transaction date",),
+    "收入": ("credit|deposit |s|amount", "money|paid|amount in", "income|receipts"),
+    "支出": ("debit|withdrawal |s|amount", "money|paid|amount out", "expense|payments"),
+    "金额": ("|transaction amount",),
+    "收支标志": ("dr/cr|cr/dr|debit/credit|credit/debit|debitorcredit",),
+    "余额": ("|running|account|closing balance",),
+    "可用余额": ("available balance",),
+    "对方": ("counterparty|otherparty |name",),
+    "收款人": ("payee|beneficiary |name",),
+    "付款人": ("payer |name",),
+    "摘要": ("|transaction description|details|narrative|particulars",),
+    "用途": ("purpose|memo|remarks",),
+    "币种": ("currency",),
+}
+_YUAN = ("yuan", "cny", "rmb", "¥")
 
 
 class StatementVocabulary(Vocabulary):
@@ -53,6 +73,8 @@ class StatementVocabulary(Vocabulary):
         """Return the column that a heading of one row means, or None."""
         if self.is_confirmed("", label):
             return super().field_called(label)
+        if in_english := _english_columns().get(_english_words(label)):
+            return in_english
         words, notes = without_brackets(re.sub("[A-Za-z]|/元", "", label))
         whole = super().field_called(words)
         if whole is not None and whole.role != "amount":
@@ -69,14 +91,36 @@ def statement_vocabulary(confirmed: Mapping[str, str]) -> Vocabulary:
     return StatementVocabulary(_schema(), confirmed)
 
 
+def column_named(name: str) -> str:
+    """Return the column that a mapping calls ``name`` in either language, or else ``name`` itself."""
+    names = names_in(ENGLISH)
+    return next((column for column in COLUMN_NAMES if folded(names.column(column)) == folded(name)), name)
+
+
+def _english_words(label: str) -> str:
+    """Return a heading as it is looked up; "" if its brackets have a note that may change its meaning."""
+    words, notes = without_brackets(folded(label))
+    return words if all(note in _YUAN for note in notes) else ""
+
+
+@cache
+def _english_columns() -> Mapping[str, Field]:
+    columns = {}
+    for name, headings in _ENGLISH_HEADINGS.items():
+        for groups in headings:
+            columns |= dict.fromkeys(map(folded, _spelt(groups)), _schema().field_named(name))
+    return columns
+
+
+def _spelt(groups: str) -> list[str]:
+    return ["".join(words) for words in product(*(group.split("|") for group in groups.split()))]
+
+
 @cache
 def _schema() -> TableSchema:
-    def spelt(groups: str) -> list[str]:
-        return ["".join(words) for words in product(*(group.split("|") for group in groups.split()))]
-
     return TableSchema(
         tuple(
-            Field(name, "string", {}, role, aliases=tuple(x for groups in headings for x in spelt(groups)))
+            Field(name, "string", {}, role, aliases=tuple(x for groups in headings for x in _spelt(groups)))
             for name, role, *headings in _COLUMNS
         )
     )
