@@ -129,7 +129,7 @@ def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decim
 
 def rows_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
     """Return the amount in yuan of the rows that were edited by hand, without growth in ``progress``."""
-    removed = table.entered.counted(table.difference).removed
+    removed = table.entered.own(table.difference).removed
     own_money = _entry_sums(table.schema.fields)
     amounts = [_largest(table.difference.cells_of(row), own_money) for row in removed]
     amounts += (amount for _line, amount in amounts_at_lines(table, progress))
@@ -138,7 +138,7 @@ def rows_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
 
 def amounts_at_lines(table: TableChange, progress: Container[str] = ()) -> Iterator[tuple[int, Decimal]]:
     """Yield the line in the later file and the amount in yuan of each row that was added or edited."""
-    manual = table.entered.counted(table.difference)
+    manual = table.entered.own(table.difference)
     own_money = _entry_sums(table.schema.fields)
     for added in manual.added:
         yield added.line, _largest(table.difference.cells_of(added), own_money)
@@ -190,11 +190,13 @@ def _rebooked_amount(row: RowChange, table: TableChange) -> Decimal:
 def _balance_amount(table: TableChange) -> Decimal:
     """Return the largest change of a balance in yuan, for example after a row moved to another account."""
     money = _sums(table.schema.fields)
-    manual = table.entered
+    manual = table.entered.own(table.difference)
     whole = (_largest(table.difference.cells_of(row), money) for row in (*manual.added, *manual.removed))
     closings = (
         (money_factor(balance.unit) or ZERO) * abs(balance.closing - balance.opening)
         for balance in manual.effects
+        # The closing balance of a statement also changes with the figures that it only repeats.
+        if not (manual.statement and manual.repeats)
     )
     return max((*whole, *closings), default=ZERO)
 
@@ -228,7 +230,8 @@ def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Cont
 
     These are numbers inside text, amounts that cannot be parsed, and added or removed money columns.
     """
-    manual, columns = table.entered, table.difference.columns
+    manual = table.entered.own(table.difference) if table.entered.repeats else table.entered
+    columns = table.difference.columns
     whole = (cell for row in (*manual.added, *manual.removed) for cell in table.difference.cells_of(row))
     undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)
     for cell in [*_head_cells(table)] or [*undated, *(cell for row in manual.changed for cell in row.cells)]:

@@ -13,10 +13,12 @@ from decimal import Decimal
 from functools import cached_property
 
 from generator.compare.changes.disclosure import for_auditors, with_withheld_texts
-from generator.compare.changes.openings import BalanceStep, explain_openings
+from generator.compare.changes.mistakes import explain_changes
+from generator.compare.changes.money_steps import MoneyStep, has_rows_without_money
+from generator.compare.changes.openings import explain_openings
 from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange, counted_amount
 from generator.compare.changes.refiled_records import between_files_of_a_period, with_successors
-from generator.compare.changes.rows.file_diff import FileChanges, compare_read
+from generator.compare.changes.rows.file_diff import FileChanges, compare_read, effects_in
 from generator.compare.changes.village_state import RecordVersion, VillageState
 from generator.core.values.table import ZERO
 from generator.read.record_path import has_other_schema
@@ -37,9 +39,9 @@ class VillageChanges:
     @cached_property
     def counted(self) -> list[RecordChange]:
         """Return the unmasked changes with their amounts."""
-        steps = [_balance_step(change) for change in self.unmasked]
+        steps = [_money_step(change) for change in self.unmasked]
         counted = []
-        for change, step, result in zip(self.unmasked, steps, explain_openings(steps), strict=True):
+        for change, step, result in zip(self.unmasked, steps, explain_changes(steps), strict=True):
             explained = replace(
                 change,
                 rows=result.rows if step.rows else change.rows,
@@ -94,6 +96,7 @@ def compare_village(before: VillageState, after: VillageState) -> VillageChanges
     if has_models:
         for item in items:
             revise(_with_meanings(of_item(item), before, after))
+            revise(_with_following_openings(of_item(item), before, after))
     return VillageChanges(with_withheld_texts([_settled(change) for change in changes.values()]))
 
 
@@ -194,6 +197,28 @@ def _with_meanings(
         yield from (_with_money_meanings(change, before, after) for change in changes)
 
 
+def _with_following_openings(
+    changes: Sequence[RecordChange], before: VillageState, after: VillageState
+) -> Iterator[RecordChange]:
+    """Yield the changes of a ledger whose opening balances only its other files can explain."""
+    item = changes[0].subject.item
+    assert item is not None
+    if not (item.is_ledger and item.schema.book_fields) or item.is_private:
+        return
+    steps = [_money_step(change) for change in changes]
+    results = explain_openings(steps)
+    doubtful = [
+        change
+        for change, step, result in zip(changes, steps, results, strict=True)
+        if any(map(has_rows_without_money, step.rows.tables))
+        or (not result.only_follows and any(effect.opening for effect in effects_in(step.rows)))
+    ]
+    if doubtful:
+        from generator.compare.changes.books.following_openings import FollowingOpenings
+
+        yield from map(FollowingOpenings(item.name, before, after).marked, doubtful)
+
+
 def _with_money_meanings(change: RecordChange, before: VillageState, after: VillageState) -> RecordChange:
     item = change.subject.item
     assert item is not None
@@ -219,11 +244,12 @@ def _settled(change: RecordChange) -> RecordChange:
     return change
 
 
-def _balance_step(change: RecordChange) -> BalanceStep:
+def _money_step(change: RecordChange) -> MoneyStep:
     is_edit = change.kind in (ChangeKind.CHANGED, ChangeKind.MOVED)
     rows = change.rows if is_edit else replace(change.rows, tables=(), refusal=None)
+    gone = change.rows if change.kind is ChangeKind.REMOVED else FileChanges()
     may_follow = change.kind is ChangeKind.CHANGED and not change.meanings
-    return BalanceStep(change.subject, rows, may_follow, change.is_by_book)
+    return MoneyStep(change.subject, rows, may_follow, change.is_by_book, change.meanings, gone)
 
 
 def _without_new_rows(change: RecordChange) -> RecordChange:

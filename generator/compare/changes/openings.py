@@ -3,120 +3,141 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field, replace
-from datetime import date
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
 from typing import NamedTuple
 
+from generator.compare.changes.money_steps import Explained, MoneyStep, When, adding_up_to, unlisted_shifts
 from generator.compare.changes.rows.balance_changes import BalanceChange
-from generator.compare.changes.rows.file_diff import FileChanges, effects_in, is_entered
+from generator.compare.changes.rows.file_diff import TableChange, effects_in
 from generator.compare.changes.rows.manual_changes import with_typed_openings
+from generator.compare.changes.rows.row_updates import has_own_edits
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.units import money_factor
-from generator.read.record_path import RecordPath
 
-_MOST_COMBINED = 10
 # A file's slug, and the label of a balance in that file.
 _Series = tuple[str, str]
 # The key for books that were paired across files, whose slugs and labels a later file need not share.
 _ANY_SERIES = ("*", "*")
 
 
-class BalanceStep(NamedTuple):
-    """The changed ``rows`` of a record. ``when`` orders the steps of several comparisons.
-
-    ``may_follow`` is false if the step is a change even when no row was edited.
-    """
-
-    subject: RecordPath
-    rows: FileChanges
-    may_follow: bool
-    is_by_book: bool = False
-    when: tuple[float, date] = (0, date.min)
-
-
-@dataclass(slots=True)
-class Explained:
-    """A step's ``rows`` with the edited opening balances marked, and by how many yuan those changed.
-
-    ``followers`` are the indexes of the steps that carried this step's change forward.
-    """
-
-    rows: FileChanges
-    opened: Decimal = ZERO
-    only_follows: bool = False
-    followers: list[int] = field(default_factory=list)
-
-
 class _Move(NamedTuple):
     """The amount by which the step at index ``cause`` changed a closing balance, beyond what it carried."""
 
-    when: tuple[float, date]
+    when: When
     cause: int
     amount: Decimal
 
 
-def explain_openings(steps: Sequence[BalanceStep]) -> list[Explained]:
+def explain_openings(steps: Sequence[MoneyStep]) -> list[Explained]:
     """Return a result for each of ``steps``. Those of one record must be passed oldest first.
 
-    An opening balance was carried forward if it changed by the same amount as earlier periods had changed
+    An opening balance was carried forward if it changed by the same amount as earlier files had changed
     until then, whether in the same step or in an earlier one.
     """
     results = [Explained(step.rows) for step in steps]
     items: dict[tuple[str, str], list[int]] = {}
     for index, step in enumerate(steps):
-        if effects_in(step.rows):
+        has_repeats = any(table.entered.repeats for table in step.rows.tables)
+        if effects_in(step.rows) or has_repeats or any(unlisted_shifts(step)):
             items.setdefault((step.subject.village, step.subject.name), []).append(index)
     for indexes in items.values():
         _explain_item(steps, indexes, results)
     return results
 
 
-def _explain_item(steps: Sequence[BalanceStep], indexes: Iterable[int], results: list[Explained]) -> None:
+def _explain_item(steps: Sequence[MoneyStep], indexes: Iterable[int], results: list[Explained]) -> None:
     def period_of(index: int) -> str:
         return steps[index].subject.stem.partition("--")[0]
 
-    moves: defaultdict[_Series, list[_Move]] = defaultdict(list)
-    for _period, of_period in groupby(sorted(indexes, key=period_of), period_of):
-        unused = defaultdict(list, {series: sorted(earlier) for series, earlier in moves.items()})
+    def place(index: int) -> tuple[str, When, bool, str]:
+        # A later part of a period follows the parts before it.
+        step = steps[index]
+        agrees = any(effect.agrees for effect in effects_in(step.rows))
+        return period_of(index), step.order, agrees, step.subject.slug if agrees else ""
+
+    moves = _Moves()
+    for _period, of_period in groupby(sorted(indexes, key=place), period_of):
+        moves.start_period()
         edited = _EditedOpenings()
         for index in of_period:
             step = steps[index]
             effects = effects_in(step.rows)
-            taken = [_carried_moves(unused, step, effect) for effect in effects]
-            carried = [sum((move.amount for move in run), ZERO) for run in taken]
-            for cause in {move.cause for run in taken for move in run}:
+            runs = [moves.take(step, effect) for effect in effects]
+            carried = [
+                (effect, _carried(step, effect, run)) for effect, run in zip(effects, runs, strict=True)
+            ]
+            result = edited.explain(step, carried)
+            result.causes = sorted({move.cause for run in runs for move in run})
+            results[index] = result
+            for cause in result.causes:
                 results[cause].followers.append(index)
-            results[index] = edited.explain(step, list(zip(effects, carried, strict=True)))
-            for effect, amount in zip(effects, carried, strict=True):
-                if effect.closing != amount and not results[index].only_follows:
-                    series = _ANY_SERIES if step.is_by_book else (step.subject.slug, effect.series)
-                    moves[series].append(_Move(step.when, index, effect.closing - amount))
+            if not result.only_follows:
+                moves.add(index, step, carried)
 
 
-def _carried_moves(
-    unused: defaultdict[_Series, list[_Move]], step: BalanceStep, effect: BalanceChange
-) -> list[_Move]:
-    candidates = [(step.subject.slug, effect.series), _ANY_SERIES]
-    if step.is_by_book:
-        candidates += unused
-    runs = (_take_moves(unused[series], effect.opening, step.when) for series in candidates)
-    return next(filter(None, runs), [])
+def _carried(step: MoneyStep, effect: BalanceChange, run: Sequence[_Move]) -> Decimal:
+    # A single comparison may not include the correction that an agreeing balance follows.
+    is_carried = bool(run) or (effect.agrees and step.when is None)
+    return effect.opening if is_carried else ZERO
 
 
-def _take_moves(unused: list[_Move], opening: Decimal, when: tuple[float, date]) -> list[_Move]:
+class _Moves:
+    """The changes of closing balances in one item, which later opening balances may carry forward."""
+
+    def __init__(self) -> None:
+        self._by_series: defaultdict[_Series, list[_Move]] = defaultdict(list)
+        self._unused: defaultdict[_Series, list[_Move]] = defaultdict(list)
+        self._of_any_book: list[tuple[str, _Move]] = []
+
+    def start_period(self) -> None:
+        """Make all moves available again, because each later period carries them once."""
+        self._unused = defaultdict(list, {series: sorted(moves) for series, moves in self._by_series.items()})
+
+    def add(self, index: int, step: MoneyStep, carried: Iterable[tuple[BalanceChange, Decimal]]) -> None:
+        """Record what the step at ``index`` changed, beyond what it ``carried``."""
+        for effect, amount in carried:
+            if effect.closing != amount:
+                series = _ANY_SERIES if step.is_by_book else (step.subject.slug, effect.series)
+                move = _Move(step.order, index, effect.closing - amount)
+                self._by_series[series].append(move)
+                self._of_any_book.append((step.subject.path, move))
+        for amount in _unlisted_moves(step):
+            self._of_any_book.append((step.subject.path, _Move(step.order, index, amount)))
+
+    def take(self, step: MoneyStep, effect: BalanceChange) -> list[_Move]:
+        """Return the moves that add up to the change of an opening balance; none if there are no such."""
+        candidates = [(step.subject.slug, effect.series), _ANY_SERIES]
+        if step.is_by_book:
+            candidates += self._unused
+        for series in candidates:
+            if run := _take_moves(self._unused[series], effect.opening, step.order):
+                return run
+        if not effect.agrees:
+            return []
+        # The book itself gives this balance, so the files and their labels do not matter.
+        others = sorted(move for path, move in self._of_any_book if path != step.subject.path)
+        return _take_moves(others, effect.opening, step.order)
+
+
+def _unlisted_moves(step: MoneyStep) -> Iterator[Decimal]:
+    """Yield by how much an added or withdrawn file changed each of its books."""
+    by_book: defaultdict[tuple[str, ...], Decimal] = defaultdict(Decimal)
+    for shift in unlisted_shifts(step):
+        by_book[shift.book] += shift.amount
+    return filter(None, by_book.values())
+
+
+def _take_moves(unused: list[_Move], opening: Decimal, when: When) -> list[_Move]:
     """Remove from ``unused`` and return the balance changes up to ``when`` that add up to ``opening``.
 
-    Usually all of them are needed. But a clerk may have carried only some corrections forward so far, so
-    subsets of the last ``_MOST_COMBINED`` changes are tried too. The result is empty if none matches.
+    Usually all of them are needed, but a clerk may have carried only some corrections forward so far. The
+    result is empty if none matches.
     """
     earlier = [move for move in unused if opening and move.when <= when]
-    by_sum: dict[Decimal, list[_Move]] = {ZERO: []}
-    for move in earlier[-_MOST_COMBINED:]:
-        by_sum = {total + move.amount: [*moves, move] for total, moves in by_sum.items()} | by_sum
-    taken = by_sum.get(opening, earlier if sum(move.amount for move in earlier) == opening else [])
+    taken = [earlier[index] for index in adding_up_to(opening, [move.amount for move in earlier])]
     for move in taken:
         unused.remove(move)
     return taken
@@ -126,9 +147,9 @@ class _EditedOpenings:
     """Adds up the edited opening balances of one period. Money that moves between two books counts once."""
 
     def __init__(self) -> None:
-        self._unmatched: dict[tuple[tuple[float, date], Decimal], _Series] = {}
+        self._unmatched: dict[tuple[When, Decimal], _Series] = {}
 
-    def explain(self, step: BalanceStep, carried: Sequence[tuple[BalanceChange, Decimal]]) -> Explained:
+    def explain(self, step: MoneyStep, carried: Sequence[tuple[BalanceChange, Decimal]]) -> Explained:
         """Return the result of a step. ``carried`` pairs each balance with what earlier periods explain."""
         unexplained = ZERO
         into_new_series = ZERO
@@ -155,14 +176,26 @@ class _EditedOpenings:
         )
         rows = replace(step.rows, tables=tables)
         is_passed_on = all(balance.opening == balance.closing for balance, _earlier in carried)
-        only_follows = step.may_follow and is_passed_on and not (is_edited or is_entered(rows))
+        # The rows of a statement give its opening balance, and are counted themselves.
+        if any(map(_has_edited_opening_rows, tables)):
+            return Explained(rows)
+        only_follows = step.may_follow and is_passed_on and not (is_edited or has_own_edits(rows))
         # A book that takes the place of another one has that book's balance, which counts once.
         return Explained(rows, unexplained - min(into_new_series, out_of_old_series), only_follows)
 
-    def _is_other_half(self, step: BalanceStep, balance: BalanceChange, moved: Decimal) -> bool:
+    def _is_other_half(self, step: MoneyStep, balance: BalanceChange, moved: Decimal) -> bool:
         series = (step.subject.path, balance.series)
-        if self._unmatched.get((step.when, -moved), series) != series:
-            del self._unmatched[step.when, -moved]
+        if self._unmatched.get((step.order, -moved), series) != series:
+            del self._unmatched[step.order, -moved]
             return True
-        self._unmatched[step.when, moved] = series
+        self._unmatched[step.order, moved] = series
         return False
+
+
+def _has_edited_opening_rows(table: TableChange) -> bool:
+    check = table.entered.statement
+    if check is None:
+        return False
+    kind = table.difference.columns.names.index(check.kind)
+    rows = (row for row in table.entered.changed if row.after.cells[kind] == check.opening)
+    return any(cell.column == check.amount for row in rows for cell in row.cells)

@@ -73,7 +73,7 @@ class RecordChange:
     refiled: int = 0
     # The amount in yuan by which opening balances changed, beyond what earlier periods explain.
     opened: Decimal = ZERO
-    # Whether the record only carries forward a changed balance, and how many later ones carry its change.
+    # Whether the record only repeats the figures of others, and how many later ones carry its balance.
     only_follows: bool = False
     followed_by: int = 0
     # Texts that left through a withdrawal, a mapping or a schema, and that no public page may quote.

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from generator.compare.changes.decisions import Decision, decision_of
 from generator.compare.changes.meanings import BookAdded, Meaning, RefusedBySchema
-from generator.compare.changes.rows.file_diff import FileChanges, TableChange
+from generator.compare.changes.rows.file_diff import FileChanges, TableChange, is_entered
 from generator.compare.changes.rows.row_updates import (
     are_updates,
     is_kept_by_row,
@@ -162,8 +162,9 @@ class Correction:
     opened: Decimal = ZERO
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
-    # The paths of corrected ledgers, if this change only updates a statement that sums them up. Such a change
-    # is not a correction of its own.
+    # True if the change only carries a balance forward, restates one, or repeats corrected sums, and so is
+    # not a mistake of its own. ``follows`` are the paths of the corrected records behind it, if any.
+    only_follows: bool = False
     follows: tuple[str, ...] = ()
     # True for a removal whose table was published again later. Any difference in the restored table is a
     # separate correction.
@@ -308,6 +309,11 @@ class Correction:
         return is_edit and only_adds_receipts(self.changes)
 
     @property
+    def only_carries(self) -> bool:
+        """Return whether no row was edited, and only the balances followed an earlier period."""
+        return self.only_follows and not is_entered(self.changes)
+
+    @property
     def is_renamed(self) -> bool:
         """Return whether the record got another period or name, also by a rollback."""
         if self.kind != CorrectionKind.PUT_BACK or self.before is None or self.after is None:
@@ -365,6 +371,8 @@ class CorrectionHistory:
     rereads: tuple[Correction, ...] = ()
     # The entries that ``with_register`` left out because they are ``is_rearranged``.
     rearranged: tuple[Correction, ...] = ()
+    # The changes that are not in ``entries`` because they are ``only_follows``.
+    followers: tuple[Correction, ...] = ()
     # Set when ``entries`` are made ready for public pages: the same corrections, with the removed names.
     for_auditors: tuple[Correction, ...] = ()
 

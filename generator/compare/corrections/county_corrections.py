@@ -17,6 +17,7 @@ from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import tables_as_shown
 from generator.compare.changes.rows.text_table import ZERO
 from generator.compare.corrections.correction_kinds import CorrectionHistory
+from generator.compare.corrections.mistakes import without_repeats
 from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.published_corrections import read_corrections, with_log
 from generator.compare.corrections.record_corrections import Correction
@@ -138,7 +139,7 @@ def read_county_corrections(
         found = with_shown(of_files, village_timeline.logged, unchecked, config)
         published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
-        for correction in _without_rolled_back(entries):
+        for correction in _without_rolled_back(without_repeats(entries)):
             if first <= correction.since <= last and _is_below(
                 _filter_path(correction, village, display_path), below
             ):

@@ -1,4 +1,7 @@
-"""Marks the changes of a statement that only repeat corrections of the ledgers which it sums up."""
+"""Marks the statements that agreed with their ledgers in the publications before and after a change.
+
+This proves a repetition even if no edited row adds up to it, as after a new mapping or a new ledger.
+"""
 
 from __future__ import annotations
 
@@ -28,6 +31,7 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
         if (
             not (item and sources and before and after and one.changes.tables)
             or one.kind != CorrectionKind.CHANGED
+            or one.only_follows
         ):
             yield one
             continue
@@ -40,7 +44,7 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
         )
         cells = [amounts.following_cells(item, version) for version in (before, after) if causes]
         follows = cells and all(_changes_only(table.difference, *cells) for table in one.changes.tables)
-        yield replace(one, follows=causes) if follows else one
+        yield replace(one, only_follows=True, follows=causes) if follows else one
 
 
 def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:

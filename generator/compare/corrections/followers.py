@@ -1,4 +1,4 @@
-"""Separates corrections from "followers": later periods that only carry a corrected balance forward."""
+"""Separates corrections from "followers": changes that only carry a balance forward or repeat a sum."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ from collections.abc import Iterable
 from dataclasses import replace
 from math import inf
 
-from generator.compare.changes.openings import BalanceStep, explain_openings
-from generator.compare.changes.rows.file_diff import FileChanges
+from generator.compare.changes.mistakes import explain_changes
+from generator.compare.changes.money_steps import MoneyStep
+from generator.compare.changes.rows.file_diff import FileChanges, is_entered
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 
 
@@ -19,33 +20,39 @@ def line_of(correction: Correction) -> float:
     return 0 if correction.after is None else correction.after.line or inf
 
 
-def without_followers(corrections: Iterable[Correction]) -> tuple[Correction, ...]:
-    """Return ``corrections``, newest first, without those that only carry a corrected balance forward.
+def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction, ...]:
+    """Return ``corrections``, newest first, with ``only_follows`` set on those that are not mistakes.
 
     The corrections of each file must be passed newest first.
     """
     oldest_first = list(corrections)[::-1]
-    results = explain_openings(list(map(_step, oldest_first)))
+    results = explain_changes(list(map(_step, oldest_first)))
     kept = []
     for correction, result in zip(oldest_first, results, strict=True):
         followers = tuple((oldest_first[at].path, line_of(oldest_first[at])) for at in result.followers)
         explained = replace(correction, changes=result.rows, opened=result.opened)
         if not result.only_follows:
             kept.append(replace(explained, followers=followers, followed_by=len(followers)))
-        elif correction.file_digest:
+        elif correction.file_digest and not is_entered(result.rows):
             kept.append(replace(correction, changes=FileChanges(), is_rearranged=True))
+        else:
+            causes = tuple(dict.fromkeys(oldest_first[at].path for at in result.causes))
+            kept.append(replace(explained, only_follows=True, follows=causes))
     kept.reverse()
     # The sort is stable, so a file's newest correction stays first even if a commit had a wrong date.
     kept.sort(key=lambda correction: correction.path)
     return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
 
 
-def _step(correction: Correction) -> BalanceStep:
+def _step(correction: Correction) -> MoneyStep:
     is_edit = correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
-    return BalanceStep(
+    return MoneyStep(
         correction.subject,
         correction.changes,
         may_follow=is_edit and not correction.meanings,
         is_by_book=bool(correction.file_digest),
+        meanings=correction.meanings,
+        gone=correction.gone,
         when=(line_of(correction), correction.since),
+        since_line=correction.before.line if correction.before else -1,
     )

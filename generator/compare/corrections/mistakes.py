@@ -1,56 +1,48 @@
-"""Groups the corrections that fix one mistake, so that pages list each mistake once."""
+"""Groups a village's corrections by mistake. Every page, report and flag lists and counts these groups."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from generator.check.arithmetic.cross_table import CrossTotal
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.followers import line_of
 
 
 class Mistake(NamedTuple):
-    """A correction, and the corrections of the ``statements`` that sum up its record."""
+    """A correction, and its ``repeats``: those that the register declares, but that only follow it."""
 
     correction: Correction
-    statements: list[Correction]
+    repeats: list[Correction]
 
 
 def mistakes_of(corrections: Sequence[Correction]) -> list[Mistake]:
     """Return the mistakes behind ``corrections``. Both are ordered newest first."""
     mistakes = [Mistake(correction, []) for correction in corrections]
-    ledgers = [one for one in mistakes if not _summed_items(one.correction)]
     kept = []
     for mistake in mistakes:
-        statement = mistake.correction
-        candidates = ledgers if _summed_items(statement) else ()
-        cause = next((one for one in candidates if _repeats(statement, one.correction)), None)
+        correction = mistake.correction
+        candidates = mistakes if correction.follows else ()
+        cause = next((other for other in candidates if _is_cause(other.correction, correction)), None)
         if cause is None:
             kept.append(mistake)
         else:
-            cause.statements.append(statement)
+            cause.repeats.append(correction)
     return kept
 
 
-def _summed_items(correction: Correction) -> set[str]:
-    item = correction.subject.item
-    return {rule.item for rule in item.rules(CrossTotal)} if item else set()
+def without_repeats(corrections: Sequence[Correction]) -> list[Correction]:
+    """Return one correction for each mistake."""
+    return [mistake.correction for mistake in mistakes_of(corrections)]
 
 
-def _repeats(statement: Correction, ledger: Correction) -> bool:
-    """Return whether a statement was corrected for the same mistake as a ledger.
+def count_mistakes(corrections: Sequence[Correction]) -> int:
+    """Return the number of mistakes. The progress of a plan is listed with them, but is not one."""
+    return sum(not correction.is_progress for correction in without_repeats(corrections))
 
-    Where the publication log has both versions, ``follows`` decides by the figures. For earlier corrections,
-    the village must have given the same reason on the same date.
-    """
-    if statement.before is not None:
-        return ledger.path in statement.follows and line_of(ledger) <= line_of(statement)
-    period = statement.subject.period
-    return (
-        statement.kind == ledger.kind == CorrectionKind.CHANGED
-        and bool(statement.reason)
-        and (statement.day, statement.reason) == (ledger.day, ledger.reason)
-        and ledger.subject.name in _summed_items(statement)
-        and period.start <= ledger.subject.period.start <= period.end
-    )
+
+def _is_cause(cause: Correction, repeat: Correction) -> bool:
+    if cause.only_follows or cause.path not in repeat.follows or line_of(cause) > line_of(repeat):
+        return False
+    # Before the log began, only the dates order the corrections.
+    return bool(line_of(repeat)) or cause.since <= repeat.since or repeat.kind == CorrectionKind.REGISTERED

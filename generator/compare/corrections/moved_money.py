@@ -27,10 +27,10 @@ _OF_MAPPING = frozenset((MAPPED, "money", APART))
 def moved_money(correction: Correction) -> Decimal:
     """Return the amount in yuan that a correction changed; for a deleted file, all that was not refiled.
 
-    The result is 0 for a removal that was undone later, and for a statement that only repeats the totals of
-    corrected ledgers.
+    The result is 0 for a removal that was undone later, and for a change that only repeats the figures of
+    other records.
     """
-    if correction.is_undone or correction.follows or correction.is_rearranged:
+    if correction.is_undone or correction.only_follows or correction.is_rearranged:
         return ZERO
     if correction.shown is not None:
         return correction.shown.money

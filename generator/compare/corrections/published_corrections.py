@@ -172,7 +172,7 @@ def read_corrections(
         files = (states.with_sources(replace(file, amounts=amounts)) for file in published)
         withdrawals = Withdrawals(package, config, timeline.logged, public, contents.read, states.schemas)
         found = corrections_of(files, reader.read, erased, purges, states)
-        of_files = [withdrawals.completed(one) for one in found]
+        of_files = [withdrawals.completed(one) for one in found if not one.only_carries]
         masked = with_former_titles(without_masked([*of_files, *withdrawals.withheld()]), timeline)
         entries = tuple(one for one in masked[: len(of_files)] if not one.is_reread)
         withheld = masked[len(of_files) :]
@@ -219,6 +219,7 @@ def read_corrections(
         purged=purged,
         taken_back=taken_back,
         withheld=withheld,
+        followers=tuple(one for one in found if one.only_carries),
         rereads=tuple(one for one in masked if one.is_reread),
         moves={
             (after.line, record_of(after.path)): record_of(before.path)

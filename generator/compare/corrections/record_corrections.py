@@ -33,7 +33,7 @@ from generator.compare.corrections.file_steps import (
     steps_of,
     with_shape,
 )
-from generator.compare.corrections.followers import without_followers
+from generator.compare.corrections.followers import with_followers_marked
 from generator.compare.corrections.published_states import PublishedStates
 from generator.compare.corrections.stated_reasons import Read, with_commits
 from generator.compare.versions.timeline import FileVersion, unmerged
@@ -60,7 +60,7 @@ def corrections_of(
 
     A difference between two publications is a correction, whatever date its commit claims. Before the log
     began, commits up to the posting date are ignored; if the git history starts after that date, the first
-    version counts as published. Periods that only carry a corrected balance forward are left out.
+    version counts as published. Changes that are not mistakes of their own are ``only_follows``.
 
     ``erased`` maps the SHA-256 of each purged version to its new one. ``purges`` are the log entry numbers of
     the purges, with 0 for one that is not published yet. ``states`` supplies the rest of the village.
@@ -85,7 +85,7 @@ def corrections_of(
             if correction.is_rearranged and step.new is None:
                 refiled.add(correction.path)
     rereads = tuple(one for one in found if one.is_reread)
-    return without_followers(one for one in reversed(found) if not one.is_reread) + rereads
+    return with_followers_marked(one for one in reversed(found) if not one.is_reread) + rereads
 
 
 def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date]:

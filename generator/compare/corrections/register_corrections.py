@@ -68,8 +68,8 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
 
     A row explains the change to its record that was made in the same commit or publication. If there is no
     such change, or more than one, the row is listed as a correction of its own. A change that only adds
-    receipts, moves rows between files or repeats corrected ledger totals is left out,
-    unless a row declares it a correction.
+    receipts, moves rows between files or repeats the figures of other records is left out, unless a row
+    declares it a correction.
     """
     entries = list(corrected.entries)
     lines = sorted(lines, key=lambda declared: (declared.path, declared.line.attempt))
@@ -88,21 +88,29 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             explained.update(explaining)
     declared_changes = {indexes[n] for n in explained}
     rearranged = [one for at, one in enumerate(entries) if one.is_rearranged and at not in declared_changes]
+    followers = [one for at, one in enumerate(entries) if one.only_follows and at not in declared_changes]
     entries = [
         one
         for at, one in enumerate(entries)
-        if at in declared_changes or not (one.adds_receipts or one.follows or one.is_rearranged)
+        if at in declared_changes or not (one.adds_receipts or one.only_follows or one.is_rearranged)
     ]
     for n, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
         if n in explained:
             continue
+        correction = declared.correction()
         if (version := arrival.shown) is not None:
             # Use the date from the publication log, because anyone can write any date into publications.csv.
-            entries.append(replace(declared.correction(), day=version.day, since=version.day, after=version))
-        else:
-            entries.append(declared.correction())
+            correction = replace(correction, day=version.day, since=version.day, after=version)
+        if (carried := _matching_change(corrected.followers, declared.path, arrival)) is not None:
+            correction = replace(correction, only_follows=True, follows=corrected.followers[carried].follows)
+        entries.append(correction)
     entries.sort(key=lambda correction: correction.since, reverse=True)
-    return replace(corrected, entries=tuple(entries), rearranged=(*corrected.rearranged, *rearranged))
+    return replace(
+        corrected,
+        entries=tuple(entries),
+        rearranged=(*corrected.rearranged, *rearranged),
+        followers=(*corrected.followers, *followers),
+    )
 
 
 def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:

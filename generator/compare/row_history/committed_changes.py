@@ -11,7 +11,7 @@ from generator.compare.changes.village_state import VersionReader
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind, Withdrawal
 from generator.compare.corrections.erasures import erased_versions, read_erasures
 from generator.compare.corrections.file_steps import PublishedFile, commit_step, with_shape
-from generator.compare.corrections.followers import without_followers
+from generator.compare.corrections.followers import with_followers_marked
 from generator.compare.corrections.former_titles import with_former_titles
 from generator.compare.corrections.masked_corrections import without_masked
 from generator.compare.corrections.published_corrections import read_corrections
@@ -135,10 +135,13 @@ def _edits(
         for step in steps
         if (change := step.change).rows or change.meanings or change.masked
     ]
-    changes: Sequence[Correction] = without_followers(reversed(corrections))
+    marked = with_followers_marked(reversed(corrections))
+    changes: Sequence[Correction] = [change for change in marked if not change.only_carries]
     if lines := list(corrected_lines(village.package, config)):
         declared = replace(read_corrections(village, timeline, config), entries=tuple(changes))
-        changes = with_register(declared, lines).entries
+        registered = with_register(declared, lines)
+        # A row's history also lists the edits that are not mistakes.
+        changes = (*registered.entries, *(one for one in registered.followers if not one.only_carries))
     return {(change.path, change.commits): change for change in changes}
 
 

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.check.check_village import CheckedVillage
+from generator.compare.corrections.mistakes import count_mistakes
 from generator.core.language.translate import translate_again, translate_term, use_language
 from generator.core.values.resource import publishable
 from generator.core.values.site import TITLES, Site
@@ -29,7 +30,7 @@ from generator.render.village_summaries import LateRecord, SummaryDetails, Unpub
 
 def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
     """Return what the portal and the audit site show of the village whose site is ``site``."""
-    corrections = sum(not entry.is_progress for entry in village_data.corrections.entries)
+    corrections = count_mistakes(village_data.corrections.entries)
     return obligation_details(village_data.checked_village, corrections)._replace(
         titles=titles_digest(site),
         news=correction_news(village_data),

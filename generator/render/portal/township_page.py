@@ -200,7 +200,7 @@ def township_pages(
 
 def _corrected_line(village: VillageSummary) -> ListLink:
     """Return a village's newest corrections as its feed has them, which leaves out lists of persons."""
-    newest = village.details.news[:_MOST_TOLD]
+    newest = [news for news in village.details.news if not news.is_repeat][:_MOST_TOLD]
     note = _("; ").join(map(_corrected_text, newest))
     note = (
         _("{names} and others").format(names=note)

@@ -8,6 +8,7 @@ from decimal import Decimal
 from itertools import islice
 
 from generator.compare.corrections.correction_phrases import reason_line
+from generator.compare.corrections.mistakes import count_mistakes, without_repeats
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.answer_rule import LEDGER_ANSWERS, STATEMENT_ANSWERS, TIMES
 from generator.core.values.item import DisclosureItem
@@ -115,7 +116,7 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
     """Yield the entry on what was corrected; its lines are of no list of persons."""
     history = village_data.corrections
     if history.is_known:
-        count = len(history.entries)
+        count = count_mistakes(history.entries)
         told = ngettext(
             "Yes. There has been {count} correction so far.",
             "Yes. There have been {count} corrections so far.",
@@ -134,7 +135,7 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
 
 
 def _correction_lines(village_data: VillageData) -> Iterator[tuple[str, str, str, str]]:
-    for correction in filter(is_news, village_data.corrections.entries):
+    for correction in filter(is_news, without_repeats(village_data.corrections.entries)):
         view = correction_view(village_data, correction, 1)
         change = quotable_rows(correction, view) if len(view.rows) == 1 else ()
         text = _("; ").join(filter(None, (*change, reason_line(view.reason))))

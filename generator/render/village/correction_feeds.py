@@ -52,7 +52,7 @@ def correction_news(village_data: VillageData) -> list[CorrectionNews]:
     """Return the feed data of a village's newest corrections."""
     news = []
     mistakes = mistakes_of(village_data.corrections.entries)
-    repeats = [statement for mistake in mistakes for statement in mistake.statements]
+    repeats = [repeat for mistake in mistakes for repeat in mistake.repeats]
     for correction in filter(is_news, village_data.corrections.entries):
         view = correction_view(village_data, correction)
         change = _change(view)

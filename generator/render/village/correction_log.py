@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from generator.compare.corrections.cell_values import ComparedValue
 from generator.compare.corrections.correction_kinds import Correction
-from generator.compare.corrections.mistakes import mistakes_of
+from generator.compare.corrections.mistakes import count_mistakes, mistakes_of
 from generator.compare.corrections.row_sentences import compared_rows
 from generator.compare.diff.diff_phrases import effect_text
 from generator.compare.diff.meaning_phrases import meaning_lines
@@ -87,13 +87,15 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
     counts: Counter[Topic] = Counter()
     for correction, statements in mistakes_of(corrections):
         card = _card(correction, views[id(correction)], offices_of(village_data))
-        anchor = "" if counts[card.topic] else _anchor(card.topic)
-        counts[card.topic] += 1
+        anchor = ""
+        if not correction.is_progress:
+            anchor = "" if counts[card.topic] else _anchor(card.topic)
+            counts[card.topic] += 1
         cards.append(replace(card, anchor=anchor, statements=tuple(views[id(one)] for one in statements)))
     content = renderer.content(
         "corrections.html.j2",
         url,
-        mistakes=len(cards),
+        mistakes=count_mistakes(corrections),
         topics=[TopicCount(counts[one], counted_label(one), _anchor(one)) for one in Topic if counts[one]],
         days=[(attribution, list(own)) for attribution, own in groupby(cards, _attribution)],
         is_shallow=village_data.corrections.is_shallow,

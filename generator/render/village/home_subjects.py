@@ -10,6 +10,7 @@ from typing import NamedTuple
 from generator.check.calendar.obligations import ObligationStatus
 from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.correction_phrases import record_title
+from generator.compare.corrections.mistakes import without_repeats
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.resource import Resource
 from generator.render.answers import editions
@@ -177,7 +178,8 @@ def _withdrawals(village_data: VillageData) -> Iterator[tuple[Correction, ListLi
 
 
 def _corrected(village_data: VillageData, records: list[Resource]) -> str:
-    count = sum(not one.is_update for record in records for one in own_corrections(village_data, record.path))
+    corrections = [one for record in records for one in own_corrections(village_data, record.path)]
+    count = sum(not correction.is_update for correction in without_repeats(corrections))
     return ngettext("{count} correction", "{count} corrections", count).format(count=count) if count else ""
 
 

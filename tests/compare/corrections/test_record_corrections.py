@@ -62,7 +62,7 @@ def corrected(
         for path, day in days.items()
     ]
     with BlobReader(records.root) as reader:
-        return corrections_of(published, reader.read)
+        return tuple(change for change in corrections_of(published, reader.read) if not change.only_carries)
 
 
 def cells(correction: Correction) -> list[tuple[str, str, str]]:

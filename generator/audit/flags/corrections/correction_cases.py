@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from generator.check.calendar.obligations import Obligation
 from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.mistakes import without_repeats
 
 
 class CorrectionCase(NamedTuple):
@@ -26,12 +27,13 @@ class CorrectionCase(NamedTuple):
 def correction_cases(
     corrections: Sequence[Correction], obligations: Sequence[Obligation], online: Mapping[str, date]
 ) -> Iterator[CorrectionCase]:
-    """Yield the case of each of a village's ``corrections``, which come newest first.
+    """Yield the case of each mistake among a village's ``corrections``, which come newest first.
 
     ``online`` gives, by path, the day that stands in for a posting which nobody registered.
     """
     if not corrections:
         return
+    corrections = without_repeats(corrections)
     owed = {one.resource.path: one for one in obligations if one.resource is not None}
     first_days = {
         (o.item.name, o.period, o.resource.slug): o.first_posted_on or online.get(o.resource.path)

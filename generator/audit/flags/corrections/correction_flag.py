@@ -168,7 +168,12 @@ def flag_subject(correction: Correction, kind: CorrectionKind) -> str:
 def is_restated(correction: Correction) -> bool:
     """Return whether a published correction differs from the comparison of its file alone."""
     is_by_meaning = correction.file_digest or correction.meanings or correction.is_rearranged
-    return bool(is_by_meaning) and not correction.is_waiting
+    rows = (table.entered for table in correction.changes.tables)
+    follows_in_part = any(
+        entered.statement or entered.repeats or any(effect.agrees for effect in entered.effects)
+        for entered in rows
+    )
+    return bool(is_by_meaning or correction.only_follows or follows_in_part) and not correction.is_waiting
 
 
 def _moved(correction: Correction) -> str:

@@ -1,7 +1,8 @@
 """Keeps the flags that earlier releases raised on changes which now count for less, or not at all.
 
-Those releases compared each file alone, so splitting a file raised a flag. Such a flag is listed only if it
-was asked about. Otherwise its answers would be reported as those of a flag that vanished.
+Those releases compared each file alone, so splitting a file or restating a balance raised a flag. Such a flag
+is listed only if it was asked about. Otherwise its answers would be reported as those of a flag that
+vanished.
 """
 
 from __future__ import annotations
@@ -24,7 +25,8 @@ def former_flags(books: Books) -> Iterator[Flag]:
     """Yield each flag that an earlier release may have raised on a correction that is restated."""
     if not isinstance(books, CorrectedBooks):
         return
-    for correction in filter(is_restated, (*books.corrections.entries, *books.corrections.rearranged)):
+    history = books.corrections
+    for correction in filter(is_restated, (*history.entries, *history.rearranged, *history.followers)):
         rows, _said = corrected_rows(CorrectionCase(correction, None, None, None), books)
         message = _(
             "{record} was changed on {day}. An earlier version of the program raised this flag. "

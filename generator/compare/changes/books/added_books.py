@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 
-from generator.compare.changes.books.book_rows import BookName, read_books
+from generator.compare.changes.books.book_rows import read_books
+from generator.compare.changes.books.brought_forward import BroughtForward
 from generator.compare.changes.meanings import BookAdded
 from generator.compare.changes.record_change import RecordChange
-from generator.compare.changes.village_state import RecordVersion, VillageState
+from generator.compare.changes.village_state import VillageState
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.units import money_factor
 from generator.subjects.finance.balances import unit_of
@@ -29,22 +29,19 @@ def with_added_books(change: RecordChange, before: VillageState, after: VillageS
     resource = after.resource(version)
     if resource is None or not (factor := money_factor(unit_of(resource))):
         return change
-    known = set(_previous_books(version, earlier, before))
+    old = BroughtForward(before, change.subject.name)
+    new = BroughtForward(after, change.subject.name)
     meanings = []
-    for name, book in read_books({change.key: resource}).items():
+    for book in read_books({change.key: resource}).values():
         money_in = factor * sum((row.net for row in book.entries if row.net > 0), ZERO)
         money_out = factor * sum((-row.net for row in book.entries if row.net < 0), ZERO)
-        # The balance of a book that continues from the period before was already published.
-        amount = money_in + money_out if name in known else factor * book.worth
+        is_known = old.continues(version.period, book.name) or (
+            book.opening in (None, new.into_file(version, book.name))
+            and old.counts(version.period, book.name)
+        )
+        # The balance of a known book was already published, in an earlier period or another part of this one.
+        amount = money_in + money_out if is_known else factor * book.worth
         closing = None if book.closing is None else factor * book.closing
         if amount:
             meanings.append(BookAdded(tuple(book.name), amount, money_in, money_out, closing))
     return replace(change, meanings=tuple(meanings))
-
-
-def _previous_books(
-    added: RecordVersion, earlier: list[RecordVersion], before: VillageState
-) -> Iterator[BookName]:
-    for version in earlier:
-        if version.period.leads_to(added.period) and (resource := before.resource(version)):
-            yield from read_books({"": resource})

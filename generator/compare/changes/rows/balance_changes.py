@@ -27,7 +27,8 @@ class BalanceChange:
     ``cell`` is the column and line that give the opening balance in the later version. ``is_typed`` means
     that this balance counts as edited by hand, because no earlier period explains the change. ``closings``
     are the old and the new closing balance, if both versions give the opening balance and ``series``
-    says whose balance it is.
+    says whose balance it is. ``agrees`` means that the book's earlier rows give the new opening balance, or
+    changed by as much.
     """
 
     series: str
@@ -39,6 +40,7 @@ class BalanceChange:
     cell: tuple[str, int] | None = field(default=None, compare=False)
     is_typed: bool = field(default=False, compare=False)
     closings: tuple[Decimal, Decimal] | None = field(default=None, compare=False)
+    agrees: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -61,6 +61,8 @@ class ManualChanges:
     unreadable: int = 0
     # For a financial statement, the check that says which rows are income, expenses, balances and totals.
     statement: PeriodBalance | None = None
+    # The kind and line, as in ``by_line``, of each row that only repeats a figure of another record.
+    repeats: frozenset[tuple[str, int]] = frozenset()
 
     def counted(self, difference: TableDiff) -> ManualChanges:
         """Return these changes without the rows of a statement that would count the same money twice.
@@ -82,6 +84,34 @@ class ManualChanges:
             return tuple(row for row in flows if (side(row.cells), row.cells[label]) not in totals) or rows
 
         return replace(self, added=entries(self.added), removed=entries(self.removed))
+
+    def own(self, difference: TableDiff) -> ManualChanges:
+        """Return the rows whose money counts towards the amount of a correction.
+
+        These are the ``counted`` rows without the ``repeats``. A statement's closing balances and "of which"
+        rows count only if no other amount changed.
+        """
+        counted = self.counted(difference)
+        changed = counted.changed
+        if (check := self.statement) is not None:
+            kind = difference.columns.names.index(check.kind)
+            label = difference.columns.names.index(check.label)
+            entries = tuple(
+                row
+                for row in changed
+                if row.after.cells[kind] != check.closing and not row.after.cells[label].startswith(OF_WHICH)
+            )
+            has_amounts = any(cell.column == check.amount for row in entries for cell in row.cells)
+            if has_amounts or counted.added or counted.removed:
+                changed = entries
+        if not self.repeats:
+            return replace(counted, changed=changed)
+        return replace(
+            counted,
+            added=tuple(row for row in counted.added if ("added", row.line) not in self.repeats),
+            removed=tuple(row for row in counted.removed if ("removed", row.line) not in self.repeats),
+            changed=tuple(row for row in changed if ("changed", row.after.line) not in self.repeats),
+        )
 
     def by_line(self) -> list[tuple[str, RowAt, tuple[CellChange, ...]]]:
         """Return each row with what became of it ("removed", "changed", "added") and its changed cells."""

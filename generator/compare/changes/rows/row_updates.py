@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 from decimal import Decimal, InvalidOperation
 
 from generator.check.arithmetic.number_rules import Budget
-from generator.compare.changes.rows.file_diff import FileChanges
+from generator.compare.changes.rows.file_diff import FileChanges, TableChange
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.receipt import ROLE, SEPARATOR
@@ -94,6 +94,29 @@ def only_adds_receipts(changes: FileChanges) -> bool:
         and all(adds_receipts(table.schema, cell) for row in found.changed for cell in row.cells)
         for table in changes.tables
         for found in (table.difference,)
+    )
+
+
+def has_own_edits(changes: FileChanges) -> bool:
+    """Return whether anything was changed by hand, other than repeated figures and added receipts.
+
+    A file that could not be compared counts as changed by hand.
+    """
+    return changes.refusal is not None or any(map(_has_own_edits, changes.tables))
+
+
+def _has_own_edits(table: TableChange) -> bool:
+    entered = table.entered
+    columns = table.difference.columns
+    if columns.removed or columns.renamed or set(columns.added) - {table.schema.name_of(ROLE)}:
+        return True
+    # A repeated row that was inserted renumbers those below it.
+    if entered.renumbered and not entered.repeats:
+        return True
+    return any(
+        not (cells and all(adds_receipts(table.schema, cell) for cell in cells))
+        for kind, row, cells in entered.by_line()
+        if (kind, row.line) not in entered.repeats
     )
 
 

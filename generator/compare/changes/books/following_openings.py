@@ -1,0 +1,94 @@
+"""Marks the opening balances of a ledger that only repeat what the book's earlier rows give."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from decimal import Decimal
+
+from generator.compare.changes.books.brought_forward import BroughtForward
+from generator.compare.changes.record_change import RecordChange
+from generator.compare.changes.rows.balance_changes import BalanceChange
+from generator.compare.changes.rows.file_diff import TableChange
+from generator.compare.changes.rows.table_diff import RowAt
+from generator.compare.changes.village_state import RecordVersion, VillageState
+from generator.core.values.table import ZERO
+
+
+class FollowingOpenings:
+    """Compares the opening balances in the files of one ``item`` with the balances brought forward."""
+
+    def __init__(self, item: str, before: VillageState, after: VillageState) -> None:
+        self._before = BroughtForward(before, item)
+        self._after = BroughtForward(after, item)
+
+    def marked(self, change: RecordChange) -> RecordChange:
+        """Return a change with its restated balances and its agreeing opening balances marked."""
+        tables = (
+            self._with_agreeing(change, self._with_restated(change, table)) for table in change.rows.tables
+        )
+        return replace(change, rows=replace(change.rows, tables=tuple(tables)))
+
+    def _with_agreeing(self, change: RecordChange, table: TableChange) -> TableChange:
+        effects = (replace(effect, agrees=self._agrees(change, effect)) for effect in table.entered.effects)
+        return replace(table, entered=replace(table.entered, effects=tuple(effects)))
+
+    def _agrees(self, change: RecordChange, effect: BalanceChange) -> bool:
+        """Return whether an opening balance now equals the one brought forward, or changed by as much."""
+        old = change.before
+        new = change.after
+        if old is None or new is None or not effect.opening or effect.is_new or effect.cell is None:
+            return False
+        # If a period was added or withdrawn, no correction of it reports the difference.
+        if self._before.periods_before(old.period) != self._after.periods_before(new.period):
+            return False
+        book = self._after.book_at(new, effect.cell[1])
+        brought = self._after.into_file(new, book.name) if book else None
+        if book is None or brought is None:
+            return False
+        if book.opening in (None, brought):
+            return True
+        return self._before.into_file(old, book.name) == brought - effect.opening
+
+    def _with_restated(self, change: RecordChange, table: TableChange) -> TableChange:
+        """Return a table's change in which rows that only state a known balance are ``repeats``."""
+        entered = table.entered
+        repeats = set(entered.repeats)
+        effects = list(entered.effects)
+        sides = (
+            ("added", 1, entered.added, change.after, self._after, self._before),
+            ("removed", -1, entered.removed, change.before, self._before, self._after),
+        )
+        for kind, sign, rows, version, own, other in sides:
+            for line, opening in _restated(rows, version, own, other):
+                repeats.add((kind, line))
+                effects = list(_without_opening(effects, sign * opening))
+        return replace(table, entered=replace(entered, repeats=frozenset(repeats), effects=tuple(effects)))
+
+
+def _restated(
+    rows: Iterable[RowAt], version: RecordVersion | None, own: BroughtForward, other: BroughtForward
+) -> Iterator[tuple[int, Decimal]]:
+    """Yield the line and the balance of each of ``rows`` that only brings a balance forward."""
+    lines = {row.line for row in rows}
+    if version is None or not lines:
+        return
+    for book in own.books_in(version).values():
+        row = book.opening_row
+        if row is None or row.line not in lines or book.opening is None:
+            continue
+        if book.opening == own.into_file(version, book.name) and other.counts(version.period, book.name):
+            yield row.line, book.opening
+
+
+def _without_opening(effects: list[BalanceChange], opening: Decimal) -> Iterator[BalanceChange]:
+    """Yield ``effects`` without the ``opening`` balance of one book that entered or left the file."""
+    own = next(
+        (effect for effect in effects if (effect.is_new or effect.is_gone) and effect.opening == opening),
+        None,
+    )
+    for effect in effects:
+        if effect is not own:
+            yield effect
+        elif effect.closing != opening:
+            yield BalanceChange(effect.series, effect.unit, ZERO, effect.closing - opening)
