@@ -91,6 +91,8 @@ class _Moves:
         self._by_series: defaultdict[_Series, list[_Move]] = defaultdict(list)
         self._unused: defaultdict[_Series, list[_Move]] = defaultdict(list)
         self._of_any_book: list[tuple[str, _Move]] = []
+        # By path, the moves that a file has carried forward already.
+        self._taken: defaultdict[str, set[_Move]] = defaultdict(set)
 
     def start_period(self) -> None:
         """Make all moves available again, because each later period carries them once."""
@@ -109,17 +111,24 @@ class _Moves:
 
     def take(self, step: MoneyStep, effect: BalanceChange) -> list[_Move]:
         """Return the moves that add up to the change of an opening balance; none if there are no such."""
+        run = self._of_same_series(step, effect)
+        path = step.subject.path
+        if effect.agrees and not run:
+            # The book itself gives this balance, so the files and their labels do not matter.
+            others = (move for source, move in self._of_any_book if source != path)
+            unused = sorted(move for move in others if move not in self._taken[path])
+            run = _take_moves(unused, effect.opening, step.order)
+        self._taken[path].update(run)
+        return run
+
+    def _of_same_series(self, step: MoneyStep, effect: BalanceChange) -> list[_Move]:
         candidates = [(step.subject.slug, effect.series), _ANY_SERIES]
         if step.is_by_book:
             candidates += self._unused
         for series in candidates:
             if run := _take_moves(self._unused[series], effect.opening, step.order):
                 return run
-        if not effect.agrees:
-            return []
-        # The book itself gives this balance, so the files and their labels do not matter.
-        others = sorted(move for path, move in self._of_any_book if path != step.subject.path)
-        return _take_moves(others, effect.opening, step.order)
+        return []
 
 
 def _unlisted_moves(step: MoneyStep) -> Iterator[Decimal]:
