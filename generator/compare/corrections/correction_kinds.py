@@ -26,6 +26,7 @@ from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.changes.rows.text_table import ZERO, CompareProblem
 from generator.compare.versions.public_versions import PublicVersion, is_same_record
 from generator.core.language import N_, _
+from generator.core.values.row_references import PageName, PageReferences
 from generator.core.values.shown_records import ShownState
 from generator.read.record_path import RecordPath
 
@@ -375,6 +376,8 @@ class CorrectionHistory:
     followers: tuple[Correction, ...] = ()
     # Set when ``entries`` are made ready for public pages: the same corrections, with the removed names.
     for_auditors: tuple[Correction, ...] = ()
+    # The references of the pages whose rows were renumbered, moved or deleted after publication.
+    references: Mapping[PageName, PageReferences] = field(default_factory=dict)
 
     @property
     def is_known(self) -> bool:

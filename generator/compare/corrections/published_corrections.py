@@ -33,6 +33,7 @@ from generator.compare.corrections.record_corrections import (
     PublishedFile,
     corrections_of,
 )
+from generator.compare.corrections.reference_register import ReferenceRegister
 from generator.compare.corrections.register_versions import RegisterVersions
 from generator.compare.corrections.shown_amounts import ShownAmounts
 from generator.compare.corrections.withdrawals import Withdrawals
@@ -171,7 +172,8 @@ def read_corrections(
         states = PublishedStates(checked_village, config, contents, public, file_of, resources)
         files = (states.with_sources(replace(file, amounts=amounts)) for file in published)
         withdrawals = Withdrawals(package, config, timeline.logged, public, contents.read, states.schemas)
-        found = corrections_of(files, reader.read, erased, purges, states)
+        row_register = ReferenceRegister(timeline.logged)
+        found = corrections_of(files, reader.read, erased, purges, states, row_register)
         of_files = [withdrawals.completed(one) for one in found if not one.only_carries]
         masked = with_former_titles(without_masked([*of_files, *withdrawals.withheld()]), timeline)
         entries = tuple(one for one in masked[: len(of_files)] if not one.is_reread)
@@ -220,6 +222,7 @@ def read_corrections(
         taken_back=taken_back,
         withheld=withheld,
         followers=tuple(one for one in found if one.only_carries),
+        references=row_register.references(),
         rereads=tuple(one for one in masked if one.is_reread),
         moves={
             (after.line, record_of(after.path)): record_of(before.path)

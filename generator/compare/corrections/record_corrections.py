@@ -35,6 +35,7 @@ from generator.compare.corrections.file_steps import (
 )
 from generator.compare.corrections.followers import with_followers_marked
 from generator.compare.corrections.published_states import PublishedStates
+from generator.compare.corrections.reference_register import ReferenceRegister
 from generator.compare.corrections.stated_reasons import Read, with_commits
 from generator.compare.versions.timeline import FileVersion, unmerged
 
@@ -55,6 +56,7 @@ def corrections_of(
     erased: Mapping[str, str] | None = None,
     purges: Sequence[int] = (),
     states: PublishedStates | None = None,
+    register: ReferenceRegister | None = None,
 ) -> tuple[Correction, ...]:
     """Return the corrections of one village's files, newest first, followed by those that are ``is_reread``.
 
@@ -64,6 +66,7 @@ def corrections_of(
 
     ``erased`` maps the SHA-256 of each purged version to its new one. ``purges`` are the log entry numbers of
     the purges, with 0 for one that is not published yet. ``states`` supplies the rest of the village.
+    ``register`` is given the changes of that village, including those that are not corrections.
     """
     moments: dict[tuple[Moment, str], list[FileStep]] = {}
     for file in published:
@@ -80,7 +83,8 @@ def corrections_of(
         ]
         refiled.difference_update(step.file.path for step in steps)
         own_states = states if states and states.folder == village else None
-        for step, correction in _Moment(moment, steps, own_states, read).corrections():
+        own_register = register if own_states else None
+        for step, correction in _Moment(moment, steps, own_states, read).corrections(own_register):
             found.append(correction)
             if correction.is_rearranged and step.new is None:
                 refiled.add(correction.path)
@@ -106,13 +110,16 @@ class _Moment:
         further = states.further_steps(moment, steps) if states else ()
         self._steps = {step.file.path: step for step in (*steps, *further)}
 
-    def corrections(self) -> Iterator[tuple[FileStep, Correction]]:
+    def corrections(self, register: ReferenceRegister | None) -> Iterator[tuple[FileStep, Correction]]:
         """Yield each step that changed something, with its correction."""
         before = VillageState({path: step.old for path, step in self._steps.items() if step.old})
         after = VillageState({path: step.new for path, step in self._steps.items() if step.new})
         if self._states is not None:
             before, after = self._states.completed(self._moment, before, after)
         result = compare_village(before, after)
+        if register is not None and self._steps:
+            day = max(step.correction.day for step in self._steps.values())
+            register.follow(result.unmasked, self._moment, day)
         for index, change in enumerate(result.unmasked):
             step = self._steps[change.key]
             correction: Correction | None

@@ -23,9 +23,11 @@ from generator.compare.row_history.asked_rows import (
     longest_named,
     row_names,
     table_names,
+    words_of,
 )
 from generator.compare.row_history.committed_changes import committed_changes
 from generator.compare.row_history.record_log import ChangeDict, record_changes
+from generator.compare.row_history.referred_rows import asked_reference, row_referred_to
 from generator.compare.row_history.row_lives import RowLife, cells_by_column, follow_records, row_identity
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import Timeline, VillageHistory
@@ -98,6 +100,12 @@ def asked_row_log(
     timeline = with_moved_tables(history[1], package, config)[0]
     records = _all_records(package, timeline, config)
     asked, row = _asked_records(words, records, package)
+    referred = None
+    if len(asked) == 1 and (reference := asked_reference(text, row, asked[0], village)):
+        referred = row_referred_to(reference, asked[0], village, history[1], config)
+    if referred is not None:
+        asked = [record for record in records if (record.name, record.stem) == referred.page] or asked
+        row = words_of(referred.number)
     # The item's other records explain changed opening balances, and may have had the same rows.
     items = {one.name for one in asked}
     paths = {one.path for one in asked}
@@ -110,6 +118,9 @@ def asked_row_log(
         changes.setdefault(correction.path, []).append(correction)
     lives = [life for life in follow_records(made) if _record_of(life).path in paths]
     lives.sort(key=lambda life: canonical_path(_record_of(life).path))
+    if referred is not None:
+        # A deleted row's last number may be another row's number now.
+        lives = [life for life in lives if life.is_deleted == bool(referred.deleted)]
     notes = [*_notes(asked, changes, history)]
     lives = _named(lives, row, package) if row else [life for life in lives if _is_changed(life, changes)]
     if row and not lives:

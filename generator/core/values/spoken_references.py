@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource
@@ -14,7 +14,7 @@ _KEY = "[A-Za-z0-9]{1,12}+(?:-[A-Za-z0-9]{1,12}+){0,3}+"
 _KEYS = re.compile(rf"{_KEY}(?:\n{_KEY})*+")
 _NUMBERS = list(map(str, range(1, 1001)))
 # A finding's fact ``line`` cites a line of a file. If that line is in another table, this fact has the row's
-# reference, which pages print instead.
+# number, which pages print instead.
 ENTRY = "entry"
 
 
@@ -31,26 +31,39 @@ def reference_in(village: str, item: str, file_stem: str = "") -> str:
 
 def key_column(table: Table, schema: TableSchema) -> str:
     """Return the table's key if that is one short column and not about persons, else ""."""
-    if len(schema.primary_key) != 1:
+    return _key_column(table.texts, schema)
+
+
+def _key_column(columns: Mapping[str, Sequence[str]], schema: TableSchema) -> str:
+    if len(schema.primary_key) != 1 or schema.primary_key[0] not in columns:
         return ""
     field = schema.field_named(schema.primary_key[0])
-    keys = table.texts[field.name]
+    keys = columns[field.name]
     is_sayable = not field.privacy and field.role != "person" and _are_sayable(keys)
     return field.name if is_sayable and len(set(keys)) == len(keys) else ""
 
 
 def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
-    """Return each row's reference: its cell in the key column, else its number from 1."""
-    if column := key_column(table, schema):
-        return table.texts[column]
-    count = len(table)
+    """Return each row's number today: its cell in the key column, else its position from 1."""
+    return keys_of_cells(table.texts, len(table), schema)
+
+
+def row_references(table: Table) -> Sequence[str]:
+    """Return what each row's link and inquiry number end in. A correction changes none of them."""
+    return table.references or row_keys(table, table.schema)
+
+
+def keys_of_cells(columns: Mapping[str, Sequence[str]], count: int, schema: TableSchema) -> Sequence[str]:
+    """Return ``row_keys`` for the ``columns`` of a table of ``count`` rows."""
+    if column := _key_column(columns, schema):
+        return columns[column]
     if count <= len(_NUMBERS):
         return _NUMBERS[:count]
     return list(map(str, range(1, count + 1)))
 
 
 def key_at(table: Table, line: int) -> str:
-    """Return the reference of the row on a line of its file; "" if no row is on that line."""
+    """Return the number of the row on a line of its file; "" if no row is on that line."""
     if line not in table.lines:
         return ""
     return row_keys(table, table.schema)[table.lines.index(line)]
@@ -59,6 +72,11 @@ def key_at(table: Table, line: int) -> str:
 def spoken_row(key: str) -> str:
     """Return the number of a row as one says it: 42 for 042."""
     return key.lstrip("0") if key.strip("0").isdecimal() else key
+
+
+def comparable_key(key: str) -> str:
+    """Return a row's number or reference without its case and leading zeros, which people do not repeat."""
+    return key.lower().lstrip("0")
 
 
 def is_sayable(key: str) -> bool:

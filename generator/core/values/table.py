@@ -142,6 +142,8 @@ class Table:
     newly_read: tuple[str, ...] = field(default=(), compare=False, repr=False)
     # In a table of articles: the number in each row's anchor, if that may differ from the row's own.
     positions: tuple[int, ...] = field(default=(), compare=False, repr=False)
+    # In a corrected table on its way to a page: each row's permanent reference, if some differ from the keys.
+    references: tuple[str, ...] = field(default=(), compare=False, repr=False)
 
     def standard_post(self, post: str) -> str:
         """Return the word by which rules know a post of this table, such as 主任 for "Chair"."""

@@ -454,6 +454,10 @@ class AppContext:
         snapshot = self.whole_county()
         return self.pages.load(village, snapshot, self.day(snapshot))
 
+    def shown_package(self, village: Village) -> Package:
+        """Return a village's records as its pages show them, with the rows' references; raises SetupError."""
+        return self.page_data(village).checked_village.package
+
     def checked_with(self, change: DraftChange) -> CheckedVillage:
         """Return a village checked with a change in place; raises SetupError."""
         snapshot = self.whole_county()

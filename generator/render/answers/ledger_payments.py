@@ -12,7 +12,7 @@ from generator.check.arithmetic.balances import RunningBalance
 from generator.core.language import _
 from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import row_keys
+from generator.core.values.spoken_references import row_references
 from generator.core.values.table import ZERO
 from generator.render.answers.documents import meeting_title, meetings_named
 from generator.render.answers.figures import number
@@ -210,7 +210,7 @@ def _payments_in(
     is_income = side == "income"
     entries = [entry for entry in file.entries if entry.is_income == is_income]
     labels = category_labels(entries, side, misplaced)
-    keys = row_keys(resource.table, resource.table.schema)
+    keys = row_references(resource.table)
     url = f"{page}#{row_anchor('')}"
     days = file.days
     payments = {}

@@ -41,8 +41,9 @@ from generator.core.values.item import CADENCES, DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.receipt import Stored
 from generator.core.values.resource import Package, Resource, publishable, without_lists
+from generator.core.values.row_references import PageName, PageReferences
 from generator.core.values.shown_records import ShownVillage
-from generator.core.values.spoken_references import is_sayable
+from generator.core.values.spoken_references import is_sayable, row_keys
 from generator.core.values.table import Table
 from generator.core.values.village import NO_SUPERIORS, Superiors, Village
 from generator.privacy.detectors.masking import masked_text, without_any_name
@@ -250,6 +251,7 @@ def village_data(
     reconciled = reconciled_pages(Books(checked_village.package, config, checked_village.as_of))
     checked_village = masked_village(checked_village, config.root)
     checked_village = with_online_days(checked_village, timeline.logged, config.settings)
+    checked_village = _with_references(checked_village, corrections.references)
     resources = checked_village.package.resources
     obligations = {
         obligation.resource.path: obligation
@@ -284,6 +286,27 @@ def village_data(
         guides=guides_in_force(config, checked_village.package.village.kind, checked_village.as_of),
         corrections=corrections_for_readers(corrections, checked_village.package, config),
     )
+
+
+def _with_references(village: CheckedVillage, pages: Mapping[PageName, PageReferences]) -> CheckedVillage:
+    """Return the village with the permanent references in each table whose rows were renumbered."""
+    if not pages:
+        return village
+    revised = {}
+    for resource in village.package.resources:
+        table = resource.table
+        page = pages.get((resource.item.name, resource.stem))
+        # Without a publication log, the history does not include a file's uncommitted rows.
+        if page is not None and page.numbers == tuple(row_keys(table, table.schema)):
+            revised[resource.path] = replace(resource, table=replace(table, references=page.references))
+    resources = tuple(revised.get(resource.path, resource) for resource in village.package.resources)
+    obligations = tuple(
+        replace(obligation, resource=revised[obligation.resource.path])
+        if obligation.resource is not None and obligation.resource.path in revised
+        else obligation
+        for obligation in village.obligations
+    )
+    return replace(village, package=replace(village.package, resources=resources), obligations=obligations)
 
 
 def _read_schemes(resources: Sequence[Resource], config: CountyConfig) -> list[Scheme]:

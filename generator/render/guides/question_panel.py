@@ -10,7 +10,7 @@ from urllib.parse import quote
 from generator.core.language import _, pgettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import key_column, reference_in, reference_of
+from generator.core.values.spoken_references import key_column, reference_in, reference_of, row_keys
 from generator.render.data.village_data import VillageData
 from generator.render.guides.whom_to_ask import ReplyNote, first_contact, reply_note, whom_to_ask_url
 from generator.render.parts.number_text import dialled_digits
@@ -76,7 +76,7 @@ def period_asking(
         return panel
     panel.is_ledger = resource.item.layout == "ledger" and table.schema.row is None
     column = key_column(table, table.schema)
-    panel.row = keys[-1]
+    panel.row = row_keys(table, table.schema)[-1]
     panel.column = translate_term(column) if column else _("counted from the top")
     panel.is_counted = not column
     return panel

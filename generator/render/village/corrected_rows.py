@@ -7,7 +7,7 @@ from generator.compare.corrections.row_sentences import sentence_count
 from generator.compare.diff.diff_phrases import column_lines
 from generator.compare.row_history.row_lives import RowLife, lives_by_row
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import row_keys
+from generator.core.values.spoken_references import row_references
 from generator.core.values.table import Table
 from generator.render.data.lookups.articles import read_articles
 from generator.render.data.lookups.question_replies import row_anchor
@@ -54,7 +54,7 @@ def changes_only_current_rows(village_data: VillageData, resource: Resource, cor
 def _rows_by_anchor(village_data: VillageData, resource: Resource) -> dict[str, RowLife]:
     table = village_data.tables.get(resource.path)
     if table is not None and not resource.item.is_document:
-        keys = row_keys(table, table.schema)
+        keys = row_references(table)
         rows = corrected_rows(village_data, resource, table)
         return {row_anchor(keys[index]): life for index, life in rows.items()}
     for name, part in resource.parts.items():

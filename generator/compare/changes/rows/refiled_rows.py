@@ -150,6 +150,11 @@ def _all_rows(tables: Tables, item: DisclosureItem) -> Iterator[tuple[str, _Cell
             yield part, _stated_cells(fields, row)
 
 
+def row_content(fields: CellFields, row: Sequence[str]) -> str:
+    """Return a text that is equal for rows which state the same, wherever they are filed."""
+    return _key("", _stated_cells(fields, row))
+
+
 def _stated_cells(fields: CellFields, row: Sequence[str]) -> _Cells:
     """Return a row without what depends on its place in a file: its number, and an entry's balance."""
     cells = [

@@ -11,7 +11,7 @@ from generator.core.values.answer_rule import (
     LinesRule,
     pieces_of,
 )
-from generator.core.values.spoken_references import row_keys
+from generator.core.values.spoken_references import row_references
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import AnswerLine
 from generator.render.answers.declared.rule_figures import RuleFigures
@@ -93,5 +93,5 @@ class AnswerLines:
             return self._village.thing_url(found.id) if found else ""
         if len(rows.rows) > 1 or table is not self._figures.rows.table(self._resource, ""):
             return ""
-        self._row_keys = self._row_keys or row_keys(table, table.schema)
+        self._row_keys = self._row_keys or row_references(table)
         return f"{self._village.resource_url(self._resource)}#{row_anchor(self._row_keys[index])}"

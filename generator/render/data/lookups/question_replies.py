@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from generator.core.language import pgettext
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import reference_of, row_keys
+from generator.core.values.spoken_references import reference_of, row_references
 from generator.core.values.table import Table
 from generator.render.parts.number_text import day
 
@@ -63,7 +63,7 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
     date_column = schema.name_of(ANSWERED)
     if reference_column is None or reference_column not in table.values or date_column is None:
         return
-    keys = row_keys(table, schema)
+    keys = row_references(table)
     for key, record in zip(keys, table.records(), strict=True):
         if record[reference_column] and record[date_column]:
             cells = (str(record[name] or "") if name else "" for name in (answer, stage))

@@ -16,7 +16,7 @@ from generator.check.phrases.wording import are_apart
 from generator.core.values.item import DisclosureItem, ThingRule
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, without_lists
-from generator.core.values.spoken_references import is_sayable, row_keys
+from generator.core.values.spoken_references import is_sayable, row_references
 from generator.core.values.table import Table
 from generator.render.parts.number_text import in_unit, plain_amount
 from generator.subjects.finance.citations import citation_pattern, read_refs
@@ -290,6 +290,6 @@ def _told_apart(key: ThingId, entries: Sequence[ThingMention]) -> dict[ThingId, 
 
 
 def _entries(resource: Resource, table: Table) -> Iterator[ThingMention]:
-    keys = [""] * len(table) if resource.item.is_document else row_keys(table, table.schema)
+    keys = [""] * len(table) if resource.item.is_document else row_references(table)
     for index, key in enumerate(keys):
         yield ThingMention(resource, table, index, key)

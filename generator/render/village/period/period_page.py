@@ -20,6 +20,7 @@ from generator.render.parts.links import ListLink
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.period.former_addresses import former_addresses
+from generator.render.village.period.former_entries import former_entries
 from generator.render.village.period.period_view import PeriodView, period_view, record_variables
 from generator.render.village.period.whole_period import as_whole_period
 
@@ -61,6 +62,8 @@ def _page_at(
     url: str, village_data: VillageData, renderer: Renderer, resource: Resource, published: ResourceFiles
 ) -> Page:
     view = _page_view(village_data, resource, published, url=url, is_stock=renderer.is_stock)
+    if view.table and (notices_html := former_entries(village_data, resource, url, view.rows.keys)):
+        view = replace(view, rows=replace(view.rows, table=notices_html + view.table))
     content = renderer.content(resource.item, url, **record_variables(village_data, resource, view))
     notices = (view.until, view.payments.notice) if view.payments else (view.until,)
     if not any(notice in content for notice in notices):

@@ -17,7 +17,7 @@ from generator.core.values.book_names import book_name
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import key_column, row_keys
+from generator.core.values.spoken_references import comparable_key, key_column, row_references
 from generator.core.values.table import Table
 from generator.render.answers.documents import meeting_title, meetings_named
 from generator.render.answers.elections.election_answers import round_title
@@ -42,6 +42,7 @@ from generator.render.parts.number_text import YUAN, has_bare_columns, ledger_fi
 from generator.render.renderer import relative_link_function
 from generator.render.templating.escaping import escape_html, escaped_cells
 from generator.render.village.payment_lists import names_with_working
+from generator.render.village.period.former_entries import inquiry_notes
 from generator.render.village.period.receipt_list import (
     drawn_receipts,
     hidden_columns,
@@ -112,7 +113,7 @@ def ledgers_html(village_data: VillageData, files: Sequence[Resource], bill: Bil
     attributes = bill.attributes()
     rows: list[str] = []
     for resource, table in zip(files, tables, strict=True):
-        keys = row_keys(table, table.schema)
+        keys = row_references(table)
         drawn, _unfinished = _drawn_columns(village_data, resource, layout, keys, bill, {})
         if resource is not files[0]:
             column = layout.fields[1]
@@ -166,6 +167,9 @@ def _drawn_columns(
         drawn[title.name] = _extended(table, title, drawn, marks)
     folds = (entry_folds if bill else row_folds)(village_data, resource, table)
     drawn = with_folds(folds, table, layout, drawn)
+    if notes := list(inquiry_notes(resource, resource.table)):
+        column = _column_for_folds(layout)
+        drawn[column.name] = _extended(table, column, drawn, notes)
     return drawn, unfinished
 
 
@@ -252,8 +256,7 @@ def with_folds(
 ) -> dict[str, Sequence[str]]:
     """Return the ``drawn`` columns with a mark beside each corrected row's name, and a fold at its end."""
     columns = dict(drawn)
-    others = [one for one in layout.fields[1:] if one.name not in layout.told] or layout.fields[-1:]
-    last = next((one for one in reversed(others) if not one.role), others[-1])
+    last = _column_for_folds(layout)
     if folds:
         for column in (layout.fields[0], last):
             added = (
@@ -262,6 +265,11 @@ def with_folds(
             )
             columns[column.name] = _extended(table, column, columns, added)
     return columns
+
+
+def _column_for_folds(layout: TableLayout) -> Field:
+    others = [one for one in layout.fields[1:] if one.name not in layout.told] or layout.fields[-1:]
+    return next((one for one in reversed(others) if not one.role), others[-1])
 
 
 def _extended(
@@ -279,9 +287,9 @@ def _replies(village_data: VillageData, resource: Resource, keys: Sequence[str])
     if resource.path not in village_data.replies:
         return
     link = relative_link_function(village_data.resource_url(resource), village_data.prefix)
-    rows = {key.lower().lstrip("0"): row for row, key in enumerate(keys)}
+    rows = {comparable_key(key): row for row, key in enumerate(keys)}
     for reply in village_data.replies[resource.path]:
-        if reply.row and (row := rows.get(reply.row.lstrip("0"))) is not None:
+        if reply.row and (row := rows.get(comparable_key(reply.row))) is not None:
             url = link(f"{village_data.resource_url(reply.resource)}#{reply.anchor}")
             text = _("Public reply: {reply}").format(reply=reply.note)
             yield row, f' <a class="note reply" href="{escape(url)}">{escape(text)}</a>'

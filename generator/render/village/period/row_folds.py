@@ -32,11 +32,11 @@ _FORMER = Markup('<div class="life">{}</div>')
 def row_folds(
     village_data: VillageData, resource: Resource, table: Table, part: str = ""
 ) -> dict[int, tuple[str, Markup]]:
-    """Return, by index, the mark and the fold of each row of ``table`` that changed after it was public."""
+    """Return, by index, the mark and the fold of each row that was changed or added after publication."""
     return {
         index: _Fold(village_data, resource, life).html()
         for index, life in corrected_rows(village_data, resource, table, part).items()
-        if any(version.kind == "changed" for version in life.versions)
+        if _is_marked(life)
     }
 
 
@@ -45,8 +45,17 @@ def entry_folds(village_data: VillageData, resource: Resource, table: Table) -> 
     return {
         index: _Fold(village_data, resource, life).entry_html()
         for index, life in corrected_rows(village_data, resource, table).items()
-        if any(version.kind == "changed" for version in life.versions)
+        if _is_marked(life)
     }
+
+
+def _is_marked(life: RowLife) -> bool:
+    return _is_addition(life.versions[0]) or any(version.kind == "changed" for version in life.versions)
+
+
+def _is_addition(version: RowVersion) -> bool:
+    """Return whether a row joined a published table. The rows of a table that replaced another did not."""
+    return version.kind == "added" and not version.made.is_replaced
 
 
 class _Fold:
@@ -62,10 +71,19 @@ class _Fold:
     def html(self) -> tuple[str, Markup]:
         fold = _FOLD.format(_("History of this entry"), self._steps())
         # An article is always open, and its former wording must not read as a rule in force.
-        return self._count(), fold if self._life.schema.name_of("text") else self._former_values() + fold
+        return self._mark(self._count()), fold if self._life.schema.name_of(
+            "text"
+        ) else self._former_values() + fold
 
     def entry_html(self) -> tuple[str, Markup]:
-        return self._former_amount() or self._count(), _FORMER.format(self._steps())
+        return self._mark(self._former_amount() or self._count()), _FORMER.format(self._steps())
+
+    def _mark(self, of_changes: str) -> str:
+        """Return the row's mark: whether it was added, and the text ``of_changes`` if it was edited."""
+        marks = [_("Added after publication")] if _is_addition(self._life.versions[0]) else []
+        if self._changes:
+            marks.append(of_changes)
+        return _("; ").join(marks)
 
     def _count(self) -> str:
         if count := len(self._corrections):

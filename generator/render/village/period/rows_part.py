@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from markupsafe import Markup
 
 from generator.core.values.resource import Resource
-from generator.core.values.spoken_references import row_keys
+from generator.core.values.spoken_references import row_references
 from generator.render.answers.answer import Answer
 from generator.render.answers.remarks.settled_warnings import settled_warnings
 from generator.render.data.village_data import VillageData
@@ -88,7 +88,7 @@ def rows_part(
     else:
         part.notes = notes_of(resource, settled=settled_warnings(village_data, resource))
     if not resource.item.is_document:
-        part.keys = row_keys(table, table.schema)
+        part.keys = row_references(table)
         part.table = table_html(village_data, resource, part.keys, ledger.bill.rows if ledger.bill else None)
         part.statement = statement_html(resource, table)
         part.groups = list_groups(table, part.keys)

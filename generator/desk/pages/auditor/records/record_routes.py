@@ -10,6 +10,7 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator.audit.flags.flag_log import StepKind, read_flag_log
 from generator.audit.pages.worklist import Question
 from generator.core.language import _
+from generator.core.values.spoken_references import row_keys, row_references
 from generator.desk.pages.auditor.flags.flag_routes import note_step, step_form, version_of, village_named
 from generator.desk.pages.auditor.records.opened_record import OpenedRecord, open_record
 from generator.desk.pages.auditor.records.record_filter import filtered
@@ -36,8 +37,10 @@ def show() -> str | AnyResponse:
     snapshot = context.snapshot()
     villages = snapshot.county.villages
     query = text_field(request.form, "reference", 600)
-    if found := referred_row(query, villages, context.package_of):
-        resource, key = found
+    if found := referred_row(query, villages, context.shown_package):
+        resource, reference = found
+        numbers = row_keys(resource.table, resource.item.schema)
+        key = dict(zip(row_references(resource.table), numbers, strict=True)).get(reference, "")
         if not key and not resource.item.is_document:
             flash(_("This is the table, but it is unclear which row is meant."))
         table = url_for(".table", village=resource.village.slug, item=resource.item.name, stem=resource.stem)

@@ -7,15 +7,13 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from generator.compare.row_history.asked_rows import longest_named, words_of
-from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_texts, translate_term
 from generator.core.values.resource import Package, Resource
-from generator.core.values.spoken_references import reference_of, row_keys, spoken_row
+from generator.core.values.spoken_references import reference_of, row_keys, row_references, spoken_row
 from generator.core.values.village import Village
 from generator.desk.pages.views.choices import Choice, ChoiceGroup
 from generator.desk.web.form_input import text_field
 from generator.importer.receipts.receipt_changes import IDENTIFYING_ROLES
-from generator.read.package_reader import PackageReader
 from generator.render.data.lookups.question_replies import row_anchor
 
 
@@ -29,11 +27,9 @@ class AskedView:
     reference: str
 
 
-def asked_view(village: Village, reference: str, config: CountyConfig) -> AskedView:
-    """Return the choices, with what ``reference`` points to chosen."""
-    resources = sorted(
-        PackageReader(config).read_package(village).resources, key=lambda entry: entry.period, reverse=True
-    )
+def asked_view(package: Package, reference: str) -> AskedView:
+    """Return the choices among the records as their pages show them, with ``reference`` chosen."""
+    resources = sorted(package.resources, key=lambda entry: entry.period, reverse=True)
     groups: dict[str, list[Choice]] = {}
     # Most questions are about the monthly ledger.
     for resource in sorted(resources, key=lambda entry: entry.item.cadence != "monthly"):
@@ -77,18 +73,23 @@ def asked_in(form: Mapping[str, str]) -> str:
 def referred_row(
     text: str, villages: Sequence[Village], read: Callable[[Village], Package]
 ) -> tuple[Resource, str] | None:
-    """Return the record that a reference or a link somewhere in ``text`` names, and its row's key or ""."""
+    """Return the record that a reference or a link somewhere in ``text`` names, and the row's reference.
+
+    The row's reference is "" if the table has no such row. ``read`` returns records as their pages show them.
+    """
     slugs = [(village.slug, village) for village in villages]
+    packages: dict[str, Package] = {}
     for name in re.findall(r"[\w./#?=&%-]+", text, re.ASCII):
         # The site may lie in a folder of its host.
         folders = name.split("/")
         for start in range(len(folders)):
             named, words = longest_named(words_of("/".join(folders[start:])), slugs)
-            pages = (one for village in named for one in read(village).resources)
+            packages |= {village.slug: read(village) for village in named if village.slug not in packages}
+            pages = (resource for village in named for resource in packages[village.slug].resources)
             found, rest = longest_named(words, ((f"{one.item.name} {one.stem}", one) for one in pages))
             if found:
                 row = words_of(name.partition(f"#{row_anchor('')}")[2]) if "/" in name else rest
-                keys = row_keys(found[0].table, found[0].item.schema)
+                keys = row_references(found[0].table)
                 return found[0], next((key for key in keys if words_of(key) == row), "")
     return None
 
@@ -111,6 +112,8 @@ def _rows(resource: Resource) -> Iterator[Choice]:
         for role in IDENTIFYING_ROLES
         if (name := item.schema.name_of(role)) in table.texts and name
     ]
-    for index, key in enumerate(row_keys(table, item.schema)):
-        words = (_("No. {row}").format(row=spoken_row(key)), *(column[index] for column in columns))
+    numbers = row_keys(table, item.schema)
+    for index, key in enumerate(row_references(table)):
+        number = _("No. {row}").format(row=spoken_row(numbers[index]))
+        words = (number, *(column[index] for column in columns))
         yield Choice(f"{reference_of(resource)}-{key}", join_texts(" ", filter(None, words)))

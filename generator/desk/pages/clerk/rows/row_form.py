@@ -64,7 +64,7 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
         before=before if imported else {**before, **draft.shown},
         sections=sections,
         periods=periods_for(context, tables, draft),
-        asked=asked_view(draft.village, cells.get(asked, ""), config) if asked else None,
+        asked=asked_view(context.shown_package(draft.village), cells.get(asked, "")) if asked else None,
         things=thing_choice(context, draft.village, item, cells),
         messages=[found for name, founds in by_column.items() if name not in shown for found in founds],
         finding_text=finding_text,
@@ -196,7 +196,7 @@ def _asked_reference(context: AppContext, draft: RowDraft, chosen: str, pasted: 
 
     A reference in the ``pasted`` text is used if the clerk has ``chosen`` nothing, or only the same page.
     """
-    found = referred_row(pasted, [draft.village], context.package_of)
+    found = referred_row(pasted, [draft.village], context.shown_package)
     if not found:
         return chosen
     resource, key = found

@@ -107,6 +107,9 @@
     var row = document.getElementById(location.hash.slice(1));
     if (row && row.matches(".folds tr")) (row.querySelector(".lead > details") || {}).open = true;
     if (row && row.matches("details")) row.open = true;
+    each(".former-entry[data-row]", function (notice) {
+      if (row && row.id === notice.dataset.row) (row.querySelector(".lead") || row.cells[0]).append(notice);
+    });
   }
   window.addEventListener("hashchange", unfold);
   document.addEventListener("DOMContentLoaded", unfold);
@@ -145,16 +148,25 @@
     toTarget();
   }
 
+  function spoken(row) {
+    return row.replace(/^0+(?=\d+$)/, "");
+  }
+
   // Asking: the number of a row goes into everything that the panel offers; one button walks along the rows.
   function asking(panel) {
     var page = panel.dataset.ask, known = page, input = panel.querySelector("input");
     var copied = panel.querySelector("[data-copied]"), copy = document.createElement("button");
+    // A renumbered row has a note with its number, and keeps its first number in its id and its inquiry number.
     function put(row) {
-      var wanted = page + (row ? "-" + row : "");
+      var reference = row;
+      each("tr[id] [data-number]", function (note) {
+        if (spoken(note.dataset.number) === spoken(row)) reference = note.closest("tr").id.slice(1);
+      });
+      var wanted = page + (row ? "-" + reference : "");
       each(".ask [data-ref], .ask [data-copied]", function (part) { part.textContent = part.textContent.replace(known, wanted); });
       each(".ask a.btn", function (link) { link.href = link.href.replace(known, wanted); });
       var said = panel.querySelector("[data-said]");
-      if (said && row) said.textContent = _("“Number {row}”", { row: row.replace(/^0+(?=\d+$)/, "") });
+      if (said && row) said.textContent = _("“Number {row}”", { row: spoken(row) });
       known = wanted;
     }
     each("[data-ask-here]", function (link) { link.href = "#ask"; });
@@ -172,7 +184,8 @@
     button.className = "btn";
     button.href = "#ask";
     button.addEventListener("click", function () {
-      input.value = button.closest("tr").id.slice(1);
+      var row = button.closest("tr"), note = row.querySelector("[data-number]");
+      input.value = note ? note.dataset.number : row.id.slice(1);
       put(input.value);
       input.closest("details").open = true;
     });

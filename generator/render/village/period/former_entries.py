@@ -1,0 +1,75 @@
+"""Tells a reader whose link names an entry that the entry was deleted, or where it is now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from markupsafe import Markup
+
+from generator.core.language import _
+from generator.core.values.resource import Resource
+from generator.core.values.row_references import ReferredRow
+from generator.core.values.spoken_references import reference_of, row_keys, row_references
+from generator.core.values.table import Table
+from generator.render.data.lookups.question_replies import row_anchor
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import day
+from generator.render.renderer import relative_link_function
+
+# The styles show a notice while the address names it.
+_NOTICE = Markup('<p class="fix former-entry" role="status" id="{}">{} <a href="{}">{}</a></p>\n')
+# A row of the page has this notice's anchor, so cunwu.js moves the notice into that row.
+_ROW_NOTICE = Markup('<p class="fix former-entry" role="status" data-row="{}">{} <a href="{}">{}</a></p>\n')
+_INQUIRY = Markup('<small class="inquiry" data-number="{}">{}</small>')
+
+
+def former_entries(village_data: VillageData, resource: Resource, url: str, keys: Sequence[str]) -> Markup:
+    """Return the hidden notices for the page at ``url``, on which the rows of ``resource`` have ``keys``."""
+    pages = village_data.corrections.references
+    if not pages:
+        return Markup()
+    own = (resource.item.name, resource.stem)
+    # The address may be that of a file which was renamed, split or joined.
+    page = pages.get((resource.item.name, url.split("/")[-2])) or pages.get(own)
+    if page is None:
+        return Markup()
+    link = relative_link_function(url, village_data.prefix)
+    anchored = set(keys)
+    notices = []
+    for reference, meant in page.given.items():
+        is_on_page = (meant.page, meant.reference) == (own, reference) and not meant.deleted
+        row = page.earlier.get(reference) if is_on_page else meant
+        if row is None:
+            continue
+        address, label = _way_to(village_data, row)
+        if reference in anchored:
+            text = _("The entries were renumbered. An older link to this number meant another entry.")
+            notices.append(_ROW_NOTICE.format(row_anchor(reference), text, link(address), label))
+        else:
+            notices.append(_NOTICE.format(row_anchor(reference), _fate(row), link(address), label))
+    return Markup("").join(notices)
+
+
+def _fate(row: ReferredRow) -> str:
+    if row.deleted:
+        return _("The entry in this link was deleted on {day}.").format(day=day(row.deleted))
+    return _("The entry in this link has moved.")
+
+
+def _way_to(village_data: VillageData, row: ReferredRow) -> tuple[str, str]:
+    """Return the address and the text of the link to a row, or to the correction that deleted it."""
+    if row.deleted:
+        return f"{village_data.url}corrections/", _("See the corrections log")
+    item, stem = row.page
+    return f"{village_data.item_url(item)}{stem}/#{row_anchor(row.reference)}", _("Open that entry")
+
+
+def inquiry_notes(resource: Resource, table: Table) -> Iterator[tuple[int, str]]:
+    """Yield each row whose inquiry number does not end in its own number, with a note that gives it."""
+    if not table.references:
+        return
+    pairs = zip(row_keys(table, table.schema), row_references(table), strict=True)
+    for index, (number, reference) in enumerate(pairs):
+        if number != reference:
+            text = _("Inquiry number: {reference}").format(reference=f"{reference_of(resource)}-{reference}")
+            yield index, _INQUIRY.format(number, text)
