@@ -30,12 +30,14 @@ from generator.core.config.code_owners import code_owners
 from generator.core.config.county_language import county_language
 from generator.core.config.people import FILE as PEOPLE
 from generator.core.config.people import People
-from generator.core.config.settings import BASIC_ITEMS
+from generator.core.config.settings import BASIC_ITEMS, USUAL_CATEGORIES
+from generator.core.config.translations import in_english
 from generator.core.git.hooks.install_diff_driver import install_driver
 from generator.core.git.hooks.install_hooks import has_shared_hooks, install_hooks
 from generator.core.git.init_repository import init_repository
 from generator.core.language import N_, _, translate_message
-from generator.core.language.languages import SOURCE
+from generator.core.language.languages import ENGLISH, SOURCE
+from generator.core.language.translate import lazy_term
 from generator.core.values.finding import SetupError
 from generator.read.registers.english_register import empty_register
 
@@ -114,6 +116,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
             "profile": answers.profile or '""',
             "private": _quoted(private),
             "items": ", ".join(FIRST_ITEMS),
+            "categories": _categories_setting(engine.language),
             "start": answers.start.isoformat(),
         }
         files[SETTINGS] = _fill_template("county.yaml", settings, engine.language)
@@ -227,6 +230,19 @@ def create_private_repository(folder: Path, language: str = SOURCE) -> None:
             subject = _("Create the repository of the private lists")
             role = _("County administrator")
         init_repository(folder, tuple(files), subject, role=role)
+
+
+def _categories_setting(language: str) -> str:
+    """Return the menu's sections for county.yaml.
+
+    An English county gets them as a comment, because English titles would appear on its Chinese pages too.
+    """
+    if language != ENGLISH:
+        return "\n".join(("categories:", *(f"  {key}: {title}" for key, title in USUAL_CATEGORIES.items())))
+    lines = ["# The menu's sections. Uncomment all of them to rename, reorder or add one.", "# categories:"]
+    for key, title in USUAL_CATEGORIES.items():
+        lines.append(f"#   {key}: {in_english(lazy_term(title))}")
+    return "\n".join(lines)
 
 
 def _fill_template(name: str, values: Mapping[str, str], language: str) -> bytes:

@@ -14,8 +14,14 @@ from pathlib import Path
 from generator.core.language.languages import ENGLISH
 
 _FOLDER = Path(__file__).parent / "files/en"
-# A phrase is a comment, the value of a YAML key that ends in "name" or "_TEXT", or an echoed text.
-_PHRASE = re.compile(r'(?<=# )[^\n]+|(?<=name: |TEXT: )[^\n#]+$|(?<=echo ")[^\n"]+', re.MULTILINE)
+_PHRASE_PATTERNS = (
+    r"(?<=# )[^\n]+",  # a comment
+    r"(?<=name: |TEXT: )[^\n#]+$",  # the value of a YAML key that ends in "name" or "_TEXT"
+    r'(?<=echo ")[^\n"]+',  # an echoed text
+    r"(?<=:-)\w+(?=\})",  # a shell variable's default
+    r"^\w+(?=:)",  # the name of a pipeline's job
+)
+_PHRASE = re.compile("|".join(_PHRASE_PATTERNS), re.MULTILINE)
 
 
 @cache

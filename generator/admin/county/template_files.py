@@ -13,8 +13,8 @@ from generator import PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator.admin.county.english_files import in_language
 from generator.admin.county.sample_years import with_earlier_years
 from generator.core.config.catalogue.schemas import Catalogue, load_catalogue
-from generator.core.config.config_reader import section_of
 from generator.core.config.rule_files import RULE_FOLDERS
+from generator.core.config.settings import USUAL_CATEGORIES
 from generator.core.language import _
 from generator.core.language.languages import SOURCE
 from generator.core.system.program_files import files_below
@@ -77,10 +77,7 @@ def shipped_folder() -> Path:
 
 def shipped_catalogue(only: tuple[str, ...] = ()) -> Catalogue:
     """Return the built-in items: all of them, or those that ``only`` names."""
-    settings = section_of("county.yaml", template_text("county.yaml").replace("@", ""))
-    categories = settings.section("categories")
-    titles = {key: categories.text(key) for key in categories.names()}
-    return load_catalogue(shipped_folder(), titles, only=only)
+    return load_catalogue(shipped_folder(), USUAL_CATEGORIES, only=only)
 
 
 def built_in_rules(names: tuple[str, ...] = RULE_FOLDERS) -> dict[str, bytes]:

@@ -91,6 +91,19 @@ def _digits(phone: str) -> str:
 
 # A tag of BCP 47: language, perhaps script, perhaps region. It becomes the folder of its pages.
 _LANGUAGE = re.compile(r"[a-z]{2,3}(-[A-Z][a-z]{3})?(-[A-Z]{2})?")
+# The menu's sections of a county that lists none. Pages translate their titles.
+USUAL_CATEGORIES: Mapping[str, str] = {
+    "finance": "财务",
+    "welfare": "补贴救助",
+    "election": "选举与班子",
+    "rules": "村规民约",
+    "projects": "工程与建设",
+    "assets": "资产资源",
+    "services": "办事与服务",
+    "supervision": "监督评议",
+    "community": "邻里互助",
+    "affairs": "通知与登记",
+}
 # The languages into which the commands and the desk are translated.
 _STAFF_LANGUAGES = ("zh-Hans", "zh-Hant", "en")
 _HOST = re.compile(r"[A-Za-z0-9.-]+|\[?[0-9A-Fa-f:.]+\]?", re.ASCII)
@@ -230,7 +243,7 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         lacks_lists=bool(private) and not (root / private).is_dir(),
         disclosure_start=start,
         suggested_days=section.integer("suggested_days", 15),
-        categories={key: categories.text(key) for key in categories.names()},
+        categories={key: categories.text(key) for key in categories.names()} or USUAL_CATEGORIES,
         contacts=contacts,
         filing_numbers=section.texts("filing_numbers"),
         site_url=section.text("site_url", "") or find_address(root)[0],
@@ -269,7 +282,7 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
 def _require_plausible(section: Section, county: Section, settings: Settings) -> None:
     """Raise SetupError for an implausible name, code, date or address."""
     if not settings.county_name.isprintable() or set("<>") & set(settings.county_name):
-        county.fail(_("This must be the name of the county, such as “示范县”"), "name")
+        county.fail(_("This must be the name of the county, such as “Demo County”"), "name")
     if not _CODE.fullmatch(settings.county_code):
         county.fail(_("This must be a division code of 12 digits, such as 999900000000"), "code")
     if settings.disclosure_start.year < _FIRST_YEAR:

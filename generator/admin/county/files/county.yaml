@@ -33,17 +33,7 @@ log_signatures: optional
 # 各村先公开这些项目：日历只催它们，填报台把它们排在前面。别的项目交了表就公开；
 # 要各村都交的，把代号加在这里（cunwu items 列出全部）。删去下面这一行就是全部都催。
 items: [@items@]
-categories:
-  finance: 财务
-  welfare: 补贴救助
-  election: 选举与班子
-  rules: 村规民约
-  projects: 工程与建设
-  assets: 资产资源
-  services: 办事与服务
-  supervision: 监督评议
-  community: 邻里互助
-  affairs: 通知与登记
+@categories@
 # 村民可以打电话问的县级单位；只写单位，不写个人。
 contacts: []
 # filing_numbers: [某ICP备 00000000 号]
