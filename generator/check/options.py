@@ -116,7 +116,7 @@ def _column_words(scope: Scope, words: Mapping[str, object]) -> None:
 def _where(scope: Scope, where: Mapping[str, tuple[str, ...]]) -> None:
     """Refuse words that an enumerated column cannot hold: such a rule would never match."""
     if not where:
-        raise OptionError(_("“{key}” should be written as “{{列名: [甲, 乙]}}”").format(key=scope.key))
+        raise OptionError(_("“{key}” should be written as “{{COLUMN: [WORD, WORD]}}”").format(key=scope.key))
     for name, words in where.items():
         column = column_named(scope.schema, name)
         for word in words:
@@ -215,9 +215,9 @@ def _read(key: str, shape: OptionShape, value: object) -> object:
     ):
         return {name: tuple(words) for name, words in value.items()}
     if is_by_column:
-        raise OptionError(_("“{key}” should be written as “{{列名: [甲, 乙]}}”").format(key=key))
+        raise OptionError(_("“{key}” should be written as “{{COLUMN: [WORD, WORD]}}”").format(key=key))
     raise OptionError(
-        _("“{key}” should be written as “{{village: [依据], community: [依据]}}”").format(key=key)
+        _("“{key}” should be written as “{{village: [BASIS], community: [BASIS]}}”").format(key=key)
     )
 
 

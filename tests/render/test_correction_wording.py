@@ -106,7 +106,7 @@ def test_english_pages_use_their_own_money_format_and_verbs(tmp_path: Path):
         log = words(corrections.content("corrections/"))
         ledger = words(corrections.content())
 
-    assert "Expense −¥72 " in log
+    assert "Money out −¥72 " in log
     assert "closing balance (Village collective, Bank): +¥72 " in log
     assert "Published 9 October 2026" in ledger
     assert "Corrected 12 October 2026" in ledger

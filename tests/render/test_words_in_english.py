@@ -116,7 +116,7 @@ def test_a_category_is_not_explained_by_its_own_name(tmp_path: Path):
         "finance/2026-09.csv", "date,description,category,income,expense\n2026-09-06,Loan,Borrowed,900,\n"
     )
 
-    assert word_notes(county.book().items["finance"][0]) == {0: "“Borrowed” is neither income nor expense. "}
+    assert word_notes(county.book().items["finance"][0]) == {0: "“Borrowed” is neither income nor spending. "}
 
 
 def test_a_majority_is_one_of_those_who_voted(tmp_path: Path):

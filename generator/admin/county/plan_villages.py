@@ -226,9 +226,9 @@ def _township_names(
         elif len(found) == 1:
             named.append((row, min(found)))
         else:
-            text = _("It is unclear which township {name} belongs to. Write it in the column “乡镇”").format(
-                name=row.name
-            )
+            text = _(
+                "It is unclear which township {name} belongs to. Write it in the column “township”"
+            ).format(name=row.name)
             problems.append(row.problem("township", text))
     return named
 
@@ -259,14 +259,14 @@ def _township_code(
         # Villages often keep their codes when townships merge, and nothing says which code went on.
         odd = next(row for row in (*heads, *rows) if code not in (row.code, _township_code_of(row)))
         text = _(
-            "{name} has several codes: {codes}. Correct the wrong one; "
-            "for a merged township, write today's code in a column “乡镇代码”"
+            "{name} has several codes: {codes}. Correct the wrong one; for a merged township, write "
+            "today's code in a column “township code”"
         )
         problems.append(odd.problem("code", text.format(name=name, codes=_(", ").join([code, *rest]))))
     elif other := next((township for township in others if township.code == code), None):
         text = _(
-            "{name} and {other} both have the code {code}. "
-            "Correct the name, or write each one's code in a column “乡镇代码”"
+            "{name} and {other} both have the code {code}. Correct the name, or write each one's code in "
+            "a column “township code”"
         )
         problems.append(first.problem("township", text.format(name=name, other=other.name, code=code)))
     return code

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from generator.check.arithmetic.balances import PeriodBalance
 from generator.core.config.catalogue.chart import CHART, SUB_ACCOUNTS
-from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_config import CountyConfig, written_rules
 from generator.core.config.translations import (
     COUNTY,
     MESSAGES,
@@ -205,6 +205,9 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
     for name, part_schema in item.parts.items():
         yield part_schema.title or name
         yield from _of_schema(part_schema)
+    for options in item.written_checks.values():
+        bases = (rule.get("basis") for rule in written_rules(options))
+        yield from (basis for basis in bases if isinstance(basis, str))
     # A money table may label income and expense differently from its column names.
     if balance := item.check(PeriodBalance):
         yield from filter(None, (balance.income, balance.expense))

@@ -122,7 +122,7 @@ def read_village_list(path: Path) -> list[ListRow]:
     if not rows and not problems:
         problems.append(
             _(
-                "{file}: no village was found. It needs the three columns “乡镇”, “村名” and “区划代码”"
+                "{file}: no village was found. It needs the three columns “township”, “village” and “code”"
             ).format(file=file)
         )
     if problems:
@@ -237,8 +237,8 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
     found.pop("", None)
     if "name" not in found or "code" not in found:
         text = _(
-            "It is unclear which column has the names and which the 12-digit codes. "
-            "Write “村名” and “区划代码” in the header"
+            "It is unclear which column has the names and which the 12-digit codes. Write “village” and "
+            "“code” in the header"
         )
         problems.append(_with_location(sheet, max(first, 1), 0, text))
         return {}

@@ -538,7 +538,9 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
             "There are more cells than headings; put quotation marks around any text that contains commas"
         )
     if not _DIGEST.fullmatch(digest := normalise_label(digest).lower()):
-        return "校验值", _("it should be ten letters; if “内容” has a comma, put that text in quotes")
+        return "校验值", _(
+            "it should be ten letters; if the step's text has a comma, put that text in quotes"
+        )
     if not name:
         return "编号", _("Write the flag's id")
     if kind is None:

@@ -143,7 +143,10 @@ def _required(results: Sequence[Reconciliation], books: Books) -> Sequence[Recon
 @click.option(
     "--entity",
     default="",
-    help=N_("The account's owner or name, such as “村集体” or “专户”; not needed if it can be inferred"),
+    help=N_(
+        "The account's owner or name, such as “Village collective” or “Special account”; not needed "
+        "if it can be inferred"
+    ),
 )
 @click.option(
     "--new-account",

@@ -291,8 +291,8 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
     write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
     store.remove(found)
     message = _(
-        "Deleted from the local receipt store. Commit {file} and push; "
-        "records that still refer to the image will show “票据图像暂缺” (receipt image missing)"
+        "Deleted from the local receipt store. Commit {file} and push; records that still refer to the "
+        "image will show that the receipt's image is missing"
     )
     say(message.format(file=ERASED))
     for path in erase_invoices(config, found):

@@ -202,8 +202,8 @@ keep_option = click.option(
     multiple=True,
     metavar=N_("column=content"),
     help=N_(
-        "Set the value of a column that the sheet lacks (this is remembered), "
-        "or set one field of a document, such as “表决.1.应到=35”"
+        "Set the value of a column that the sheet lacks (this is remembered), or set one field of a "
+        "document, such as “candidates.1.votes=35”"
     ),
 )
 @leave_out_option

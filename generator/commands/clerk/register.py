@@ -37,12 +37,12 @@ from generator.read.registers.english_register import empty_register
 @click.option(
     "--prepared-by",
     default="",
-    help=N_("The role of the person who prepared the record, such as “报账员” (clerk)"),
+    help=N_("The role of the person who prepared the record, such as “Accounts clerk”"),
 )
 @click.option(
     "--reviewed-by",
     default="",
-    help=N_("Who reviewed the record, such as “村务监督委员会” (the village supervisory committee)"),
+    help=N_("Who reviewed the record, such as “Supervisory committee”"),
 )
 @click.option("--reviewed-on", type=DateParam(), help=N_("The date of the review"))
 @click.option("--posted-from", type=DateParam(), help=N_("The first date on which the notice is posted"))
@@ -80,7 +80,7 @@ def register(
         kind, prepared_by, reviewed_by, reviewed_on, posted_from, posted_to, place, correction or note
     )
     if not statement.cells:
-        raise click.UsageError(_('Specify what to register, such as --reviewed-by "村务监督委员会"'))
+        raise click.UsageError(_('Specify what to register, such as --reviewed-by "Supervisory committee"'))
     if any(hit.is_error or hit.mask for text in statement.cells.values() for hit in detect(text)):
         raise click.UsageError(_("The register is public; do not include personal data"))
     require_owner(root)

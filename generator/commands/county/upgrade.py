@@ -230,16 +230,13 @@ def _copy_lines(deletions: Sequence[UpgradeStep]) -> Iterator[str]:
 
 def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     if records.steps:
-        yield _(
-            "Total (“合计”) and “of which” (“其中”) rows were being counted twice. "
-            "They are changed as follows:"
-        )
+        yield _("Total and “of which” rows were being counted twice. They are changed as follows:")
     for step in records.steps:
         yield from _diff(step)
     if records.steps:
         yield _(
-            "This is listed as a correction, so add this line to the commit message: "
-            "“更正原因: 总数里多算了一行”"
+            "This is listed as a correction, so add this line to the commit message: “Correction-Reason: "
+            "The total counted a row twice”"
         )
     if records.reread:
         yield _(

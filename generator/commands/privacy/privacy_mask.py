@@ -40,7 +40,8 @@ def mask(files: tuple[Path, ...]) -> None:
             needs_manual_edit = True
             warn(
                 _(
-                    "{file}: cannot be rewritten automatically; open it and replace the names with “某某”"
+                    "{file}: cannot be rewritten automatically; open it and replace the names with “(name"
+                    " withheld)”"
                 ).format(file=file)
             )
         elif masked == content:

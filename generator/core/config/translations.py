@@ -38,6 +38,8 @@ _BARE_PERCENT = re.compile(r"%(?!\(\w+\)s)")
 _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
 # Placeholders that a translation may leave out, since the text before the message has already named them.
 _OPTIONAL_FACTS = {N_("{date} has passed, and no outcome is recorded yet"): frozenset({"column"})}
+# A ledger's columns have all the money that moved. Pages keep "income" and "spending" for classified money.
+_ENGLISH_PAGE_TERMS = {"收入": "Money in", "支出": "Money out"}
 
 
 def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
@@ -49,6 +51,8 @@ def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
     languages: list[Language] = []
     for code in codes:
         language = source_language() if code == SOURCE else load_language(root, code)
+        if code == ENGLISH:
+            language = _with_page_terms(language)
         if languages:
             main = languages[0]
             language = replace(
@@ -58,6 +62,16 @@ def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
             )
         languages.append(language)
     return tuple(languages) if len(codes) > 1 or (codes and codes[0] != SOURCE) else ()
+
+
+def _with_page_terms(english: Language) -> Language:
+    """Return English as pages speak it. A county's own translation of a term stays."""
+    shipped, _header = _shipped_language(ENGLISH)
+    terms = dict(english.terms)
+    for term, on_pages in _ENGLISH_PAGE_TERMS.items():
+        if terms.get(term) == shipped.terms.get(term):
+            terms[term] = on_pages
+    return replace(english, terms=terms)
 
 
 def with_usual_title(language: Language, county: str) -> Language:

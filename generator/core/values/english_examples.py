@@ -23,12 +23,17 @@ def english_examples() -> Mapping[str, str]:
     return {example: english for example, _tab, english in pairs}
 
 
+def is_without_chinese(text: str) -> bool:
+    """Return whether all the letters of a text are Latin. A dash or a currency sign may be any."""
+    return all(letter.isascii() for letter in text if letter.isalpha())
+
+
 def english_example(example: str) -> str:
     """Return a column's example on an English page; "" if the example exists only in Chinese.
 
     The current language supplies the terms, so a county's own translation of an example comes first.
     """
-    if example.isascii():
+    if is_without_chinese(example):
         return example
     language = current_language()
     if language is not None and example in language.terms:

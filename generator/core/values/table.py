@@ -16,7 +16,7 @@ ZERO = Decimal(0)
 # The label of a row that is part of the row above it, and so must not be added to it.
 OF_WHICH = "其中"
 # What a purge leaves in place of a value. It is stored in records, which are Chinese in every language.
-ERASED = stored_word("【已清除】", "“【已清除】”")
+ERASED = stored_word("【已清除】", "(erased)")
 
 
 def known_sum(amounts: Iterable[Decimal | None], factor: Decimal | int = 1) -> Decimal | None:

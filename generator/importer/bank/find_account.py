@@ -140,8 +140,8 @@ def _require_bank_book(
         )
         raise WhichBookError(problem.format(book=key), [key])
     problem = _(
-        "The ledger for {month} does not separate cash from bank, so it cannot be reconciled. "
-        "Add a column “账户” with “现金” or “银行” in every row, then submit the statement again"
+        "The ledger for {month} does not separate cash from bank, so it cannot be reconciled. Add a "
+        "column “account” with “Cash” or “Bank” in every row, then submit the statement again"
     )
     raise UndividedError(problem.format(month=month.title))
 

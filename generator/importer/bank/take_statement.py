@@ -272,8 +272,8 @@ def _require_joined(
                 marked = {(mark.month, mark.entity) for mark in standing_marks(books)}
                 if one is before and (one.month.text, one.account.entity) in marked:
                     problem += _(
-                        ". The mark “已与银行对账” of {month} is therefore in doubt; "
-                        "import this statement again and confirm that it is complete to remove the mark"
+                        ". The mark “Reconciled with the bank” of {month} is therefore in doubt; import "
+                        "this statement again and confirm that it is complete to remove the mark"
                     )
                 raise BankError(
                     problem.format(

@@ -108,9 +108,7 @@ def with_opening_advice(found: Found, read: Callable[[Village], Package]) -> Fou
         has_accounts = any(record.account and record.account.is_other_side for record in draft.records)
         has_balance = any(record.balance is not None for record in draft.records)
         if has_accounts and not has_balance and draft.is_sound and not read(village).of_item(LEDGER):
-            first_hint = _(
-                "To publish a balance, also import the trial balance (“科目余额表”), or give the opening"
-            )
+            first_hint = _("To publish a balance, also import the trial balance, or give the opening")
             column = draft.item.schema.ledger_columns.balance
             finding = Finding.of("sheet-opening-unknown", Place(file), column=column, first_hint=first_hint)
             advised[index] = (file, draft.with_finding(_as_warning(CellFinding(finding, draft.sheet))))

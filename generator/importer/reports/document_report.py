@@ -117,8 +117,8 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
         for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
-                'If no counts were recorded for “{part}”, leave it empty with --set "{part}=无"; '
-                'drop one row with --set "{part}.2=无"'
+                'If no counts were recorded for “{part}”, leave it empty with --set "{part}=none"; drop '
+                'one row with --set "{part}.2=none"'
             ).format(part=names.column(list_name))
         dispositions = Counter(line.disposition for line in document.lines)
         counts = {

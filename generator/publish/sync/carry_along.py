@@ -207,7 +207,7 @@ class CarryAlong:
                 "clone: {paths}. For one that is on display again or must be kept, "
                 "run git checkout {commit} -- FILE in {folder}, commit, and run cunwu sync again"
             )
-            self.notes.append(message.format(paths="、".join(gone), folder=repo_root, commit=former))
+            self.notes.append(message.format(paths=_(", ").join(gone), folder=repo_root, commit=former))
 
     def exchange_receipts(
         self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False

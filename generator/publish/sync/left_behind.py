@@ -30,7 +30,7 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
             "commit them, then run cunwu sync",
             len(unsaved),
         )
-        yield text.format(folders="、".join(folders), count=len(unsaved))
+        yield text.format(folders=_(", ").join(folders), count=len(unsaved))
     lists = settings.private_content
     is_inside = lists and lists.is_dir() and repository_root(lists) == repository_root(root)
     if lists and is_inside and unsaved_files(lists, [lists]):

@@ -13,10 +13,12 @@ from typing import Any, TypeAlias
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.settings import Settings
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.values.resource import Resource, publishable
 from generator.core.values.site import File, Page
 from generator.render.data.village_data import VillageData, searchable
 from generator.render.feeds.correction_reasons import is_newest_an_update, newest_reason
+from generator.render.parts.page_language import is_english_page
 from generator.render.templating.escaping import needs_escaping
 
 NEWEST = 30  # entries of a village's feed or an item's
@@ -180,9 +182,11 @@ def feed_file(
     subtitle = subtitle or _(
         "The latest publications and corrections (up to {count}), excluding lists of names"
     ).format(count=most)
+    language = ENGLISH if is_english_page() else "zh-CN"
     text = (
         '<?xml version="1.0" encoding="utf-8"?>\n'
-        f'<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="zh-CN" xml:base="{_escape_xml(head.base)}">\n'
+        f'<feed xmlns="http://www.w3.org/2005/Atom" xml:lang="{language}" '
+        f'xml:base="{_escape_xml(head.base)}">\n'
         f"<id>{_escape_xml(head.id)}</id><title>{_escape_xml(head.title)}</title><subtitle>{_escape_xml(subtitle)}</subtitle>\n"
         f"<updated>{updated}{_MIDNIGHT}</updated><author><name>{_escape_xml(head.author)}</name></author>\n"
         f'<link rel="self" type="application/atom+xml" href="{_escape_xml(feed_url(head.feed))}"/>'

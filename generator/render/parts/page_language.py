@@ -2,8 +2,14 @@
 
 from __future__ import annotations
 
+from generator.core.config.settings import Settings
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import current_language
+from generator.core.values.english_examples import is_without_chinese
+from generator.core.values.item import TableSchema
+from generator.core.values.names import Names, names_in
+
+_NARROW_MARKS = str.maketrans({"：": ": ", "；": "; ", "、": ", "})
 
 
 def is_in_page_language(name: str) -> bool:
@@ -15,3 +21,28 @@ def is_english_page() -> bool:
     """Return whether the page that is being made is in English."""
     language = current_language()
     return language is not None and language.code == ENGLISH
+
+
+def is_english_throughout(county_language: str) -> bool:
+    """Return whether the page and its county are both English, so that its readers type no Chinese."""
+    return county_language == ENGLISH and is_english_page()
+
+
+def is_english_only(settings: Settings) -> bool:
+    """Return whether an English county's site has no edition in another language."""
+    return settings.language == ENGLISH and settings.languages == (ENGLISH,)
+
+
+def page_names(schema: TableSchema | None = None) -> Names:
+    """Return the names of columns and choices in the language of the page that is being made."""
+    return names_in(ENGLISH if is_english_page() else "", schema)
+
+
+def with_page_punctuation(text: str) -> str:
+    """Return a record's text with narrow punctuation, if the page and all of the text's words are English.
+
+    The reader joins the parts of a note with full-width marks, whatever the language of the file.
+    """
+    if is_english_page() and is_without_chinese(text):
+        return text.translate(_NARROW_MARKS)
+    return text

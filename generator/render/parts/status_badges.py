@@ -130,7 +130,7 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
         return redact_text(obligation.publication.note) if obligation.publication is not None else ""
     posted = _("Published online; no posting registered")
     if obligation.resource is not None and obligation.resource.is_uncounted:
-        return _("This table is not counted in the village's balance, income or expenses.")
+        return _("This table is not counted in the village's balance, income or spending.")
     if obligation.state is ObligationStatus.HELD:
         posted = _("Not published online until it is corrected")
     elif (line := obligation.first_posting) is not None:

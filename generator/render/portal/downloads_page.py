@@ -73,5 +73,5 @@ def _left_out(downloads: Downloads) -> Sequence[str]:
             ).format(count=downloads.held)
         )
     if downloads.withheld:
-        notes.append(_("Missing for now: {villages}.").format(villages="、".join(downloads.withheld)))
+        notes.append(_("Missing for now: {villages}.").format(villages=_(", ").join(downloads.withheld)))
     return notes

@@ -12,8 +12,10 @@ from generator.check.arithmetic.row_arithmetic import CreditCode
 from generator.check.arithmetic.totals import Total
 from generator.check.row_rules import Overlaps, Repeated
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.english_examples import english_example
 from generator.core.values.item import DisclosureItem, Field
 from generator.read.formats.cells.amounts import is_plain_decimal, written
+from generator.render.parts.page_language import is_english_page
 
 _LAST_DIGITS = lazy_regex(r"(.*?)([0-9]+)([^0-9]*)")
 _CODE_ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY"
@@ -85,15 +87,30 @@ def _next_key(column: Field, text: str) -> str:
         return str(allowed[index % len(allowed)])
     if not text:
         return text
-    digits = _LAST_DIGITS.fullmatch(text)
-    if digits is not None:
-        return f"{digits[1]}{int(digits[2]) + 1:0{len(digits[2])}d}{digits[3]}"
+    if is_english_page():
+        return _next_english_key(text)
+    if numbered := _with_next_number(text):
+        return numbered
     if text.endswith("村"):
         return "河心村"
     substituted = text.translate(_NEXT)
     found = substituted if substituted != text else f"{text}（二）"
     pattern = str(column.constraints.get("pattern", ""))
     return text if pattern and not re.fullmatch(pattern, found) else found
+
+
+def _next_english_key(text: str) -> str:
+    """Return the key that follows the English version of the example ``text``."""
+    english = english_example(text)
+    return _with_next_number(english) or (english and f"{english} 2")
+
+
+def _with_next_number(text: str) -> str:
+    """Return ``text`` with its last number increased by one; "" if it has no number."""
+    digits = _LAST_DIGITS.fullmatch(text)
+    if digits is None:
+        return ""
+    return f"{digits[1]}{int(digits[2]) + 1:0{len(digits[2])}d}{digits[3]}"
 
 
 def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dict[str, str]) -> None:

@@ -13,6 +13,7 @@ from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.site import Page
 from generator.render.parts.number_text import join_words
 from generator.render.portal.example_rows import example_rows
+from generator.render.portal.shown_columns import shown_example, shown_name
 from generator.render.renderer import Renderer
 
 _PERIODS = {"month": "2026-03", "quarter": "2026Q1", "half": "2026H1", "year": "2026", None: "2026-03-15"}
@@ -50,7 +51,7 @@ def guide_page(
         "item_url": f"dictionary/{item.name}/",
         "when": list(_deadline_lines(config, item, kinds)),
         "tables": tables,
-        "names": [translate_term(field.name) for field in item.schema.filled_in],
+        "names": [shown_name(field, item.schema) for field in item.schema.filled_in],
         "examples": []
         if item.is_document
         else [_example_cells(row, item.schema) for row in example_rows(item)],
@@ -104,15 +105,19 @@ def _columns(schema: TableSchema) -> Iterator[dict[str, str]]:
     for field in schema.fields:
         what = _("; ").join((kind_of(field), *rules_of(field, schema)))
         yield {
-            "name": translate_term(field.name),
+            "name": shown_name(field, schema),
             "what": _("; ").join((what, translate_term(field.description))) if field.description else what,
-            "example": field.example,
+            "example": shown_example(field, schema, field.example),
         }
 
 
 def _example_cells(row: dict[str, str], schema: TableSchema) -> list[dict[str, str | bool]]:
     return [
-        {"name": translate_term(field.name), "text": row[field.name], "is_number": field.is_numeric}
+        {
+            "name": shown_name(field, schema),
+            "text": shown_example(field, schema, row[field.name]),
+            "is_number": field.is_numeric,
+        }
         for field in schema.filled_in
     ]
 
@@ -189,9 +194,7 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
         ).format(columns=words)
     days = _names(f for f in fields if f.type == "date")
     if days:
-        yield _("The date has no year: write {columns} like 2026-03-05 or “2026年3月5日”").format(
-            columns=days
-        )
+        yield _("The date has no year: write {columns} like 2026-03-05").format(columns=days)
     money = _names(f for f in fields if f.unit == "元")
     if money:
         yield _(

@@ -37,6 +37,7 @@ from generator.render.localised_sites import (
     prefixed_group,
 )
 from generator.render.parts.links import MenuEntry
+from generator.render.parts.page_language import is_english_only, is_english_throughout
 from generator.render.parts.pagination import VILLAGE_KINDS, is_paged, villages_of
 from generator.render.parts.place_names import county_title, place_name
 from generator.render.parts.qr_code import qr_svg
@@ -55,7 +56,7 @@ from generator.render.portal.lost_pages import lost_pages
 from generator.render.portal.required_disclosures_page import codes_link, codes_page
 from generator.render.portal.township_page import township_pages
 from generator.render.renderer import Renderer
-from generator.render.search.county_search import TitlesOf, county_search_page, search_parts
+from generator.render.search.county_search import TitlesOf, county_search_page, retitled, search_parts
 from generator.render.search.village_names import names_digest, names_pages, names_parts
 from generator.render.search.village_search import search_entry, search_url
 from generator.render.search.vocabulary import words_file
@@ -137,9 +138,14 @@ def portal_plan(
     built = [one for one in summaries if one.slug not in withheld]
     news = front_news(built, titles, remember, has_table=not is_paged(summaries))
     names = (nav, names_digest(summaries), townships)
-    township_page = partial(township_pages, titles=titles, rates=news["rates"])
+    township_page = partial(
+        township_pages, titles=titles, rates=news["rates"], county_language=config.settings.language
+    )
     used = [*_used_items(summaries, remember), *also_described] if config.uses_built_in else []
     described = [item.name for item in config.described_items(used)]
+    searched_main = main
+    if main is not None and is_english_throughout(config.settings.language):
+        searched_main = retitled(main, titles)
     page_groups = [
         CachedPageGroup(
             "pages", (nav, described), partial(_static_pages, config, renderer, readings, described)
@@ -150,7 +156,7 @@ def portal_plan(
             (names, is_compared, bool(downloads.files), news),
             partial(front_page, config.settings, townships, summaries, renderer, entries, news),
         ),
-        *search_parts(townships, summaries, titles, main, remember),
+        *search_parts(townships, summaries, titles, searched_main, remember),
         *(
             CachedPageGroup(
                 f"township {township.folder}",
@@ -289,7 +295,8 @@ def _downloads(downloads: Downloads, renderer: Renderer) -> Iterator[LazyPage]:
 
 
 def _static_files(config: CountyConfig, used: Sequence[str]) -> tuple[File, ...]:
-    return (*dictionary_files(config, used), *how_pictures(), words_file(config.everyday_words))
+    words = words_file(config.everyday_words, is_english_only=is_english_only(config.settings))
+    return (*dictionary_files(config, used), *how_pictures(), words)
 
 
 def _feed_groups(

@@ -9,6 +9,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_term
 from generator.core.values.site import Page
 from generator.render.parts.links import MenuEntry
+from generator.render.parts.page_language import is_english_page
 from generator.render.renderer import Renderer
 
 # No item can have this address: names of items have no hyphen.
@@ -31,6 +32,11 @@ def _title(codes: CodeLists) -> str:
     return _("{count} financial disclosure items and the chart of accounts").format(count=count)
 
 
+def _group_number(group: str, position: int) -> str:
+    """Return a group's number. The regulation numbers its groups with Chinese numerals."""
+    return str(position) if is_english_page() and not group.isascii() else group
+
+
 def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Container[str] = ()) -> Page:
     """Return the page, to be marked in the menu as part of ``section``.
 
@@ -48,7 +54,9 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
         "disclosure_source": translate_term(codes.disclosure_source),
         "disclosures": [
             (
-                _("{number}. {title}").format(number=group, title=translate_term(group_title)),
+                _("{number}. {title}").format(
+                    number=_group_number(group, position), title=translate_term(group_title)
+                ),
                 [
                     {
                         "number": str(disclosure.number or ""),
@@ -62,7 +70,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
                     if disclosure.group == group
                 ],
             )
-            for group, group_title in codes.disclosure_groups.items()
+            for position, (group, group_title) in enumerate(codes.disclosure_groups.items(), 1)
         ],
         "account_source": translate_term(codes.account_source),
         "account_count": len(codes.accounts),

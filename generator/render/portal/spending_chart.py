@@ -61,7 +61,7 @@ def spending_chart(spending: CountySpending, villages: Sequence[VillageSummary])
         notes.append(_("Not included: {villages}.").format(villages=join_words(absent)))
     if spending.unclassified:
         # Without a category, money is not known to be spent.
-        heading = _("What the villages paid out in {year}")
+        heading = _("Money out of each village in {year}")
         notes.append(_("Unclassified money may include loans; known loans are not counted."))
     else:
         heading = _("What the villages spent in {year}")

@@ -154,6 +154,7 @@ def township_pages(
     *,
     titles: TitlesOf = lambda _slug: None,
     rates: Sequence[HeadlineRate] = (),
+    county_language: str = "",
 ) -> Iterator[LazyPage | File]:
     """Yield the page with the figures of a township's ``villages``, and what search tells of it.
 
@@ -195,7 +196,7 @@ def township_pages(
         has_others=any(one.slug not in doubts and not one.details.unpublished for one in villages),
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
-    yield township_answers_file(township, late, unpublished, corrected, doubts, unbuilt)
+    yield township_answers_file(township, late, unpublished, corrected, doubts, unbuilt, county_language)
 
 
 def _corrected_line(village: VillageSummary) -> ListLink:

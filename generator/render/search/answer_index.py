@@ -34,6 +34,7 @@ from generator.render.parts.number_text import (
     rounded_amount,
 )
 from generator.render.parts.place_names import place_name
+from generator.render.search.asked_in_english import in_readers_words
 from generator.render.search.figure_kinds import figures_given
 from generator.render.search.ledger_cells import ledger_cells
 from generator.render.search.scheme_answers import scheme_answers, with_other_batches
@@ -73,6 +74,7 @@ def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
     entries = list(_answer_entries(village_data))
     entries += (*_households(village_data), *_telephones(village_data), *_corrections(village_data))
+    entries = in_readers_words(entries, village_data.config.settings.language)
     return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
 
 

@@ -150,6 +150,18 @@ def search_parts(
     )
 
 
+def retitled(main: TitlesOf, titles: TitlesOf) -> TitlesOf:
+    """Return the ``main`` language's pages under their ``titles``, for readers who search only for those."""
+
+    def listing_of(slug: str) -> Mapping[str, Any]:
+        main_pages = (main(slug) or {}).get("pages", ())
+        addresses = {page[0] for page in main_pages}
+        pages = (titles(slug) or {}).get("pages", ())
+        return {"pages": [page for page in pages if page[0] in addresses]}
+
+    return listing_of
+
+
 def _neighbours_file(summaries: Sequence[VillageSummary]) -> Iterator[File]:
     names = [(summary.slug, summary.name) for summary in villages_of(summaries)]
     yield File(f"{search_url('')}{NEIGHBOURS}", compact(names))

@@ -15,6 +15,7 @@ from generator.render.data.item_coverage import item_coverage
 from generator.render.data.item_ledger import ledger_of
 from generator.render.data.money_sums import MoneySums
 from generator.render.data.village_data import VillageData
+from generator.render.parts.page_language import is_english_throughout
 from generator.render.search.search_text import cell_roles
 from generator.subjects.finance.rows import EntryKind, LedgerEntry
 
@@ -28,7 +29,8 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     Each of ``pages`` has its address, the cell of its entity, the rows that the sums leave out, the
     negative rows that take back another, each with that row's page and index, and the rows of income that
     was not earned. The page adds nothing up unless all its rows give ``fen``. ``remarks`` is the note on a
-    total of some months.
+    total of some months. ``owners`` translates the entities in the index; in an English county, each page
+    ends with the entity of each row instead.
     """
     counted = item_coverage(village_data, year.item).files(year.end.year)
     money = village_data.sums_of(counted)
@@ -47,21 +49,24 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
         roles = cell_roles(table) if table is not None else []
         if roles[: len(_FIRST_CELLS)] != _FIRST_CELLS:
             return None
-        owners.update(resource.table.texts.get(resource.table.schema.name_of("entity") or "", ()))
         entries = village_data.once(entries_in, resource, money.is_neutral)
         factor = file_of(village_data, resource).yuan_per_unit
         for entry in entries:
             sums[not entry.is_income] += factor * entry.amount
         skipped = set(range(len(resource.table))).difference(entry.row.index for entry in entries)
-        pages.append(
-            (
-                village_data.resource_url(resource).removeprefix(village_data.url),
-                roles.index("entity") if "entity" in roles else -1,
-                sorted(skipped),
-                {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited},
-                [entry.row.index for entry in entries if entry.is_income and _is_given(entry)],
-            )
-        )
+        page: list[object] = [
+            village_data.resource_url(resource).removeprefix(village_data.url),
+            roles.index("entity") if "entity" in roles else -1,
+            sorted(skipped),
+            {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited},
+            [entry.row.index for entry in entries if entry.is_income and _is_given(entry)],
+        ]
+        own_owners = resource.table.texts.get(resource.table.schema.name_of("entity") or "", ())
+        if is_english_throughout(village_data.config.settings.language):
+            page.append([book_name(owner) for owner in own_owners])
+        else:
+            owners.update(own_owners)
+        pages.append(page)
     return {
         "pages": pages,
         # In groups, or the privacy gate would take a very large sum for an account number.

@@ -10,6 +10,7 @@ from generator.core.values.village import Township
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator.render.parts.number_text import join_sentences
 from generator.render.parts.place_names import place_name
+from generator.render.search.asked_in_english import in_readers_words
 from generator.render.search.village_search import compact, search_url
 
 _MOST_LINES = 6
@@ -25,6 +26,7 @@ def township_answers_file(
     corrected: Sequence[ListLink],
     doubts: Mapping[str, tuple[str, str]],
     unbuilt: Collection[str],
+    county_language: str,
 ) -> File:
     """Return the two answers, from the lines of the township's page; addresses are below a village's home.
 
@@ -80,7 +82,7 @@ def township_answers_file(
             *(remarks[slug] for slug in unbuilt),
         ),
     )
-    return File(f"{search_url(url)}{ANSWERS}", compact(entries))
+    return File(f"{search_url(url)}{ANSWERS}", compact(in_readers_words(list(entries), county_language)))
 
 
 def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> str:

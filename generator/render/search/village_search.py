@@ -20,7 +20,7 @@ from generator.render.answers.named_persons import lists_persons
 from generator.render.data.village_data import VillageData, searchable
 from generator.render.guides.whom_to_ask import whom_to_ask_url
 from generator.render.parts.links import PUNCTUALITY, ListLink, punctuality_url
-from generator.render.parts.page_language import is_english_page
+from generator.render.parts.page_language import is_english_only, is_english_page
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.search.search_text import (
@@ -130,7 +130,9 @@ def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...
 
 def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
     """Yield the files of the index: all text outside tables first, then rows, the newest first."""
-    return _index_files(village_data, pages, "", AS_WRITTEN)
+    # Every edition searches this index, so it is translated only if English is the only one.
+    wording = TRANSLATED if is_english_only(village_data.config.settings) else AS_WRITTEN
+    return _index_files(village_data, pages, "", wording)
 
 
 def english_index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:

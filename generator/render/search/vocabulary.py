@@ -30,11 +30,11 @@ class _Concept:
     related: list[str]
 
 
-def words_file(everyday_words: Mapping[str, Sequence[str]]) -> File:
+def words_file(everyday_words: Mapping[str, Sequence[str]], *, is_english_only: bool = False) -> File:
     """Return the package's concepts, widened by a county's ``everyday_words``, and the characters' sounds.
 
     A county's words only help to rank: they make no two words mean the same, so they cannot lead to a
-    computed answer that the question did not ask for.
+    computed answer that the question did not ask for. A site that ``is_english_only`` gets no Chinese words.
     """
     concepts: list[_Concept] = []
     subjects: dict[str, str] = {}
@@ -52,6 +52,9 @@ def words_file(everyday_words: Mapping[str, Sequence[str]]) -> File:
             kind = first if first in _KINDS else ""
             words, _mark, related = line.removeprefix(kind).partition(_RELATED)
             concepts.append(_Concept(kind, words.split(), related.split()))
+    path = f"{search_url('')}{WORDS}"
+    if is_english_only:
+        return File(path, compact(_english_tables(english, figures)))
     by_word = {word: concept for concept in reversed(concepts) for word in concept.words}
     for word, meant in everyday_words.items():
         if word not in by_word or by_word[word].kind not in ("", "~"):
@@ -62,4 +65,19 @@ def words_file(everyday_words: Mapping[str, Sequence[str]]) -> File:
     rows = [(one.kind, " ".join(one.words), " ".join(one.related)) for one in concepts]
     sounds = common_characters("".join(by_word))
     tables = {"concepts": rows, "synonyms": synonym_lines(), "subjects": subjects, "sounds": sounds}
-    return File(f"{search_url('')}{WORDS}", compact(tables | {"english": english, "figures": figures}))
+    return File(path, compact(tables | {"english": english, "figures": figures}))
+
+
+def _english_tables(english: Mapping[str, str], figures: Mapping[str, str]) -> dict[str, object]:
+    """Return the tables with only their English words. The terms for one Chinese word remain ``alike``."""
+    english_figures = {}
+    for kind, words in figures.items():
+        english_figures[kind] = ",".join(filter(str.isascii, words.split(",")))
+    return {
+        "concepts": [],
+        "synonyms": [],
+        "subjects": {},
+        "sounds": {},
+        "alike": {terms.partition(",")[0]: terms for terms in english.values()},
+        "figures": english_figures,
+    }

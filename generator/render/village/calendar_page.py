@@ -20,6 +20,7 @@ from generator.render.guides.whom_to_ask import first_contact, whom_to_ask_url
 from generator.render.parts.icalendar import Event, icalendar
 from generator.render.parts.links import ListLink, punctuality_url
 from generator.render.parts.number_text import day
+from generator.render.parts.page_language import is_english_page
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.disclosure_lines import (
@@ -163,7 +164,8 @@ def calendar_file(village_data: VillageData) -> File:
     events = []
     for obligation in village_data.checked_village.obligations:
         if obligation.is_open and obligation.due is not None and obligation.item.name in expected:
-            title = f"{obligation.period.title} {obligation.item.title}"
+            what = obligation.item.shown_title if is_english_page() else obligation.item.title
+            title = f"{obligation.period.title} {what}"
             key = f"{obligation.item.name}-{obligation.period.text}"
             events.append(_deadline(village_data, key, title, obligation.due.day))
     for coming in _upcoming_periods(village_data):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from contextlib import nullcontext
 from heapq import nlargest
 from typing import TypeAlias
 
@@ -14,6 +15,7 @@ from generator.compare.corrections.mistakes import mistakes_of
 from generator.compare.corrections.row_sentences import changed_amount
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, use_language
+from generator.core.language.languages import ENGLISH
 from generator.core.values.shown_records import aspect_digest
 from generator.core.values.site import File
 from generator.render.answers.named_persons import lists_persons, names_somebody
@@ -49,7 +51,13 @@ def is_news(correction: Correction) -> bool:
 
 
 def correction_news(village_data: VillageData) -> list[CorrectionNews]:
-    """Return the feed data of a village's newest corrections."""
+    """Return the feed data of a village's newest corrections; in English if that is the main language."""
+    main = next(iter(village_data.config.languages), None)
+    with use_language(main) if main and main.code == ENGLISH else nullcontext():
+        return _news(village_data)
+
+
+def _news(village_data: VillageData) -> list[CorrectionNews]:
     news = []
     mistakes = mistakes_of(village_data.corrections.entries)
     repeats = [repeat for mistake in mistakes for repeat in mistake.repeats]

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.core.language import N_, _, translate_message, translate_term
+from generator.core.language.translate import current_language
 from generator.core.values.english_names import offered_choice
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.names import names_in
 from generator.core.values.receipt import ROLE
 
 # The beginnings of a blank form's comments, which a clerk may leave in the filled form.
@@ -76,11 +78,11 @@ def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
         yield _("no repeats")
     if field.takes_any_word:
         yield _("Any term that the village uses; common ones are: {words}").format(
-            words=_(", ").join(map(translate_term, constraints["enum"]))
+            words=_(", ").join(map(_shown_choice, constraints["enum"]))
         )
     elif "enum" in constraints:
         yield _("Only these are allowed: {allowed}").format(
-            allowed=_(", ").join(map(translate_term, constraints["enum"]))
+            allowed=_(", ").join(map(_shown_choice, constraints["enum"]))
         )
     if "minimum" in constraints:
         yield _("not less than {minimum}").format(minimum=constraints["minimum"])
@@ -90,3 +92,10 @@ def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
         yield _("at most {limit} characters").format(limit=constraints["maxLength"])
     if field.finest is not None:
         yield _("smallest unit {step}").format(step=field.step)
+
+
+def _shown_choice(word: str) -> str:
+    """Return a choice as the reader must write it in a file, or else its translation."""
+    language = current_language()
+    name = names_in(language.code if language else "").choice(word)
+    return translate_term(word) if name == word else name

@@ -12,7 +12,7 @@ from generator.core.language import N_
 Spot = tuple[int, int]
 """A zero-based line and column."""
 
-CHINESE_COLON = N_("is followed by a Chinese colon “：”")
+CHINESE_COLON = N_("is followed by a full-width colon")
 _SIZE_LIMIT = 100_000
 _TRIES = 400
 _LINES_BACK = 4

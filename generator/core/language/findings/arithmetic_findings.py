@@ -167,7 +167,7 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     ),
     "of-which-stray": Wording(
         N_(
-            "An “其中” (of which) figure is already included in the row above, so the table's total would count it twice"
+            "An “of which” figure is already included in the row above, so the table's total would count it twice"
         ),
         N_(
             "Delete the row and move its content to the remarks of the row above; if it is a separate entry, rename it"
@@ -320,7 +320,7 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
     ),
     "sum-in-words-form": Wording(
         N_("This amount in words cannot be read"),
-        N_("Use a form such as “壹仟贰佰叁拾肆元伍角陆分” or “壹仟元整”"),
+        N_("Write the amount in Chinese financial numerals, as on a cheque"),
         "warning",
         example="figures/2026.csv 第 2 行「大写」",
     ),

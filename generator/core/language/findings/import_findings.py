@@ -524,7 +524,7 @@ DOCUMENTS: dict[str, Wording] = {
     "document-field-unknown": Wording(
         N_("“{item}” has no field “{name}”"),
         N_(
-            "To refer to a field in a list, use the form “表决.1.应到” (list.row.field). The fields are: {names}"
+            "To refer to a field in a list, use the form “candidates.1.votes” (list.row.field). The fields are: {names}"
         ),
         example="通知.docx | item=通知公告 | name=落款 | names=标题、日期、发布、文号、截止日、举行日、变更、正文",
     ),
@@ -566,7 +566,7 @@ DOCUMENTS: dict[str, Wording] = {
             "This figure must be checked against the sum of the rows in “{part}”, but that list was not found in the document"
         ),
         N_(
-            "Add it like this: {options}. For a second row, replace 1 with 2. If there is no breakdown, give a single row with the total, such as “全村” (whole village)"
+            "Add it like this: {options}. For a second row, replace 1 with 2. If there is no breakdown, give a single row with the total, such as “Whole village”"
         ),
         example="收益分配表.xlsx 份额总数 | part=各组分配 | options=--set 各组分配.1.组=… --set 各组分配.1.份额=… --set 各组分配.1.金额=…",
     ),
@@ -1356,7 +1356,7 @@ SHEETS: dict[str, Wording] = {
             "{path} already exists with different content and was not overwritten (rows added: {added}, removed: {removed}, changed: {changed})"
         ),
         N_(
-            "Check the differences listed below; to replace it, add --replace and, if the county requires the register, record a “更正” (correction) there"
+            "Check the differences listed below; to replace it, add --replace and, if the county requires the register, record a correction there"
         ),
         at_desk=N_("Check the differences listed"),
         in_sheet=N_(

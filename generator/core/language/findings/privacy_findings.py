@@ -12,10 +12,10 @@ _CONFIRM = N_(
     "Delete it. If it really must be published, the person responsible should check it and add it to site_config/privacy_allow.yaml, with the reason and their role"
 )
 _NO_NAME = N_(
-    "Delete this detail. If the same text names the person, you can instead replace the name with “(name withheld)”, or with “某某” in Chinese. To have either masked for you, press “Mask the names” at the desk, import with --mask-names, or run cunwu privacy mask on the file. If this is not about a person, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
+    "Delete this detail. If the same text names the person, you can instead replace the name with “(name withheld)”. To have either masked for you, press “Mask the names” at the desk, import with --mask-names, or run cunwu privacy mask on the file. If this is not about a person, or it must be public, the person responsible should add it to site_config/privacy_allow.yaml"
 )
 _NO_NAME_AT_DESK = N_(
-    "Delete this detail. If the same text names the person, you can instead replace the name with “(name withheld)”, or with “某某” in Chinese. If this is not about a person, or it must be public, tell the county"
+    "Delete this detail. If the same text names the person, you can instead replace the name with “(name withheld)”. If this is not about a person, or it must be public, tell the county"
 )
 _MASK = N_("Use the same format for the whole column, or delete the column")
 MOVE_LIST = N_(
@@ -130,7 +130,7 @@ KINDS: dict[str, Wording] = {
     "minor": Wording(N_("May identify a minor"), _NO_NAME, "warning", at_desk=_NO_NAME_AT_DESK),
     "doubtful-name": Wording(
         N_("May contain a name next to a mention of illness, welfare or a child"),
-        N_("If it is a name, replace it with “某某” (a placeholder); otherwise, no change is needed"),
+        N_("If it is a name, replace it with “(name withheld)”; otherwise, no change is needed"),
         "warning",
     ),
     "listed-name": Wording(

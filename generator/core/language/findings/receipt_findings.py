@@ -8,7 +8,7 @@ RECEIPTS: dict[str, Wording] = {
     "receipt-form": Wording(
         N_("This receipt cell is not in the required format"),
         N_(
-            "Attach receipts with cunwu attach instead of editing the cell. The format is a caption, such as “电费发票”, followed by sha256: and 64 lower-case letters and digits. Separate receipts with “；”, and do not repeat any"
+            "Attach receipts with cunwu attach instead of editing the cell. The format is a caption, such as “Electricity invoice”, followed by sha256: and 64 lower-case letters and digits. Separate receipts with a full-width semicolon (U+FF1B), and do not repeat any"
         ),
         at_desk=N_(
             "Attach receipts under “Attach receipt”, not by hand; if the cell is garbled, press “Restore”"
@@ -115,7 +115,7 @@ ATTACHING: dict[str, Wording] = {
     "attach-caption": Wording(
         N_("The caption is not valid"),
         N_(
-            "Describe the receipt in a few words, for example “电费发票” (electricity invoice). The caption can have at most {limit} characters, must not contain “；”, and must not start with =, + or @"
+            "Describe the receipt in a few words, for example “Electricity invoice”. The caption can have at most {limit} characters, must not contain a full-width semicolon, and must not start with =, + or @"
         ),
         example="finance/2026-02.csv 第 5 行「票据」 | limit=40",
     ),

@@ -145,7 +145,9 @@ RECORDS: dict[str, Wording] = {
     ),
     "parties-unreadable": Wording(
         N_("No header row was found, so the file's payees, handlers and approvers were not used"),
-        N_("Save it as CSV, with the headings “序号,日期,摘要,金额,对方,经办人,审批人”"),
+        N_(
+            "Save it as CSV, with the headings “number,date,description,amount,other_party,handled_by,approver”"
+        ),
         "warning",
         example="finance/2026-02.parties.csv",
     ),
@@ -1106,7 +1108,7 @@ RECORDS: dict[str, Wording] = {
     "link-unknown": Wording(
         N_('No published record matches "{link}"'),
         N_(
-            "Check the reference, which should look like “合同 2024-03” (contract) or “凭证 2026-07 记-008” (voucher). If that table has not been submitted yet, submit it"
+            "Check the reference, which should have the number of a contract, a project or a voucher, such as 2024-03. If that table has not been submitted yet, submit it"
         ),
         "warning",
         example="finance/2026-07.csv 第 3 行「关联」 | link=合同 2024-30",
@@ -1130,7 +1132,7 @@ RECORDS: dict[str, Wording] = {
             "For {thing}, “{column}” in {item} is {stated}, but the ledger's entries that cite it total {booked}"
         ),
         N_(
-            "Compare the two tables, and add or correct entries as needed. A ledger entry is matched only if its description or remarks contain “（{thing}）”"
+            "Compare the two tables, and add or correct entries as needed. A ledger entry is matched only if its description or remarks contain “({thing})”"
         ),
         "warning",
         example="contracts/2026.csv 第 2 行「已收」 | booked=1,800.00 | column=已收 | item=承包租赁合同 | stated=2,000.00 | thing=合同 2026-01",
@@ -1205,7 +1207,7 @@ RECORDS: dict[str, Wording] = {
     "register-contradiction": Wording(
         N_("This period is registered as “Nothing this period”, but the file {file} exists"),
         N_(
-            "If there was something to report, add a “更正” (correction) row with the reason to the register; if not, remove the file"
+            "If there was something to report, add a correction row with the reason to the register; if not, remove the file"
         ),
         example="publications.csv 第 8 行「期间」 | file=content/qingxi/qingshi/finance/2026-02.csv",
     ),

@@ -138,7 +138,9 @@ def take_winners_without_votes(reading: DocumentReading) -> None:
             continue
         winners = _listed_winners(line.text) if is_announced else []
         if is_announced and not winners and _continues_list(reading, index, line.text):
-            why = _("it may name winners, but they could not be read; write it as “委员：张三、李四”")
+            why = _(
+                "it may name winners, but they could not be read; write the post, a colon, and then the names"
+            )
             reading.dispositions[index] = (OPEN, why)
         elif not winners:
             is_announced = announces_winners(line.text)
@@ -197,7 +199,7 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
         if votes - recorded_votes and not line.cells:
             why = _(
                 "it gives votes, but it is unclear whose they are or whether they are of this election; "
-                "write it as “委员：张三，得票 560 票，当选”"
+                "write the post, the name, the votes and the result of each candidate on one line"
             )
             reading.dispositions[index] = (OPEN, why)
 

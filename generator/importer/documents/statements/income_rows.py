@@ -107,7 +107,7 @@ def _verified_amounts(
             doubt_sum(reading, row, amounts[result], computed)
     if "净收益" not in amounts:
         last = max(row.place for row in lines.values()) if lines else 0
-        doubt(reading, last, _("No “净收益” follows, so nothing can be checked"))
+        doubt(reading, last, _("No line for net earnings follows, so nothing can be checked"))
     return amounts
 
 

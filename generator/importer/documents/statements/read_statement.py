@@ -183,8 +183,8 @@ def _take_balance_sheet(
                 reading,
                 heading_row,
                 _(
-                    "“期初” (opening) was assumed to mean the start of the year; "
-                    "if it does not, enter the figures for the start of the year"
+                    "The opening figures were assumed to mean the start of the year; if it does not, "
+                    "enter the figures for the start of the year"
                 ),
             )
     take_balance(reading, rows, "年末" if is_yearly else "期末")

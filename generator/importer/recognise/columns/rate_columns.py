@@ -155,7 +155,10 @@ def doubt_amounts(draft: BlockDraft) -> None:
             draft.ask_meaning(
                 label,
                 column,
-                _("does not say whether it is for one year or for the whole term (which is “合同总额”)"),
+                _(
+                    "does not say whether it is for one year or for the whole term (which is the contract's"
+                    " total)"
+                ),
             )
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)

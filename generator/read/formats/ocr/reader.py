@@ -253,8 +253,8 @@ def _reader(finder: Path, reader: Path) -> TextReader:
         from generator.read.formats.ocr.read_text import TextReader
 
     damaged = _(
-        "The OCR model is incomplete or incorrect, so text in images was not read. "
-        "Download it again as described on the manual page “图片上的字” (text in images)"
+        "The OCR model is incomplete or incorrect, so text in images was not read. Download it again as "
+        "described on the manual page “Text in images”"
     )
     try:
         for path in (finder, reader):

@@ -96,7 +96,7 @@ def with_votes(candidate: Candidate) -> str:
 def _result(race: Race) -> str:
     winners = list(map(with_votes, race.winners))
     if winners:
-        return _("{title}: {names} elected").format(title=_title(race), names="、".join(winners))
+        return _("{title}: {names} elected").format(title=_title(race), names=_(", ").join(winners))
     if all(one.outcome for one in race.candidates):
         return _("{title}: nobody elected").format(title=_title(race))
     return _title(race)
@@ -183,7 +183,7 @@ def _next_step(races: Sequence[Race], later: Round | None) -> Iterator[str]:
     if not missing:
         yield _("All seats have been filled.")
         return
-    posts = "、".join(
+    posts = _(", ").join(
         pgettext("vacant seats", "{post}: {missing}").format(post=post, missing=number)
         for post, number in missing
     )

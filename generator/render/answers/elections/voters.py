@@ -11,6 +11,8 @@ from generator.core.language import N_, _, translate_message
 from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource
+from generator.render.parts.number_text import capitalised
+from generator.render.parts.page_language import is_english_page
 from generator.subjects.elections.election_file import ElectionForm, read_election
 from generator.subjects.elections.majority import (
     EVERYBODY,
@@ -51,7 +53,10 @@ def voters_heading(resource: Resource, schema: TableSchema) -> dict[str, str]:
     if field is None or not resource.item.has_check(Ballots):
         return {}
     name = voters_name(resource)
-    return {} if name == VOTERS[EVERYBODY][1] else {field: name}
+    if name == VOTERS[EVERYBODY][1]:
+        return {}
+    # A heading is translated as a term of the schemas, and these names are messages.
+    return {field: capitalised(translate_message(name)) if is_english_page() else name}
 
 
 def with_voters_named(resource: Resource, rule: AnswerRule) -> AnswerRule:

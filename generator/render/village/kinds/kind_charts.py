@@ -152,7 +152,7 @@ def year_remarks(village_data: VillageData, kind: MoneyKind, year: KindYear) -> 
     wording = (
         _("A further {amount} received could not be assigned to a category and is not included.")
         if kind.side == "income"
-        else _("A further {amount} paid out could not be assigned to a category and is not included.")
+        else _("A further {amount} of money out could not be assigned to a category and is not included.")
     )
     return (*remarks, wording.format(amount=money_text(unsorted)))
 

@@ -73,7 +73,7 @@ def head_sentences(village_data: VillageData, resource: Resource) -> tuple[str, 
 def validity_remark(village_data: VillageData, resource: Resource) -> str:
     """Return a warning if a ledger is not counted, or a standing document has a later version; else ""."""
     if resource.is_uncounted:
-        return _("This table is not counted in the village's balance, income or expenses.")
+        return _("This table is not counted in the village's balance, income or spending.")
     if resource.item.cadence != "standing":
         return ""
     siblings = versions_of(resource, village_data.items[resource.item.name])

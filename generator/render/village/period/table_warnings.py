@@ -86,8 +86,8 @@ def word_notes(resource: Resource) -> dict[int, str]:
 
 def _word_note(word: str, standard: str) -> str:
     if word.casefold() == standard.casefold():
-        return _("“{word}” is neither income nor expense. ").format(word=word)
-    note = _("“{word}” counts as {standard}, which is neither income nor expense. ")
+        return _("“{word}” is neither income nor spending. ").format(word=word)
+    note = _("“{word}” counts as {standard}, which is neither income nor spending. ")
     return note.format(word=word, standard=standard)
 
 

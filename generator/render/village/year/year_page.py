@@ -366,7 +366,8 @@ def _categories(village_data: VillageData, year: LedgerYear, listing: YearPaymen
         )
     if spent:
         finding = sums.choose(
-            _("{category}: ¥{share} of every ¥100 spent"), _("{category}: ¥{share} of every ¥100 paid out")
+            _("{category}: ¥{share} of every ¥100 spent"),
+            _("{category}: ¥{share} of every ¥100 of money out"),
         )
         title = sums.choose(_("Where it went"), pgettext("unclassified", "Where it went"))
         yield _bars(title, finding, spent, longest, "out", partial(link_of, "expense"), quote)

@@ -41,7 +41,8 @@ self.cunwuMeaning = function (reader, corpus, fold) {
   var AS_WRITTEN = Object.assign({}, corpus, { isLiteral: true }), readings = new Map(), texts = new Map();
 
   function among(words) {
-    var concepts = words.split(" ").map(function (word) { return reader.termOf(word).concept; });
+    // A site that has only English has no concepts.
+    var concepts = words.split(" ").map(function (word) { return reader.termOf(word).concept; }).filter(Boolean);
     return function (term) { return concepts.includes(term.concept); };
   }
 

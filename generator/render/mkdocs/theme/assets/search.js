@@ -349,7 +349,7 @@
       var answers = [].concat.apply([], (got[3] || []).map(function (answer) { return answer.neutral || answer; }));
       answers = answers.concat(got[4], got[5]);
       ranking.addAnswers(answers, cunwuToday());
-      english = isEnglish && ranking.reader && cunwuEnglish(got[0].english, ownName, words.place, answers, ranking);
+      english = isEnglish && ranking.reader && cunwuEnglish(got[0].english || got[0].alike, ownName, words.place, answers, ranking);
       // The first answer waits neither for the offices' records nor for older rows.
       rest = got[1].more + 1;
       reply();

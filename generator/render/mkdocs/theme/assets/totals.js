@@ -48,6 +48,14 @@ self.cunwuTotals = function (tables, say) {
     return isTotal && /^[\u3400-\u9fff]{2,12}$/.test(text) && { text: text, verb: verb, side: side };
   }
 
+  // The amount that ends a cell of the index: "-7,200.00 元", or "−¥7,200" on a site that has only English.
+  function fenIn(cell) {
+    var amount = / ([-−]?)(?:([\d,.]+) 元|¥([\d,.]+))$/.exec(cell);
+    if (!amount) return 0;
+    var fen = Math.round(100 * (amount[2] || amount[3]).replace(/,/g, ""));
+    return amount[1] ? -fen : fen;
+  }
+
   // A year's entries; none unless they give the sums of its books, as they do once the whole index is there.
   function entriesOf(books, pageAt) {
     var entries = [], sums = [0, 0];
@@ -61,9 +69,10 @@ self.cunwuTotals = function (tables, say) {
       (page ? page.rows : []).forEach(function (line, n) {
         var cells = line.split("\t");
         if (own[2].indexOf(n) < 0) [INCOME, SPENDING].forEach(function (side) {
-          var amount = / (-?[\d,.]+) 元$/.exec(cells[2 + side]), fen = amount ? Math.round(100 * amount[1].replace(/,/g, "")) : 0;
+          var fen = fenIn(cells[2 + side]);
+          var entity = own[5] ? own[5][n] : (books.owners || {})[cells[own[1]]] || cells[own[1]];
           sums[side] += fen;
-          if (fen) entries.push({ day: cells[0], label: cells[1], entity: (books.owners || {})[cells[own[1]]] || cells[own[1]] || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), cited: citedLabel(own[3][n]), isGiven: own[4].includes(n) });
+          if (fen) entries.push({ day: cells[0], label: cells[1], entity: entity || "", others: cells.slice(4), side: side, fen: fen, period: page.period, url: own[0] + "#r" + (n + 1), cited: citedLabel(own[3][n]), isGiven: own[4].includes(n) });
         });
       });
     });
