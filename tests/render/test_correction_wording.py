@@ -11,7 +11,7 @@ from generator.compare.changes.rows.plain_cells import without_free_text
 from generator.compare.changes.rows.redaction import without_words
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.row_sentences import row_sentences
-from generator.core.config.translations import load_language
+from generator.core.config.translations import load_languages
 from generator.core.language import use_language
 from generator.read.record_path import RecordPath, parse_record_path
 from tests.support.pages.corrections import RIGHT, Corrections, words
@@ -102,7 +102,7 @@ def test_english_pages_use_their_own_money_format_and_verbs(tmp_path: Path):
     corrections.put(*RIGHT)
     corrections.records.commit("2026-10-12")
 
-    with use_language(load_language(ROOT, "en")):
+    with use_language(load_languages(ROOT, ["en"])[0]):
         log = words(corrections.content("corrections/"))
         ledger = words(corrections.content())
 

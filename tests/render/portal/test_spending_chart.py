@@ -155,7 +155,7 @@ def test_the_chart_names_its_villages_days_and_doubts(county: SmallCounty):
         chart = chart_of(*villages)
 
     assert chart is not None
-    assert (chart.heading, chart.total) == ("What the villages paid out in 2026", "¥21.00")
+    assert (chart.heading, chart.total) == ("Money out of each village in 2026", "¥21.00")
     assert chart.covers == "2 of 3 villages, 1 January to 30 September 2026."
     assert chart.notes.startswith(
         "Ash is counted only to 31 August. Elm is counted only from 1 July. Not included: Fir."
