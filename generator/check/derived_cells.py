@@ -13,7 +13,8 @@ from itertools import groupby
 from typing import Any
 
 from generator.check.arithmetic.balances import RunningBalance, unknown_series
-from generator.check.arithmetic.continuity import Nil, first_gap
+from generator.check.arithmetic.book_balances import BookBalances
+from generator.check.arithmetic.continuity import Nil
 from generator.check.arithmetic.cross_table import CrossTotal
 from generator.check.arithmetic.derived_amounts import (
     Amounts,
@@ -36,7 +37,7 @@ from generator.check.stored.digested_categories import with_digested_categories
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, Field
-from generator.core.values.period import Period, read_stem
+from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, Resource, in_order_of_parts
 from generator.core.values.table import ZERO
 from generator.read.tables.row_doubts import as_note, as_reminder
@@ -179,7 +180,7 @@ def _complete_item(
     resources: Sequence[Resource], nil: Nil, others: Others, held: Container[str], shown: Container[Resource]
 ) -> Iterator[tuple[Resource, Amounts, bool]]:
     """Yield each completed table, its derived amounts, and whether other tables may be computed from it."""
-    closings_by_slug: dict[str, tuple[Period, dict[Key, Decimal]]] = {}
+    balances = BookBalances(nil)
     last: dict[str, Resource] = {}
     periods = by_period(resources)
     chains = {resource.book_set: LedgerChain(shown) for resource in resources}
@@ -197,16 +198,10 @@ def _complete_item(
             continue
         slug, period = resource.book_set, resource.period
         chain = chains[slug]
-        until, openings = closings_by_slug.get(slug, (period, {}))
-        if gap := first_gap(until, period, nil, slug):
+        if gap := balances.gap_before(resource):
             chain.lose(gap)
-            openings = {}
-        for book, former_set in resource.taken_over.items():
-            openings = {key: amount for key, amount in openings.items() if key != book}
-            former_until, former = closings_by_slug.get(former_set, (period, {}))
-            if book in former and not first_gap(former_until, period, nil, former_set):
-                openings[book] = former[book]
-            chain.accounts.add(book)
+        openings = balances.openings(resource)
+        chain.accounts.update(resource.taken_over)
 
         amounts = _amounts_of_derived_columns(resource, openings, others)
         completed = _completed(resource, amounts)
@@ -226,24 +221,13 @@ def _complete_item(
         # An uncounted ledger keeps its ``carries``, which the log has, but passes on no balance.
         is_reliable = is_reliable and not resource.is_uncounted
         if is_reliable:
-            closings_by_slug[slug] = period, {**openings, **closings}
+            balances.close(resource, openings, closings)
         else:
             chain.lose(period)
-            closings_by_slug[slug] = period, _of_other_files(openings, resource, periods[period].files)
+            balances.lose(resource, openings, periods[period].files)
         if openings and _is_first_cell_derived(resource, amounts):
             completed = replace(completed, continues=True)
         yield completed, amounts, is_reliable and _has_readable_numbers(completed)
-
-
-def _of_other_files(
-    balances: Mapping[Key, Decimal], resource: Resource, files: Sequence[Resource]
-) -> dict[Key, Decimal]:
-    """Return the ``balances`` of the books that only the period's other files hold."""
-    others = (one for one in files if one is not resource and one.book_set == resource.book_set)
-    books = {key for one in others for key in one.table.keys(series_columns(one.item))}
-    if resource.split:
-        books.difference_update(resource.table.keys(series_columns(resource.item)))
-    return {key: amount for key, amount in balances.items() if key in books}
 
 
 def _amounts_of_derived_columns(

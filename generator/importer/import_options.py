@@ -45,7 +45,7 @@ class ImportOptions:
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
     check_identity: IdentityCheck | None = None
     links: Mapping[LinkKey, bool] | None = None
-    has_own_files: bool = False  # the files are our records, whose balances follow the edits
+    has_own_files: bool = False  # the files are stored records that the clerk edits
     has_typed_period: bool = False  # the period was not offered by a form
     renews_commitments: bool = False  # an unchanged list is a correction if no commitment matches it
     reverted: Callable[[str], bytes | None] | None = None  # by display path, a table that was taken back

@@ -8,6 +8,7 @@ from decimal import Decimal
 from pathlib import Path
 from string import digits
 
+from generator.compare.changes.later_changes import LaterChange
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
@@ -24,7 +25,8 @@ from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text
 from generator.importer.staging.table_csv import header_of
 from generator.importer.staging.verdict import TableVerdict
-from generator.read.formats.cells.grid import BLANK, Workbook, parse_cell_name
+from generator.read.formats.cells.grid import BLANK, Cell, Workbook, parse_cell_name
+from generator.read.formats.sheets.formula_values import Address
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells
 
 
@@ -59,6 +61,9 @@ class ImportedTable:
     retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
     reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
     edited: bytes | None = None  # the existing file with the rows of ``target``, set by ``edit_files``
+    # The old and new amount of each stated closing balance that ``edited`` replaces, and no sheet gave.
+    replaced_closings: tuple[tuple[Decimal, Decimal], ...] = ()
+    later: tuple[LaterChange, ...] = ()  # what it changes in other tables, set by ``follow_corrections``
 
     @property
     def staged(self) -> StagedTable:
@@ -85,7 +90,7 @@ class ImportedTable:
         found, schema = self.target.difference, self.draft.item.schema
         if self.state != ImportState.REPLACED or replace(found, changed=()):
             return []
-        cells = [cell for row in found.changed_cells(schema) for cell in row]
+        cells = [cell for row in found.changed_cells for cell in row]
         return cells if all(cell.column == schema.name_of(ROLE) for cell in cells) else []
 
     @property
@@ -165,6 +170,8 @@ class ImportReport:
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
     forms: dict[str, str] = field(default_factory=dict)
     workbooks: dict[str, Workbook] = field(default_factory=dict)
+    # By file, the running balances that have followed the clerk's edits.
+    followed: dict[str, dict[Address, Cell]] = field(default_factory=dict)
     confirmed: dict[Path, bytes] = field(default_factory=dict)
     nothing: list[EmptyPeriod] = field(default_factory=list)
     following: list[ImportedTable] = field(default_factory=list)

@@ -320,7 +320,7 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
     if old is None or new is None:
         return ""
     changes = difference(item.schema, old, new)
-    rows = changes.changed_cells(item.schema)
+    rows = changes.changed_cells
     if changes.removed or not all(are_updates(item, cells) for cells in rows):
         return ""
     columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))

@@ -30,6 +30,7 @@ from generator.importer.prove.trial_balances import (
     with_trial_openings,
 )
 from generator.importer.prove.unpaid_entries import ask_about_unpaid
+from generator.importer.read.following_balances import ask_for_passbook
 from generator.importer.read.read_sources import ParsedSources, read_sources
 from generator.importer.recognise.bank_statements import without_statements
 from generator.importer.recognise.group_files import with_group_slugs
@@ -94,6 +95,8 @@ def import_tables(
     _ask_about_rows(report, parsed)
     _complete_workbooks(report)
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
+    for table in report.placed:
+        ask_for_passbook(table, parsed.left_behind.get(table.file, ()))
     edit_files(report, are_own_files=options.has_own_files)
     hold_refused_sheets(report, options)
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)

@@ -86,7 +86,7 @@ def test_carrying_changes_only_the_balances(tmp_path: Path, seed: int):
     january = corrected(books.random, books.january)
     books.save(january)
 
-    books.run("carry", "xi")
+    books.run("carry", "xi", "--yes")
 
     assert books.stored(january) == january.content()
     assert books.stored(books.february) == replace(books.february, opening=january.closing).content()

@@ -54,7 +54,7 @@ def test_carrying_changes_only_the_balances(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
     changed(root, f"{FINANCE}/2026-01.csv", (",50.00,250.00", ",60.00,240.00"))
 
-    assert run(root, "carry", "xi") == before.replace("250.00", "240.00").replace("150.00", "140.00")
+    assert run(root, "carry", "xi", "--yes") == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
 @pytest.mark.soak

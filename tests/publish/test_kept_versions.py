@@ -137,7 +137,7 @@ def test_an_opening_that_follows_later_is_no_correction_and_points_to_its_cause(
     before = corrections(left_behind)
     assert (JANUARY, 20) in before and "data-followed" not in served(left_behind, PAGE)
 
-    cunwu("carry", cwd=left_behind / "county")
+    cunwu("carry", "--yes", cwd=left_behind / "county")
     publish(left_behind)
 
     assert corrections(left_behind) == before

@@ -46,6 +46,8 @@ from generator.subjects.finance.village_balance import VillageBalance
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
 Nil = Collection[tuple[Period, str]]
 _SKIPS_A_PERIOD = "skips_a_period"
+_MAY_BE_ANOTHER_BOOK = "may_be_another_book"
+_AWAITS_LATER_PART = "awaits_later_part"
 
 
 @dataclass(frozen=True)
@@ -143,7 +145,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     stopped: set[str] = set()
     unknown: set[Account] = set()
     unsettled: dict[Account, dict[str, Any]] = {}
-    balances = cache(lambda: _ledger_balances(resources, nil))
+    balances = cache(lambda: ledger_balances(resources, nil))
     for period, group in groupby(in_order_of_parts(resources), key=lambda resource: resource.period):
         tables = list(group)
         _move_taken_over(tables, closings)
@@ -185,6 +187,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                         "Files that name the same book, or none, are one book. Correct or delete this "
                         "opening balance. If this is another book, name its account or entity"
                     )
+                    facts[_MAY_BE_ANOTHER_BOOK] = "yes"
                 yield _opening_finding(code, table, flow, last_closing, is_short=difference > 0, **facts)
                 if not follows and _breaks_published_part(last_closing.table, table):
                     stopped.add(last_closing.table.path)
@@ -223,6 +226,16 @@ def skips_a_period(finding: Finding) -> bool:
     return _SKIPS_A_PERIOD in finding.facts
 
 
+def may_start_another_book(finding: Finding) -> bool:
+    """Return whether a finding is about an opening that may be right, since the file may be another book."""
+    return _MAY_BE_ANOTHER_BOOK in finding.facts
+
+
+def awaits_later_part(finding: Finding) -> bool:
+    """Return whether a finding only says that the next file of a split period has yet to follow this one."""
+    return _AWAITS_LATER_PART in finding.facts
+
+
 def opens_as_closed(resource: Resource) -> bool:
     """Return whether this check has found no wrong, renamed or unexplained opening in a checked table."""
     unexplained = ("balance-renamed", "balance-unknown", "opening-undeclared")
@@ -258,7 +271,8 @@ def _closing_finding(last: _Closing, later: Resource, flow: Flow) -> Finding:
         "book, name its account or entity"
     ).format(name=later.stem)
     finding = _opening_finding("continuity", later, flow, last, own_hint=hint)
-    return replace(finding, place=Place(last.table.path, last.flow.line))
+    facts = {**finding.facts, _AWAITS_LATER_PART: "yes"}
+    return replace(finding, place=Place(last.table.path, last.flow.line), facts=facts)
 
 
 def _is_refiled(tables: Sequence[Resource], closings: _Closings) -> bool:
@@ -396,7 +410,8 @@ def _record_closings(
                 closings[account] = _Closing(table, flow, table.period, behind=behind.get(account, ZERO))
 
 
-def _ledger_balances(resources: Sequence[Resource], nil: Nil) -> _Balances:
+def ledger_balances(resources: Sequence[Resource], nil: Nil) -> _Balances:
+    """Return the village's balance at the end of each period of one item's completed ledgers."""
     published = list(publishable(resources))
     coverage = Coverage(published, [one for one in resources if one.is_held_back], nil)
     return Ledger(map(ledger_file, published)).balances(coverage)

@@ -54,6 +54,15 @@ def _findings(
         yield Finding.of(code, Place(record.path), difference=amount - booked, **facts)
 
 
+def disagreement(record: Resource) -> Finding | None:
+    """Return the warning that a checked record's balance or totals differ from the ledger's."""
+    for code in ("closing-differs", "statement-differs"):
+        for finding in record.findings:
+            if finding.code == code:
+                return finding
+    return None
+
+
 def closing_difference(record: Resource) -> Decimal:
     """Return by how much a checked record's closing balance exceeds the ledger's; 0 if none differs."""
     differences = (one.facts["difference"] for one in record.findings if one.code == "closing-differs")

@@ -2,25 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import sys
+from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
 import click
 
-from generator.check.arithmetic.continuity import account_prefix, carried_flows
-from generator.check.figures import money
 from generator.check.reports.finding_json import masked
 from generator.check.reports.finding_text import line_with_file
 from generator.commands.arguments import resolve_village
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
+from generator.compare.changes.later_changes import ClosingKind, LaterChange
 from generator.core.config.county_config import load_config
-from generator.core.language import _, ngettext, pgettext
+from generator.core.language import N_, _, for_user, ngettext
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
-from generator.importer.write.catch_up import CaughtUp, catch_up
+from generator.importer.write.catch_up import catch_up
 from generator.read.folders.find_files import list_files, walk_county
 from generator.read.package_reader import PackageReader
 
@@ -28,8 +28,14 @@ from generator.read.package_reader import PackageReader
 @click.command()
 @click.argument("village", required=False)
 @root_option
-def carry(village: str | None, root: Path) -> None:
-    """Carry in VILLAGE, else in the village around this folder, else in all; exit 1 if errors remain."""
+@click.option(
+    "--yes",
+    "is_confirmed",
+    is_flag=True,
+    help=N_("Replace closing balances without asking; compare them with the passbook first"),
+)
+def carry(village: str | None, root: Path, is_confirmed: bool) -> None:
+    """Carry in VILLAGE, else in the village around this folder, else in all; exit 1 if work remains."""
     require_owner(root)
     config = load_config(root)
     county = walk_county(config)
@@ -40,15 +46,28 @@ def carry(village: str | None, root: Path) -> None:
     ]
     count = 0
     errors = []
-    for one in [resolve_village(county, village)] if village else around or county.villages:
-        listing = list_files(one, config)
-        tables, left = catch_up(reader.read_package(one, listing), config, day)
-        for table in tables:
-            path = next(Path(file.path) for file in listing.files if file.display_path == table.old.path)
+    disagreements = []
+    is_declined = False
+    for place in [resolve_village(county, village)] if village else around or county.villages:
+        listing = list_files(place, config)
+        result = catch_up(reader.read_package(place, listing), config, day)
+        for change in result.changes:
+            say(_change_text(change))
+        if not _has_consent(result.changes, is_confirmed=is_confirmed):
+            text = _(
+                "Nothing was changed in {village}. If the passbook agrees, run again with --yes. "
+                "Otherwise, look for another mistake in the entries"
+            )
+            say(text.format(village=place.name))
+            is_declined = True
+            continue
+        paths = {file.display_path: Path(file.path) for file in listing.files}
+        for table in result.carried:
+            path = paths[table.resource.path]
             write_atomic(path, table.content, mode=path.stat().st_mode & 0o777)
-            say(lines_text(_change_lines(table), "  "))
-        count += len(tables)
-        errors += left
+        count += len(result.carried)
+        errors += result.errors
+        disagreements += result.disagreements
     if count:
         say(
             ngettext(
@@ -57,25 +76,45 @@ def carry(village: str | None, root: Path) -> None:
                 count,
             ).format(count=count)
         )
+    if disagreements:
+        say(_("These statements do not agree with the ledgers, and must be corrected by hand:"))
+        for warning in disagreements:
+            say(line_with_file(masked(warning)))
     if errors:
         say(_("Carrying forward cannot fix these errors. Correct them, then run it again:"))
         for error in errors:
             # The usual hint would advise this very command.
             hint = error.sheet_hint if error.code == "continuity" else error.hint
             say(line_with_file(masked(replace(error, hint=hint))))
+    if errors or is_declined:
         raise SystemExit(1)
     if not count:
         say(_("No balance was carried forward"))
 
 
-def _change_lines(table: CaughtUp) -> Iterator[str]:
-    yield table.old.village.name + " " + table.old.title
-    for old, new in zip(carried_flows(table.old), carried_flows(table.new), strict=True):
-        figures = (
-            (pgettext("short", "Opening balance"), old.opening, new.opening),
-            (_("Money in"), old.income, new.income),
-            (_("Money out"), old.expense, new.expense),
-            (pgettext("short", "Closing balance"), old.closing, new.closing),
-        )
-        if changes := [word + f" {money(was)} → {money(now)}" for word, was, now in figures if was != now]:
-            yield account_prefix(table.old, old) + pgettext("clauses", ", ").join(changes)
+def _change_text(change: LaterChange) -> str:
+    lines = [change.resource.village.name + " " + change.resource.title, *change.lines]
+    if not change.is_rewritten:
+        lines.append(_("These figures are computed, so the file stays as it is"))
+    return lines_text(lines, "  ")
+
+
+def _has_consent(changes: Sequence[LaterChange], *, is_confirmed: bool) -> bool:
+    """Say which closing balances would be replaced, and return whether the clerk agrees.
+
+    A script cannot be asked. Its running balances follow, but any other closing balance needs ``--yes``.
+    """
+    replaced = [change for change in changes if change.closing is not None]
+    if not replaced:
+        return True
+    titles = _(", ").join(change.resource.title for change in replaced)
+    text = _(
+        "This replaces the closing balance written in: {titles}. "
+        "Compare the new balances with the passbook before you commit"
+    )
+    say(text.format(titles=titles))
+    if is_confirmed:
+        return True
+    if sys.stdin.isatty():
+        return click.confirm(for_user(_("Do they agree with the passbook?")))
+    return all(change.closing is ClosingKind.RUNNING for change in replaced)

@@ -17,6 +17,8 @@ from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import BOOK_SLUG, Package, Resource, WordLine
 from generator.core.values.table import Table
 from generator.core.values.village import Village
+from generator.read.books.unnamed_books import with_books
+from generator.read.folders.period_files import told_apart
 from generator.read.folders.stored_files import book_in_name
 from generator.read.mapping_versions import mappings_of
 from generator.read.package_reader import PackageReader
@@ -135,6 +137,13 @@ class VersionReader:
         if resource is None or resource.is_held_back:
             return None
         return resource
+
+    def package(self, versions: Iterable[RecordVersion]) -> Package:
+        """Return a village with the readable ``versions`` of one item, and with today's register."""
+        resources = [resource for resource in map(self.read, versions) if resource is not None]
+        resources.sort(key=lambda resource: (resource.period, resource.slug))
+        register = PackageReader(self._config).read_publications(self.village)
+        return Package(self.village, tuple(told_apart(with_books(resources))), tuple(register), ())
 
     def error_codes(self, version: RecordVersion, day: date) -> set[str]:
         """Return the errors that the checks find in a readable record, without those between files."""

@@ -9,6 +9,7 @@ from decimal import Decimal
 from enum import StrEnum
 
 from generator.compare.changes.compare_village import compare_village
+from generator.compare.changes.computed_periods import computed_periods
 from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange
 from generator.compare.changes.rows.file_diff import (
     FileChanges,
@@ -170,11 +171,15 @@ def compare_states(
         if not below or is_below(path, below) or is_below(former, below) or record_key(path) in keys
     }
     files = []
+    notes = []
     alike = 0
     for old, new in states.of_villages(villages, day):
         if asked.isdisjoint((*old.records, *new.records)):
             continue
-        for change in compare_village(old, new).records:
+        changes = compare_village(old, new).records
+        for later in computed_periods(changes, old, new) if asked.issuperset(new.records) else ():
+            notes.append(later.resource.village.name + " " + later.notice)
+        for change in changes:
             if change.key not in asked:
                 continue
             if file := _file_diff(change, names):
@@ -188,7 +193,9 @@ def compare_states(
             refused = FileChanges(refusal=CompareProblem(reason))
             files.append(FileDiff(subject, _title(subject, names), FileChangeKind.CHANGED, refused))
     files.sort(key=lambda file: file.subject.path)
-    return SnapshotDiff(before.title, after.title, tuple(files), alike, looked_at=len(asked))
+    return SnapshotDiff(
+        before.title, after.title, tuple(files), alike, looked_at=len(asked), notes=tuple(notes)
+    )
 
 
 def _file_diff(change: RecordChange, names: Mapping[str, str]) -> FileDiff | None:

@@ -10,7 +10,7 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-from generator.check.books.stated_balances import closing_difference
+from generator.check.books.stated_balances import closing_difference, disagreement
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
@@ -65,6 +65,8 @@ class RecordStatus:
     is_held_back: bool = False
     # By how much a statement's closing balance exceeds that of the ledger which ends on the same date.
     closing_difference: Decimal = ZERO
+    # The warning that a statement's figures differ from the ledger's.
+    disagreement: str = ""
 
     @property
     def is_nil(self) -> bool:
@@ -226,6 +228,7 @@ def _status(
     if resource is not None:
         findings = (*resource.waiting, *resource.findings)
         error = next((finding.desk_message for finding in findings if finding.is_error), "")
+        warning = disagreement(resource)
         name = record_name(resource)
         digest = _logged_digest(resource, config.settings.content)
         postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
@@ -233,6 +236,7 @@ def _status(
             RecordStatus(item, period, resource.stem, due, name, digest, error, line),
             posting=next(iter(postings), None),
             closing_difference=closing_difference(resource),
+            disagreement=warning.desk_message if warning else "",
             is_held_back=resource.is_held_back,
             is_on_display=obligation.display is not None and obligation.display.is_running,
             aspects=register_aspects(lines.get((item.name, resource.stem), ())),

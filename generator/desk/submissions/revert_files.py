@@ -24,7 +24,6 @@ from generator.desk.submissions.submission_message import csv_line
 from generator.desk.submissions.submission_status import LapsedError, SubmissionRecord
 from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.register_entry import with_line
-from generator.importer.write.follow_corrections import change_text
 from generator.importer.write.later_tables import CarriedTable, Consequences, consequences_of
 from generator.read.editing.register_file import edited_register
 from generator.read.folders.stored_files import SALT_SUFFIX
@@ -152,8 +151,8 @@ def _notices(consequences: Consequences) -> Iterator[str]:
             )
             raise GitRefusedError(text.format(**placeholders))
         yield _("“{title}” will no longer agree, and its page will say so: {problem}").format(**placeholders)
-    for table in consequences.carried:
-        yield _("“{title}” follows: {change}").format(title=table.resource.title, change=change_text(table))
+    for change in consequences.later:
+        yield change.notice
 
 
 def _register_cells(table: CarriedTable, package: Package, request: Submission, note: str) -> dict[str, str]:

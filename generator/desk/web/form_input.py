@@ -151,9 +151,8 @@ def signature_in(form: Mapping[str, str]) -> tuple[str, str]:
 
 def parse_submission_form(form: Mapping[str, str]) -> dict[str, str]:
     """Return the fields of the submission form; raises BadFormError for invalid dates."""
-    fields = {
-        name: text_field(form, name) for name in ("role", "reason", "posted_from", "posted_to", "place")
-    }
+    names = ("role", "reason", "posted_from", "posted_to", "place", "closings")
+    fields = {name: text_field(form, name) for name in names}
     days = []
     for name in ("posted_from", "posted_to"):
         try:

@@ -10,15 +10,16 @@ from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.uploads import Upload
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import CELL_LIMIT, BadFormError
-from generator.importer.read.cell_edits import with_following
+from generator.importer.read.cell_edits import with_cells, with_following
 from generator.read.formats.cells.grid import Grid, parse_cell_name
 
 
 def recalculated_grid(imported: ImportedUpload, file: str, name: str) -> Grid:
-    """Return a sheet with the results that its formulas have after the edits; raises BadFormError."""
+    """Return a sheet with the formulas and balances that follow from the edits; raises BadFormError."""
     workbook = imported.report.workbooks.get(file)
     edits = {key[1:]: text for key, text in imported.upload.edits.items() if key[0] == file}
-    grids = with_following(workbook, edits).grids if workbook else ()
+    balances = imported.report.followed.get(file, {})
+    grids = with_cells(with_following(workbook, edits), balances).grids if workbook else ()
     grid = next((entry for entry in grids if entry.name == name), None)
     if grid is None:
         raise BadFormError(_("There is no such sheet. Go back to the home page and enter from the list."))

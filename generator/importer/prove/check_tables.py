@@ -9,6 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
+from generator.check.arithmetic.continuity import awaits_later_part
 from generator.compare.changes.rows.row_updates import adds_receipts
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.fixed_reasons import FixedReason
@@ -60,7 +61,8 @@ def check_tables(
         package = read_package(village)
         waiting = report.waiting.get(village, ())
         package, findings, changes = check_drafts(village, pairs, config, as_of, package, waiting)
-        for table, cell_findings in zip(group, findings, strict=True):
+        for table, all_findings in zip(group, findings, strict=True):
+            cell_findings = [finding for finding in all_findings if not _is_settled_later(finding, table)]
             if not any(one.finding.is_error for one in (*table.findings, *cell_findings)):
                 content, errors = final_content(table.draft, table.target, changes[table.target.display_path])
                 table.target = replace(table.target, content=content)
@@ -86,6 +88,11 @@ def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]
         if table.is_sound:
             tables.setdefault(table.draft.village, []).append(table)
     return tables
+
+
+def _is_settled_later(finding: CellFinding, table: ImportedTable) -> bool:
+    """Return whether a finding goes away once the next file of a split period has followed a correction."""
+    return table.state == ImportState.REPLACED and awaits_later_part(finding.finding)
 
 
 def _blocks_writing(finding: CellFinding) -> bool:

@@ -55,10 +55,14 @@ def with_following(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> 
         for (sheet, cell), text in edits.items()
         if (position := parse_cell_name(cell))
     }
+    return with_cells(workbook, following_cells(workbook, typed) if typed else {})
+
+
+def with_cells(workbook: Workbook, cells: Mapping[Address, Cell]) -> Workbook:
+    """Return ``workbook`` with some cells replaced."""
     by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
-    if typed:
-        for (sheet, row, column), cell in following_cells(workbook, typed).items():
-            by_sheet.setdefault(sheet, {})[row, column] = cell
+    for (sheet, row, column), cell in cells.items():
+        by_sheet.setdefault(sheet, {})[row, column] = cell
     return replace(
         workbook, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in workbook.grids)
     )
@@ -152,7 +156,7 @@ class _Recalculation:
         except _FAILURES:
             return
         if not isinstance(value, bool) and not (has_result and _is_result(value, saved)):
-            self._new[address] = _result_cell(value, saved)
+            self._new[address] = result_cell(value, saved)
 
     def _saved_cell(self, address: Address) -> Cell:
         sheet, row, column = address
@@ -190,7 +194,8 @@ def _is_result(value: CellValue, saved: Cell) -> bool:
     return saved.stored is None and value == saved.text
 
 
-def _result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
+def result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
+    """Return the cell ``saved`` with a new value."""
     if isinstance(value, str):
         return text_cell(value)
     cell = number_cell(float(value or 0))

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from generator.core.config.county_config import CountyConfig, printable
+from generator.core.config.county_config import printable
 from generator.core.values.finding import Finding
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_run import ImportRun
-from generator.importer.read.balance_formulas import with_balance_formulas
-from generator.importer.read.cell_edits import with_edits
+from generator.importer.read.cell_edits import with_cells, with_edits
+from generator.importer.read.following_balances import following_balances, has_edited_balances
 from generator.importer.recognise.answers.given_rows import answers_for
 from generator.importer.recognise.identity.own_words import own_words
 from generator.importer.recognise.join_tables import closings_before
@@ -42,6 +42,8 @@ class ParsedSources:
     grids: dict[tuple[str, str], Grid] = field(default_factory=dict)
     answers: dict[tuple[str, str], dict[str, Role]] = field(default_factory=dict)
     trial_sheets: list[TrialSheet] = field(default_factory=list)
+    # By file, the sheet and cell of each last balance that has not followed an edited amount.
+    left_behind: dict[str, set[tuple[str, str]]] = field(default_factory=dict)
 
 
 def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun) -> ParsedSources:
@@ -65,8 +67,6 @@ def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
         # A published record keeps its reading, even if a new file with the same bytes would be a tie.
         content = encoded_like(text, content)
     workbook, findings = open_workbook(content, file)
-    if run.options.has_own_files:
-        workbook = _with_following_balances(workbook, run.options, run.config)
     if workbook.form:
         run.report.forms[file] = workbook.form
     run.report.workbooks[file] = workbook
@@ -85,15 +85,25 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
     if not options.asked.sheet and sum(map(holds_anything, workbook.grids)) > 1:
         context = replace(context, has_several_sheets=True)
     for edited, identity in _edited_workbooks(workbook, options):
-        parsed.grids |= {(file, grid.name): grid for grid in edited.grids}
-        if not options.has_compared:
-            parsed.pictures |= {(file, grid.name): grid for grid in edited.grids if grid.seen}
         closings = run.context.closings
         if any(grid.seen for grid in edited.grids):
             # The next page of a photographed print-out begins where the one before it ended.
             closings = closings_after(parsed.drafts, closings)
         closings = closings_before([draft for _file, draft in parsed.drafts], closings)
-        recognised = recognise_tables(edited, identity, replace(context, closings=closings))
+        sheet_context = replace(context, closings=closings)
+        recognised = recognise_tables(edited, identity, sheet_context)
+        followed = edited
+        if has_edited_balances(recognised.drafts, edited):
+            uploaded = recognise_tables(_same_sheets(workbook, edited), identity, sheet_context)
+            following = following_balances(uploaded.drafts, recognised.drafts, edited, closings)
+            parsed.left_behind.setdefault(file, set()).update(following.left_behind)
+            if following.cells:
+                report.followed.setdefault(file, {}).update(following.cells)
+                followed = with_cells(edited, following.cells)
+                recognised = recognise_tables(followed, identity, sheet_context)
+        parsed.grids |= {(file, grid.name): grid for grid in followed.grids}
+        if not options.has_compared:
+            parsed.pictures |= {(file, grid.name): grid for grid in followed.grids if grid.seen}
         report.dispositions += [(file, span) for span in recognised.dispositions]
         report.findings += [(file, finding) for finding in recognised.findings]
         report.skipped += [(file, skipped) for skipped in recognised.skipped]
@@ -103,13 +113,10 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
             parsed.drafts.append((file, _with_checked_identity(draft, edited, identity, options)))
 
 
-def _with_following_balances(workbook: Workbook, options: ImportOptions, config: CountyConfig) -> Workbook:
-    grids = []
-    for grid in workbook.grids:
-        given = options.sheets.get((workbook.file, grid.name), options.asked)
-        item = config.catalogue.governing(given.item, given.period) if given.item and given.period else None
-        grids.append(with_balance_formulas(grid, item) if item else grid)
-    return replace(workbook, grids=tuple(grids))
+def _same_sheets(workbook: Workbook, edited: Workbook) -> Workbook:
+    """Return the sheets of ``edited`` as they are in the unedited ``workbook``."""
+    names = {grid.name for grid in edited.grids}
+    return replace(workbook, grids=tuple(grid for grid in workbook.grids if grid.name in names))
 
 
 def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:

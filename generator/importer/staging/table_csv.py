@@ -25,6 +25,7 @@ class RowsDiff:
     """The difference of two versions: added and removed rows, changed pairs, or only a new order.
 
     In the pairs that ``followed`` only a balance or a total differs, as a result of other rows.
+    ``changed_cells`` has the edits of each ``changed`` row. Filling in a derived cell is not an edit.
     """
 
     added: tuple[Row, ...] = ()
@@ -32,17 +33,10 @@ class RowsDiff:
     changed: tuple[tuple[Row, Row], ...] = ()
     is_reordered: bool = False
     followed: tuple[tuple[Row, Row], ...] = ()
+    changed_cells: tuple[Sequence[CellChange], ...] = ()
 
     def __bool__(self) -> bool:
         return bool(self.added or self.removed or self.changed or self.followed or self.is_reordered)
-
-    def changed_cells(self, schema: TableSchema) -> list[list[CellChange]]:
-        """Return the cells that differ in each of the ``changed`` rows."""
-        names = [column.name for column in schema.fields]
-        return [
-            [CellChange(*cell) for cell in zip(names, *pair, strict=True) if cell[1] != cell[2]]
-            for pair in self.changed
-        ]
 
 
 NO_DIFFERENCE = RowsDiff()
@@ -107,12 +101,12 @@ def difference(
         found = compare_tables(old, new, schema, key=())
     assert not isinstance(found, CompareProblem), "a schema names each column once"
     followed = _derived_change_lines(found, old, new, item) if item is not None and found.changed else set()
+    edited = [row for row in found.changed if row.after.line not in followed]
     changes = RowsDiff(
         added=tuple(row.cells for row in found.added),
         removed=tuple(row.cells for row in found.removed),
-        changed=tuple(
-            (row.before.cells, row.after.cells) for row in found.changed if row.after.line not in followed
-        ),
+        changed=tuple((row.before.cells, row.after.cells) for row in edited),
+        changed_cells=tuple(row.cells for row in edited),
         followed=tuple(
             (row.before.cells, row.after.cells) for row in found.changed if row.after.line in followed
         ),

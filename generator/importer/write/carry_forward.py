@@ -10,11 +10,12 @@ from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
 
-from generator.check.arithmetic.continuity import reaches
+from generator.check.arithmetic.book_balances import BookBalances
 from generator.check.arithmetic.cross_table import CrossTotal
 from generator.check.arithmetic.derived_amounts import (
     Key,
     Others,
+    by_period,
     closing_amounts,
     derivable_columns,
     derive_amounts,
@@ -22,8 +23,9 @@ from generator.check.arithmetic.derived_amounts import (
 )
 from generator.check.calendar.obligations import nil_lines
 from generator.check.check_context import rows_where
+from generator.check.sibling_files import PeriodFiles
 from generator.core.values.period import Period, read_stem
-from generator.core.values.resource import Package, Resource
+from generator.core.values.resource import Package, Resource, in_order_of_parts
 from generator.read.formats.cells.amounts import written
 from generator.read.tables.canonical_rows import canonical_bytes, read_rows
 from generator.read.tables.csv_file import read_csv
@@ -62,22 +64,26 @@ def carried_contents(
 Known = tuple[Mapping[Key, Decimal], Others]
 
 
-def sources_of(package: Package) -> dict[str, Known]:
-    """Return by path what each readable table is computed from."""
-    return {table.path: known for table, known in _DependencyWalker(package).unchanged()}
+def sources_of(package: Package, doubted: Container[str] = ()) -> dict[str, Known]:
+    """Return by path what each readable table is computed from. No figure comes from a ``doubted`` path."""
+    return {table.path: known for table, known in _DependencyWalker(package, doubted).unchanged()}
 
 
-def caught_up_contents(table: Resource, known: Known, formers: Iterable[Known]) -> Iterator[bytes | None]:
+def caught_up_contents(
+    table: Resource, known: Known, formers: Iterable[Known], *, is_same_book: bool
+) -> Iterator[bytes | None]:
     """Yield the bytes with which a table that was left behind may agree with ``known`` again.
 
-    A written opening only repeats the last closing, so it always follows. Any other figure also vouches for
-    entries, and may be all that shows a slip in them: it follows only from one of its ``formers``.
+    If the table ``is_same_book`` as the one before, its written opening only repeats the last closing, and
+    always follows. Any other figure may be all that shows a typo in the entries, or that the table is another
+    book. Such a figure follows only if it agreed with one of its ``formers``.
     """
     now = _derived_figures(table, *known)
     behind = [amount for spot, amount in now.items() if _stated_amount(table, spot) not in (None, amount)]
     if not behind:
         return
-    if table.table.states_opening or set(behind) <= set(known[0].values()):
+    is_opening_behind = table.table.states_opening or set(behind) <= set(known[0].values())
+    if is_opening_behind and is_same_book:
         yield _follow(table, ({}, {}), known, follows_new=True)[1]
     if check := statement_by_rows(table.item):
         # A statement has the opening from which its closing was reckoned.
@@ -106,21 +112,28 @@ def _follow(
 class _DependencyWalker:
     """Walks a village's tables so that each comes after those from which it is computed."""
 
-    def __init__(self, package: Package) -> None:
+    def __init__(self, package: Package, doubted: Container[str] = ()) -> None:
         self._package = package
-        self._closed: dict[tuple[str, str, str], tuple[Period, Mapping[Key, Decimal]]] = {}
+        self._doubted = doubted
+        self._balances: dict[str, BookBalances] = {}
+        self._periods: Mapping[Period, PeriodFiles] = {}
         self._others: dict[str, list[Resource]] = {}
 
     def in_order(self) -> Iterator[tuple[Resource, Known]]:
         """Yield each readable table; the caller closes it before asking for the next."""
-        tables = [r for r in self._package.resources if not r.is_held_back and not r.is_forgotten]
+        tables = [table for table in self._package.resources if not table.is_forgotten]
         tables.sort(key=lambda table: table.item.has_check(CrossTotal))
         for name, group in groupby(tables, key=lambda table: table.item.name):
+            files = list(group)
             nil = frozenset(read_stem(line.stem) for line in nil_lines(self._package, name))
-            for table in group:
-                last = self._closed.get((name, table.slug, table.strand))
-                opened = last[1] if last and reaches(last[0], table.period, nil, table.slug) else {}
-                yield table, (opened, self._others)
+            self._balances = {table.strand: BookBalances(nil) for table in files}
+            self._periods = by_period(files)
+            for table in in_order_of_parts(files):
+                known = self._balances[table.strand].openings(table), self._others
+                if table.is_held_back:
+                    self.close(table, known)
+                else:
+                    yield table, known
 
     def unchanged(self) -> Iterator[tuple[Resource, Known]]:
         """Yield each readable table, and close it as it is."""
@@ -130,16 +143,24 @@ class _DependencyWalker:
 
     def close(self, table: Resource, known: Known) -> None:
         """Keep a table's figures for the tables after it."""
+        balances = self._balances[table.strand]
+        files = self._periods[table.period].files
+        if self._is_unreliable(table):
+            if _has_derived_cells(table):
+                balances.lose(table, known[0], files)
+            return
         figures = _derived_figures(table, *known)
         table = _with_figures(
             table, {position: n for position, n in figures.items() if _stated_amount(table, position) is None}
         )
-        self._others.setdefault(table.item.name, []).append(table)
+        # A sum over a period is unknown unless all of the period's files are reliable.
+        if not any(map(self._is_unreliable, files)):
+            self._others.setdefault(table.item.name, []).append(table)
         if _has_derived_cells(table):
-            self._closed[table.item.name, table.slug, table.strand] = (
-                table.period,
-                {**known[0], **closing_amounts(table)},
-            )
+            balances.close(table, known[0], closing_amounts(table))
+
+    def _is_unreliable(self, table: Resource) -> bool:
+        return table.is_held_back or table.path in self._doubted
 
 
 def _has_derived_cells(table: Resource) -> bool:

@@ -2,21 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
+from itertools import groupby, islice
 
-from generator.check.arithmetic.continuity import Continuity, skips_a_period
+from generator.check.arithmetic.continuity import (
+    Continuity,
+    awaits_later_part,
+    may_start_another_book,
+    skips_a_period,
+)
 from generator.check.arithmetic.cross_table import CrossTotal
-from generator.check.check_village import check_village
-from generator.check.derived_cells import complete_package
+from generator.check.books.stated_balances import disagreement
+from generator.check.check_village import CheckedVillage, check_village
+from generator.compare.changes.later_changes import LaterChange, later_changes
 from generator.compare.changes.snapshots import state_at_commit
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.run_git import git_lines
 from generator.core.values.finding import Finding
-from generator.core.values.resource import Package, Resource
+from generator.core.values.resource import Package, Resource, in_order_of_parts
 from generator.importer.staging.preview_checks import with_staged
 from generator.importer.write.carry_forward import Known, caught_up_contents, sources_of
 from generator.importer.write.later_tables import CarriedTable, carried_table, staged_table
@@ -28,17 +35,22 @@ _COMMITS = 50
 
 @dataclass(frozen=True, slots=True)
 class CaughtUp:
-    """A table before and after it followed, with its derived cells, and the bytes to write."""
+    """The result of carrying in one village. Nothing is written yet.
 
-    old: Resource
-    new: Resource
-    content: bytes
+    ``changes`` are the tables in ``carried``, and those whose computed figures change. ``errors`` remain in
+    the tables that keep or quote balances. ``disagreements`` are of statements that cannot follow.
+    """
+
+    carried: list[CarriedTable]
+    changes: list[LaterChange]
+    errors: list[Finding]
+    disagreements: list[Finding]
 
 
-def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[CaughtUp], list[Finding]]:
-    """Return the tables that follow, and the errors that remain in those that keep or quote balances.
+def catch_up(package: Package, config: CountyConfig, as_of: date) -> CaughtUp:
+    """Return the tables that follow, with the errors that remain.
 
-    A table changes only if that rids it of all its errors, and takes no figure from a period that has one.
+    A table changes only if that rids it of all its errors, and takes no figure from a table that has one.
     """
     tables = [r for r in package.resources if r.item.has_check(Continuity) and not r.item.is_private]
     names = {r.item.name for r in tables}
@@ -53,15 +65,18 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
 
     done = []
     refusals = {}
-    errors = _errors(package, config, as_of)
-    for table in sorted(tables, key=lambda table: table.item.has_check(CrossTotal)):
-        if not errors[table.path] or table.is_held_back:
+    checked = check_village(package, config, as_of)
+    errors = _errors(checked)
+    for table in _in_order(tables):
+        if all(map(awaits_later_part, errors[table.path])) or table.is_held_back:
             continue
         if any(map(skips_a_period, errors[table.path])):
             continue
-        known = _sound_sources(table, package, errors)
+        doubted = {path for path, findings in errors.items() if not all(map(awaits_later_part, findings))}
+        known = sources_of(package, doubted)[table.path]
+        is_same_book = not any(map(may_start_another_book, errors[table.path]))
         tried = set()
-        for content in caught_up_contents(table, known, formers(table.path)):
+        for content in caught_up_contents(table, known, formers(table.path), is_same_book=is_same_book):
             if content is None or content in tried:
                 continue
             tried.add(content)
@@ -71,29 +86,48 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> tuple[list[
                 refusals[table.path] = [error.finding]
                 continue
             after = with_staged(package, [staged_table(carried)], ())
-            if not (left := _errors(after, config, as_of))[table.path]:
-                old, new = (_completed(state, table.path) for state in (package, after))
-                done.append(CaughtUp(old, new, carried.content))
-                package, errors = after, left
+            checked_after = check_village(after, config, as_of)
+            left = _errors(checked_after)
+            if all(map(awaits_later_part, left[table.path])):
+                done.append(carried)
+                package = after
+                checked = checked_after
+                errors = left
                 refusals.pop(table.path, None)
                 break
     paths = dict.fromkeys(table.path for table in (*tables, *quoting) if not table.item.is_private)
-    return done, [finding for path in paths for finding in (*errors[path], *refusals.get(path, ()))]
+    remaining = [finding for path in paths for finding in (*errors[path], *refusals.get(path, ()))]
+    disagreements = [finding for finding in map(disagreement, checked.package.resources) if finding]
+    return CaughtUp(done, _changes(start, package, config), remaining, disagreements)
 
 
-def _errors(package: Package, config: CountyConfig, as_of: date) -> dict[str, list[Finding]]:
-    found = [finding for finding in check_village(package, config, as_of).findings if finding.is_error]
-    return {r.path: [one for one in found if one.place.file == r.path] for r in package.resources}
+def _in_order(tables: Sequence[Resource]) -> Iterator[Resource]:
+    """Yield each table after those from which it takes a figure."""
+    ledgers_first = sorted(tables, key=lambda table: table.item.has_check(CrossTotal))
+    for _name, files in groupby(ledgers_first, key=lambda table: table.item.name):
+        yield from in_order_of_parts(list(files))
 
 
-def _sound_sources(table: Resource, package: Package, errors: dict[str, list[Finding]]) -> Known:
-    wrong = {(r.item.name, r.period) for r in package.resources if errors[r.path]}
-    sound = (r for r in package.resources if r.path == table.path or (r.item.name, r.period) not in wrong)
-    return sources_of(replace(package, resources=tuple(sound)))[table.path]
+def _changes(start: Package, carried: Package, config: CountyConfig) -> list[LaterChange]:
+    """Return what differs in the ``carried`` village, apart from the files that were edited by hand.
+
+    A correction that is not committed yet has already changed the computed balances of ``start``, so those
+    are taken from the last commit.
+    """
+    committed = next(islice(_earlier_states(start, config), 1, None), start)
+    contents = {table.path: table.committed for table in start.resources}
+    edited = {table.path for table in committed.resources if table.committed != contents[table.path]}
+    changes = {change.resource.path: change for change in later_changes(start, carried)}
+    for change in later_changes(committed, carried, edited) if edited else ():
+        if not change.is_rewritten:
+            changes[change.resource.path] = change
+    return [changes[table.path] for table in _in_order(carried.resources) if table.path in changes]
 
 
-def _completed(package: Package, path: str) -> Resource:
-    return next(table for table in complete_package(package).resources if table.path == path)
+def _errors(checked: CheckedVillage) -> dict[str, list[Finding]]:
+    errors = [finding for finding in checked.findings if finding.is_error]
+    paths = (table.path for table in checked.package.resources)
+    return {path: [error for error in errors if error.place.file == path] for path in paths}
 
 
 def _earlier_states(package: Package, config: CountyConfig) -> Iterator[Package]:

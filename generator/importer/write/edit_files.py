@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from decimal import Decimal
+
+from generator.check.arithmetic.balances import RunningBalance
 from generator.core.git.committed_file import is_committed
 from generator.core.language import _
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.staging.import_target import ImportState, TargetFile
 from generator.read.editing.edit_table import edited_table
 from generator.read.editing.next_version import EditError, NextVersion
+from generator.read.editing.written_closings import written_closings
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.row_words import Role
 from generator.read.tables.canonical_rows import rows_by_column
@@ -19,6 +23,7 @@ def edit_files(report: ImportReport, *, are_own_files: bool) -> None:
     """Set the ``edited`` bytes of the tables that have a file. Nothing is written yet.
 
     If the sheets ``are_own_files``, the clerk has edited stored entries, and their closing balance follows.
+    The desk then asks for consent to the ``replaced_closings``.
     """
     for table in report.placed:
         if table.state == ImportState.SAME:
@@ -28,6 +33,8 @@ def edit_files(report: ImportReport, *, are_own_files: bool) -> None:
                 table.edited = _edited(table, keeps_closing=not are_own_files and not _states_closing(table))
             except EditError as error:
                 table.hold(error.finding)
+            else:
+                table.replaced_closings = _replaced_closings(table)
 
 
 def _edited(table: ImportedTable, *, keeps_closing: bool) -> bytes:
@@ -55,6 +62,24 @@ def require_copy_in_git(target: TargetFile, stored: bytes) -> None:
         why = _("it has errors, and git has no copy of it")
         hint = _("Commit the file, or move it out of the county's folder, and import again")
         raise EditError(target.display_path, why, hint)
+
+
+def _replaced_closings(table: ImportedTable) -> tuple[tuple[Decimal, Decimal], ...]:
+    """Return the closing rows of an edited ledger that changed to a figure which the clerk has not given."""
+    draft = table.draft
+    target = table.target
+    if not draft.item.has_check(RunningBalance):
+        return ()
+    reader = TableReader(draft.item.schema, mappings=target.mappings)
+    stored = written_closings(target.path.read_bytes(), target.display_path, reader).apart
+    if not stored:
+        return ()
+    edited = written_closings(table.file_content(), target.display_path, reader).apart
+    given = {record.balance for record in draft.records if record.has_balance or record.has_stated_closing}
+    given |= {claim.amount for claim in draft.claims}
+    given |= {tally.given.amount for tally in table.verdict.tallies if tally.given}
+    pairs = zip(stored, edited, strict=False)
+    return tuple((was, now) for was, now in pairs if was != now and now not in given)
 
 
 def _states_closing(table: ImportedTable) -> bool:

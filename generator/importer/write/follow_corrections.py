@@ -5,15 +5,13 @@ Such a table *follows* the imported one: its balances and totals are recomputed.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
 from datetime import date
 
-from generator.check.arithmetic.continuity import Continuity, account_prefix, carried_flows
-from generator.check.figures import money
+from generator.compare.changes.later_changes import ClosingKind, LaterChange
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import county_language
-from generator.core.language import _, pgettext
+from generator.core.language import _
 from generator.core.values.fixed_reasons import following_note
 from generator.core.values.resource import Package, RegisterKind, Resource
 from generator.core.values.village import Village
@@ -35,8 +33,6 @@ from generator.importer.write.later_tables import (
 from generator.read.folders.find_files import stored_table
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.heading.footers import Footer
-from generator.read.tables.csv_file import read_csv
-from generator.read.tables.table_reader import TableReader
 
 
 def follow_corrections(
@@ -69,22 +65,24 @@ def follow_corrections(
             causes = _causes(carried.resource, changed)
             report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
         for table in changed:
-            following = [
-                carried for carried in found.carried if _causes(carried.resource, changed)[-1] is table
-            ]
-            if following:
-                table.report(
-                    "sheet-later-follows", title=following[0].resource.title, change=_all_changes(following)
-                )
+            later = [change for change in found.later if _causes(change.resource, changed)[-1] is table]
+            if later:
+                table.report("sheet-later-follows", title=later[0].resource.title, change=_all_changes(later))
+            table.later = tuple(later)
 
 
-def _all_changes(tables: Sequence[CarriedTable]) -> str:
-    """Return how the first table moves, and the titles of the rest: a year of them would bury the figures."""
-    rest = _(", ").join(table.resource.title for table in tables[1:])
-    change = change_text(tables[0])
+def _all_changes(later: Sequence[LaterChange]) -> str:
+    """Return how the first table changes, and the titles of the rest: a year of figures would bury it.
+
+    A table whose stated closing balance is replaced has its figures too.
+    """
+    rest = [
+        change.titled_text if change.closing is ClosingKind.STATED else change.resource.title
+        for change in later[1:]
+    ]
     if not rest:
-        return change
-    return _("{change}; also recalculated: {rest}").format(change=change, rest=rest)
+        return later[0].text
+    return _("{change}; also recalculated: {rest}").format(change=later[0].text, rest=_(", ").join(rest))
 
 
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
@@ -109,43 +107,12 @@ def _table_to_hold(
             )
             return causes[-1]
     if found.carried and not replaces:
-        first = found.carried[0]
+        first = next(change for change in found.later if change.is_rewritten)
         causes = _causes(first.resource, changed)
         titles = _(", ").join(carried.resource.title for carried in found.carried)
-        causes[-1].report(
-            "sheet-later-differs", title=first.resource.title, change=change_text(first), all=titles
-        )
+        causes[-1].report("sheet-later-differs", title=first.resource.title, change=first.text, all=titles)
         return causes[-1]
     return None
-
-
-def change_text(carried: CarriedTable) -> str:
-    """Return how the balances of a table move when it follows."""
-    return _("; ").join(_balance_changes(carried)) or _("its totals are recomputed from the entries")
-
-
-def _balance_changes(carried: CarriedTable) -> Iterator[str]:
-    old = carried.resource
-    # The balances of a table that leaves some of them to be derived cannot be read from it alone.
-    if not old.item.has_check(Continuity) or any(
-        "" in old.table.texts.get(column.name, ()) for column in old.item.schema.fields if column.is_derived
-    ):
-        return
-    table, _findings = read_csv(
-        carried.content, old.path, TableReader(old.item.schema, mappings=old.mappings)
-    )
-    for was, now in zip(carried_flows(old), carried_flows(replace(old, table=table)), strict=True):
-        ends = (
-            (_("opening {before} → {after}"), was.opening, now.opening),
-            (_("closing {before} → {after}"), was.closing, now.closing),
-        )
-        changes = [
-            text.format(before=money(first), after=money(other))
-            for text, first, other in ends
-            if first != other
-        ]
-        if changes:
-            yield account_prefix(old, was) + pgettext("clauses", ", ").join(changes)
 
 
 def _follow_up_table(

@@ -5,13 +5,15 @@ A table *follows* a change, or is *carried*, when its balances and totals are re
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
 from generator.check.arithmetic.continuity import Continuity
 from generator.check.arithmetic.cross_table import CrossTotal
+from generator.check.books.stated_balances import disagreement
 from generator.check.check_village import check_village
+from generator.compare.changes.later_changes import LaterChange, later_changes
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.finding import Finding
 from generator.core.values.item import DisclosureItem
@@ -41,7 +43,7 @@ def carried_table(table: Resource, recomputed: bytes) -> CarriedTable:
 
 @dataclass(frozen=True, slots=True)
 class BrokenTable:
-    """A table that would be held back, with its first error; ``is_same_item`` as a changed table."""
+    """A table that would be held back or disagree, with the reason; ``is_same_item`` as a changed table."""
 
     resource: Resource
     finding: Finding
@@ -50,10 +52,14 @@ class BrokenTable:
 
 @dataclass(frozen=True, slots=True)
 class Consequences:
-    """The tables that follow a change, and those that are wrong after it all the same."""
+    """The tables that follow a change, and those that are wrong after it all the same.
+
+    ``carried`` are the files to write. ``later`` has those, and the tables whose computed figures change.
+    """
 
     carried: tuple[CarriedTable, ...] = ()
     broken: tuple[BrokenTable, ...] = ()
+    later: tuple[LaterChange, ...] = ()
 
 
 def consequences_of(
@@ -66,7 +72,8 @@ def consequences_of(
         return Consequences()
     before = _only_affected_items(package, changes)
     valid = {r.path: r for r in before.resources if r.path not in paths}
-    for path in _errors(before, config, as_of):
+    checked_before = _checked(before, config, as_of)
+    for path in _first_errors(checked_before):
         valid.pop(path, None)
     items = {change.item.name for change in changes}
     after = _with_changes(before, changes)
@@ -79,7 +86,9 @@ def consequences_of(
         except EditError as error:
             refusals[path] = error.finding
     while True:
-        errors = _errors(_with_changes(after, map(staged_table, carried)), config, as_of)
+        followed = _with_changes(after, map(staged_table, carried))
+        checked = _checked(followed, config, as_of)
+        errors = _first_errors(checked)
         broken = [
             BrokenTable(resource, refusals.get(path, finding), resource.item.name in items)
             for path, (resource, finding) in errors.items()
@@ -90,7 +99,8 @@ def consequences_of(
         summaries = [table.resource for table in broken if not table.is_same_item]
         not_updated = [summary for summary in summaries if summary.path in carried_paths]
         if not not_updated:
-            return Consequences(tuple(carried), tuple(broken))
+            broken += _new_disagreements(checked_before, checked, {*paths, *errors})
+            return Consequences(tuple(carried), tuple(broken), tuple(later_changes(before, followed, paths)))
         first = not_updated[0]
         carried = [
             table
@@ -107,22 +117,36 @@ def broken_by(
     lines: Sequence[Publication] = (),
     checked: Package | None = None,
 ) -> list[BrokenTable]:
-    """Return the records that ``changes`` and new register ``lines`` would hold back, with nothing following.
+    """Return the records that ``changes`` and new register ``lines`` would break, with nothing following.
 
     The whole village is checked with and without them, so no kind of change or of rule is left out.
     ``checked`` is the village with them, where the caller has checked it already.
     """
     paths = {change.display_path for change in changes}
     items = {change.item.name for change in changes} | {line.item for line in lines}
-    after = (
-        _first_errors(checked) if checked else _errors(with_staged(package, changes, lines), config, as_of)
-    )
-    before = _errors(package, config, as_of) if after.keys() - paths else {}
-    return [
+    checked = checked or _checked(with_staged(package, changes, lines), config, as_of)
+    after = _first_errors(checked)
+    disagreeing = {resource.path for resource in checked.resources if disagreement(resource)}
+    # Without a fault in any other table, there is no need to check the village as it was.
+    checked_before = _checked(package, config, as_of) if (after.keys() | disagreeing) - paths else checked
+    before = _first_errors(checked_before)
+    broken = [
         BrokenTable(resource, finding, _is_table(resource.item) and resource.item.name in items)
         for path, (resource, finding) in after.items()
         if (finding.code == "continuity" if path in paths else path not in before)
     ]
+    return broken + _new_disagreements(checked_before, checked, {*paths, *after})
+
+
+def _new_disagreements(before: Package, after: Package, skipped: Container[str]) -> list[BrokenTable]:
+    """Return the statements that agree with the ledgers only ``before``. Both packages are checked."""
+    known = {resource.path for resource in before.resources if disagreement(resource)}
+    broken = []
+    for resource in after.resources:
+        finding = disagreement(resource)
+        if finding is not None and resource.path not in known and resource.path not in skipped:
+            broken.append(BrokenTable(resource, finding, is_same_item=False))
+    return broken
 
 
 def rests_on(table: Resource, changes: Iterable[StagedTable]) -> bool:
@@ -165,12 +189,12 @@ def _only_affected_items(package: Package, changes: Sequence[StagedTable]) -> Pa
     return replace(package, resources=tuple(r for r in package.resources if r.item.name in names))
 
 
-def _errors(package: Package, config: CountyConfig, as_of: date) -> Mapping[str, tuple[Resource, Finding]]:
-    """Return by path each table that is held back or loses the balance, with its first error."""
-    return _first_errors(check_village(package, config, as_of).package)
+def _checked(package: Package, config: CountyConfig, as_of: date) -> Package:
+    return check_village(package, config, as_of).package
 
 
 def _first_errors(checked: Package) -> Mapping[str, tuple[Resource, Finding]]:
+    """Return by path each table that is held back or loses the balance, with its first error."""
     return {
         resource.path: (resource, error)
         for resource in checked.resources

@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
 from generator.check.reports.brought_findings import ProposedMerge
+from generator.compare.changes.computed_periods import computed_periods
+from generator.compare.changes.later_changes import LaterChange
 from generator.compare.changes.record_change import ChangeKind, RecordChange
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.village_state import VillageState
@@ -73,11 +75,12 @@ class RequestReview:
             changed.append(CommentedFile(_("Site settings"), (_("Changed; see the file's diff"),)))
         with self._reader:
             reasons = RequestReasons(self._config, self._base, self._proposal.head, self._reader)
-            for changes, after in self._staged.by_village():
+            for changes, before, after in self._staged.by_village():
                 listed = list(self._listed(changes))
                 compared = (*changes, *(change for change, _note in listed))
                 has_removed_text = has_removed_text or any(map(removes_text, compared))
                 changed += self._changed_records(listed, changes, after, reasons)
+                changed += map(_computed_period, computed_periods(changes, before, after))
                 changed += (entry for change in changes for entry in self._other_file(change))
                 new += (self._new_record(change, by_record) for change in changes if self._is_new(change))
         for path in sorted(self._new.intersection(self._staged.duplicates) - self._unread):
@@ -176,6 +179,13 @@ class RequestReview:
         has_book = bool(named_book(subject.path))
         title = title_with_book(subject) if has_book else quoted_title(subject.item, subject.stem)
         return self._village_name(subject) + " " + title
+
+
+def _computed_period(later: LaterChange) -> CommentedFile:
+    """Return the entry of an untouched file whose balances change. It quotes no name of an account."""
+    resource = later.resource
+    title = resource.village.name + " " + quoted_title(resource.item, resource.stem)
+    return CommentedFile(title, (_("No direct changes, only those carried over from earlier periods"),))
 
 
 def _masked(reason: str) -> str:

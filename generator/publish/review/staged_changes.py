@@ -38,10 +38,10 @@ class StagedChanges:
         """Return the files that are not compared, because their period has another file."""
         return self._states.duplicates
 
-    def by_village(self) -> Iterator[tuple[list[RecordChange], VillageState]]:
-        """Yield each village's changes since the base, with its staged state."""
+    def by_village(self) -> Iterator[tuple[list[RecordChange], VillageState, VillageState]]:
+        """Yield each village's changes since the base, with its base and its staged state."""
         for before, after in self._states.of_villages(self._villages, self._day):
-            yield compare_village(before, after).counted, after
+            yield compare_village(before, after).counted, before, after
 
     def since_publication(self, change: RecordChange) -> list[RecordChange] | None:
         """Return how the record of ``change`` differs from what is online; None if it was not published."""

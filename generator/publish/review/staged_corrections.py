@@ -22,7 +22,7 @@ def unexplained_corrections(config: CountyConfig, county: County, day: date) -> 
     with BlobReader(config.root, most=None, in_hook=True) as reader:
         snapshots = StagedSnapshots(config, "HEAD", reader, in_hook=True)
         staged = StagedChanges(snapshots, config, county.villages, day)
-        for changes, _after in staged.by_village():
+        for changes, _before, _after in staged.by_village():
             village = villages.get(changes[0].subject.village) if changes else None
             if village is not None:
                 yield from _unexplained(changes, staged, village, config)

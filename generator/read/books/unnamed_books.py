@@ -40,7 +40,8 @@ def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     """Return one item's ledgers with the books that continue in a file with another slug."""
     has_slugs = any(one.split or one.book_set for one in ledgers)
     if not has_slugs or not all(one.item.schema.book_fields for one in ledgers):
-        return ledgers
+        # The file from which a ledger took over a book may since have been replaced by another version.
+        return [replace(ledger, taken_over={}) if ledger.taken_over else ledger for ledger in ledgers]
     # Imported late, because most villages have no ledger with a slug of its own.
     from generator.read.books.split_books import with_split_books
 

@@ -28,7 +28,7 @@ def edited_table(stored: bytes, version: NextVersion, file: str, reader: TableRe
     The file keeps its format, encoding, headings, titles, notes and comments, and the cells that the reader
     ignores. Its totals follow the rows.
     """
-    sheet = _sheet_of(stored, file, reader)
+    sheet = sheet_of(stored, file, reader)
     layout = None if sheet is None else read_layout(sheet, file, reader)
     if sheet is None or layout is None or not layout.lists:
         raise EditError(file, _("its rows cannot be read"))
@@ -49,7 +49,7 @@ def edited_table(stored: bytes, version: NextVersion, file: str, reader: TableRe
 
 def has_only_entries(stored: bytes, file: str, reader: TableReader) -> bool:
     """Return whether a file has nothing but its headings and the cells that are read from its entries."""
-    sheet = _sheet_of(stored, file, reader)
+    sheet = sheet_of(stored, file, reader)
     if sheet is None:
         return False
     layout = read_layout(sheet, file, reader)
@@ -61,7 +61,8 @@ def has_only_entries(stored: bytes, file: str, reader: TableReader) -> bool:
     return all((row, column) in read for row in sheet.rows for column in row.cells if row.cell(column))
 
 
-def _sheet_of(stored: bytes, file: str, reader: TableReader) -> Sheet | None:
+def sheet_of(stored: bytes, file: str, reader: TableReader) -> Sheet | None:
+    """Return a stored table as a sheet that can be edited; None if it cannot be decoded."""
     text = decode_csv(stored, file)
     decoded = decode_table(stored, file, reader, None)
     if isinstance(text, Finding) or isinstance(decoded, Finding):

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import os
 import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -22,6 +25,7 @@ MARCH = HEAD + "2026-03-01,上月结转,{closing},\n2026-03-09,电费,,120\n"
 BALANCES = (
     "日期,摘要,收入,支出,余额\n2026-02-08,收鱼塘承包费,8000,,{both}\n2026-02-09,垃圾清运,,850,{closing}\n"
 )
+LONE = "2026-02-08,收鱼塘承包费,8000,,\n2026-02-09,垃圾清运,,850,{closing}\n"
 OLD = {"opening": 48800, "both": 56800, "closing": 55950}
 NEW = {name: amount + 900 for name, amount in OLD.items()}
 
@@ -40,8 +44,8 @@ class Books(Records):
         self.publish("2026-04-01", "初稿")
         self.month(1).write_bytes(JANUARY.format(2300).encode())
 
-    def carry(self, code: int = 0) -> str:
-        done = cunwu("carry", cwd=self.root)
+    def carry(self, *options: str, code: int = 0) -> str:
+        done = cunwu("carry", *options, cwd=self.root)
         assert done.returncode == code, done.stdout + done.stderr
         return done.stdout
 
@@ -82,7 +86,7 @@ def test_only_the_balances_change_in_a_file_as_it_was_saved(books: Books, form: 
     books.month(2).write_bytes(form.format(**OLD).encode(encoding))
     books.correct()
 
-    assert "期初 55,950.00 → 56,850.00，期末 55,830.00 → 56,730.00" in books.carry()
+    assert "期初 55,950.00 → 56,850.00，期末 55,830.00 → 56,730.00" in books.carry("--yes")
     assert books.month(2).read_bytes() == form.format(**NEW).encode(encoding)
     assert books.month(3).read_bytes() == MARCH.format(**NEW).encode()
     assert books.needing_reason() == ["2026-01"]
@@ -177,7 +181,7 @@ def test_a_statement_follows_the_ledger_that_it_sums_up(books: Books):
     books.publish("2026-04-01", "初稿")
     source.write_bytes(ledger.format(2300).encode())
 
-    assert "出账 3,200.00 → 2,300.00" in books.carry()
+    assert "出账 3,200.00 → 2,300.00" in books.carry("--yes")
     assert summary.read_bytes() == statement.format(2300, 49700).encode()
     assert books.needing_reason() == ["2026-01"]
 
@@ -189,6 +193,136 @@ def test_a_statement_follows_the_one_before_unless_its_own_closing_is_wrong(book
         file.write_text(text(*balances))
     books.publish("2026-04-01", "初稿")
 
-    assert "cunwu carry" not in books.carry(1)
+    assert "cunwu carry" not in books.carry("--yes", code=1)
     assert [file.read_text() for file in files[1:]] == [text(170, 240), text(270, 430)]
     assert books.needing_reason() == []
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        FEBRUARY + ",本月结余,{closing},\n",
+        "日期,摘要,收入,支出,余额\n2026-02-01,上月结转,,,{opening}\n" + LONE,
+    ],
+    ids=["row", "last-entry"],
+)
+def test_a_stated_closing_is_kept_without_consent(books: Books, form: str):
+    books.month(2).write_bytes(form.format(**OLD).encode())
+    books.correct()
+
+    printed = books.carry(code=1)
+
+    assert "期末 55,950.00 → 56,850.00" in printed
+    assert "存折" in printed
+    assert books.month(2).read_bytes() == form.format(**OLD).encode()
+    assert books.month(3).read_bytes() == MARCH.format(**OLD).encode()
+
+
+def test_a_script_carries_running_balances_and_is_told_to_compare_the_last(books: Books):
+    books.month(2).write_bytes(BALANCES.format(**OLD).encode())
+    books.correct()
+
+    assert "存折" in books.carry()
+    assert books.month(2).read_bytes() == BALANCES.format(**NEW).encode()
+
+
+@pytest.mark.parametrize(("answer", "figures"), [(b"y\n", NEW), (b"n\n", OLD)])
+def test_a_clerk_at_a_terminal_is_asked_about_the_last_running_balance(books: Books, answer, figures):
+    books.month(2).write_bytes(BALANCES.format(**OLD).encode())
+    books.correct()
+    keyboard, terminal = os.openpty()
+    os.write(keyboard, answer)
+
+    command = [sys.executable, "-m", "generator.cli", "carry", "--root", books.root]
+    subprocess.run(command, stdin=terminal, capture_output=True, check=False, timeout=120)
+
+    os.close(keyboard)
+    os.close(terminal)
+    assert books.month(2).read_bytes() == BALANCES.format(**figures).encode()
+
+
+def test_a_period_whose_file_states_no_balance_is_reported_too(books: Books):
+    books.month(2).write_bytes((HEAD + ROWS).encode())
+    books.correct()
+
+    assert "2026年2月 财务收支\n  期初 48,800.00 → 49,700.00，期末 55,950.00 → 56,850.00" in books.carry()
+
+
+def test_a_statement_that_cannot_follow_is_reported(books: Books):
+    summary = books.month(1).parents[1] / "finance_summary/2026Q1.csv"
+    summary.parent.mkdir()
+    summary.write_text("项目,金额\n期初余额,52000\n收入,8000\n支出,4170\n期末余额,55830\n", "utf-8")
+    books.correct()
+
+    assert "报表的期末结余是 55,830.00 元，2026年3月逐笔的账期末是 56,730.00 元" in books.carry()
+
+
+@pytest.mark.parametrize("opening", ["", "2026-01-21,上月结转,{opening},\n"], ids=["bare", "own-opening"])
+def test_a_correction_crosses_a_month_that_is_split_by_date(books: Books, opening: str):
+    second = books.month(1).with_name("2026-01--2.csv")
+    form = HEAD + opening + "2026-01-25,收押金,30,\n2026-01-26,买纸,,30\n"
+    second.write_bytes(form.format(**OLD).encode())
+    books.correct()
+
+    books.carry()
+
+    assert second.read_bytes() == form.format(**NEW).encode()
+    assert books.month(2).read_bytes() == FEBRUARY.format(**NEW).encode()
+    assert books.month(3).read_bytes() == MARCH.format(**NEW).encode()
+
+
+def test_a_further_file_whose_opening_never_connected_may_be_another_book(books: Books):
+    second = books.month(3).with_name("2026-03--2.csv")
+    text = HEAD + "2026-03-20,上月结转,86000,\n2026-03-25,买纸,,30\n"
+    second.write_bytes(text.encode())
+    books.correct()
+
+    assert "2026-03--2.csv" in books.carry(code=1)
+    assert second.read_bytes() == text.encode()
+
+
+@pytest.mark.parametrize("names", [("2026-02--bank", "2026-02--cash"), ("2026-02 银行", "2026-02 现金")])
+def test_a_book_follows_into_a_file_of_its_own_and_back(books: Books, names: tuple[str, str]):
+    head = "日期,摘要,账户,收入,支出\n"
+    january = (
+        head + "2026-01-01,上月结转,银行,52000,\n2026-01-01,上月结转,现金,900,\n2026-01-20,修水渠,银行,,{}\n"
+    )
+    files = {
+        names[0]: head + "2026-02-01,上月结转,银行,{opening},\n2026-02-08,收鱼塘承包费,银行,8000,\n",
+        names[1]: head + "2026-02-01,上月结转,现金,900,\n2026-02-09,买纸,现金,,30\n",
+        "2026-03": head + "2026-03-01,上月结转,银行,{both},\n2026-03-01,上月结转,现金,870,\n",
+    }
+    books.month(2).unlink()
+    books.month(1).write_bytes(january.format(3200).encode())
+    for name, form in files.items():
+        books.month(1).with_name(f"{name}.csv").write_bytes(form.format(**OLD).encode())
+    books.publish("2026-04-01", "初稿")
+    books.month(1).write_bytes(january.format(2300).encode())
+
+    books.carry()
+
+    for name, form in files.items():
+        assert books.month(1).with_name(f"{name}.csv").read_bytes() == form.format(**NEW).encode()
+
+
+def test_a_period_that_includes_an_idle_book_is_reported(books: Books):
+    head = "日期,摘要,账户,收入,支出\n"
+    january = (
+        head + "2026-01-01,上月结转,银行,52000,\n2026-01-01,上月结转,现金,900,\n2026-01-20,修水渠,银行,,{}\n"
+    )
+    books.month(1).write_bytes(january.format(3200).encode())
+    books.month(2).write_bytes((head + "2026-02-01,上月结转,现金,900,\n2026-02-09,买纸,现金,,30\n").encode())
+    books.month(3).unlink()
+    books.publish("2026-04-01", "初稿")
+    books.month(1).write_bytes(january.format(2300).encode())
+
+    assert "银行：期末 48,800.00 → 49,700.00" in books.carry()
+
+
+def test_the_reviewer_is_told_of_a_period_whose_balances_are_computed(books: Books):
+    books.month(2).write_bytes((HEAD + ROWS).encode())
+    books.correct()
+
+    printed = cunwu("diff", cwd=books.root).stdout
+
+    assert "「2026年2月 财务收支」跟着改：期初 48,800.00 → 49,700.00" in printed

@@ -121,7 +121,9 @@ def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk
 
 
 @pytest.mark.soak
-def test_our_own_balances_follow_a_corrected_amount_and_prove_nothing(desk: Desk, county: Path):
+def test_our_own_balances_follow_a_corrected_amount_up_to_the_last_and_prove_nothing(
+    desk: Desk, county: Path
+):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE))
     attach(clerk, work_of(page), "002")
@@ -130,7 +132,8 @@ def test_our_own_balances_follow_a_corrected_amount_and_prove_nothing(desk: Desk
 
     page = clerk.mend(clerk.follow(clerk.post("/works/correction", CORRECT)), {"H3": "2,500"}, *OWN_FILE)
 
-    assert "614203.18 按公式重算，原来：614703.18" in page.text
+    assert "615403.18 已重算，原来：615903.18" in page.text
+    page = clerk.mend(page, {"J4": "614203.18"}, *OWN_FILE)
     assert "002 这一行原来的票据留着，但收入和原来不同" in clerk.get(f"{work_of(page)}/submit").text
     hand_in(clerk, page, reason="金额抄错")
     assert "已核对" not in supervisor.get(waiting(supervisor)).text

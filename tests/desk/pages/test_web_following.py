@@ -125,5 +125,5 @@ def test_one_edit_of_the_opening_fixes_the_balances_that_are_formulas(clerk):
 
     page = clerk.mend(clerk.put_in("账.xlsx", content), {"J3": "612903.18"}, file="账.xlsx")
 
-    assert "614703.18 按公式重算，原来：613800" in page.text
+    assert "614703.18 已重算，原来：613800" in page.text
     assert clerk.get(f"{work_of(page)}/submit").has_field("role")

@@ -207,10 +207,13 @@ def work_of(page: Page) -> str:
 
 
 def hand_in(clerk: Clerk, page: Page, **form: str) -> Page:
-    """Hand a work in by its last page."""
+    """Hand a work in by its last page, and agree to any closing balances that it replaces."""
     work = work_of(page)
-    version = clerk.get(f"{work}/submit").field("version")
-    return clerk.post(f"{work}/submit", {"version": version, "role": "报账员", **form})
+    preview = clerk.get(f"{work}/submit")
+    sent = {"version": preview.field("version"), "role": "报账员"}
+    if preview.has_field("closings"):
+        sent["closings"] = preview.field("closings")
+    return clerk.post(f"{work}/submit", sent | form)
 
 
 def enrolled(clerk: Clerk) -> Page:

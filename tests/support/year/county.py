@@ -72,7 +72,7 @@ class YearCounty:
             case Kind.MERGE:
                 git("merge", "--no-commit", "other")
             case Kind.CARRY:
-                self.run("carry", codes=(0, 1))
+                self.run("carry", "--yes", codes=(0, 1))
             case Kind.BRANCH:
                 git("checkout", "-B", "other")
                 self._write(step)

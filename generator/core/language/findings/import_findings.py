@@ -446,7 +446,7 @@ CONSEQUENCES: dict[str, Wording] = {
     "sheet-later-follows": Wording(
         N_("Using this table also changes the existing “{title}”: {change}"),
         N_(
-            "Only balances and totals change; the entries stay the same, and you do not need to submit anything else. Check the new figures against the books"
+            "Only balances and totals change; the entries stay the same, and you do not need to submit anything else. Compare the new closing balances with the passbook"
         ),
         "warning",
         example="change=村集体 现金：期初 1,266.50 → 1,356.50，期末 806.50 → 896.50 | title=2026年10月 财务收支",

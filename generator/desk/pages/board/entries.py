@@ -208,7 +208,7 @@ class EntryMaker:
             is_in_month = month.start <= record.last_day <= month.end
             if not record.name:
                 entries += [] if key in busy else [self._owed(village, record)]
-            elif is_in_month or record.error or key in work.submissions:
+            elif is_in_month or record.error or record.disagreement or key in work.submissions:
                 submissions = work.submissions.get(key, ())
                 landed = next((one for one in submissions if one.state is SubmissionStatus.LANDED), None)
                 entry = self._on_record(village, record, landed, work)
@@ -505,9 +505,12 @@ class EntryMaker:
         url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
         title = _title(record.item, record.stem)
         entry = BoardEntry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
+        if record.disagreement and state in (State.LIVE, State.APPROVED, State.FILED):
+            state = State.HELD
+            entry = replace(entry, state=state)
         if state is State.HELD:
             button = correction_button(_("Correct"), village, record) if self._prepares else None
-            notes = [record.error] if self._reads else []
+            notes = [record.error or record.disagreement] if self._reads else []
             if self._proof.is_kept_online(village, record):
                 notes.append(_("The published version is still online"))
             return replace(entry, turn=Turn.CLERK, note=join_texts(" · ", notes), button=button)

@@ -28,6 +28,7 @@ _FORM_TITLES = {
     "posted_from": N_("Posted from"),
     "posted_to": N_("Posted until"),
     "place": N_("Place"),
+    "closings": N_("I have compared them with the passbook, and they agree"),
 }
 
 

@@ -23,6 +23,7 @@ from generator.desk.pages.clerk.submitting.build_submission import (
     form_of,
     open_columns,
 )
+from generator.desk.pages.clerk.submitting.closing_consent import replaced_closings
 from generator.desk.pages.clerk.submitting.following_view import hand_in_notices
 from generator.desk.pages.clerk.submitting.previews import previewed_pages, work_base
 from generator.desk.pages.clerk.submitting.removed_names import removed_names
@@ -109,6 +110,7 @@ def _form(
         pages=previewed_pages(context, [*paths, *following]),
         following=[title for title, _address in previewed_pages(context, following)[: len(following)]],
         notices=hand_in_notices(context, imported),
+        closings=replaced_closings(imported),
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
         others=len(imported.report.placed) - len(imported.tables),

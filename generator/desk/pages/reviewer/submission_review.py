@@ -203,12 +203,14 @@ class _SubmissionReview:
         location = table.location
         line = self._register_lines.get((location.village.slug, location.item.name, location.stem))
         if line is None:
-            return replace(review, is_update=self._is_update(table))
-        review = replace(review, posting=_posting(line))
+            review = replace(review, is_update=self._is_update(table))
+        else:
+            review = replace(review, posting=_posting(line), is_update=self._only_adds_receipts(table))
         # Only the tables that the clerk uploaded have notes. The others had a balance carried into them.
         is_carried = bool(self._notes) and table.path not in self._notes
         if is_carried and table.published and not location.item.is_document:
-            return replace(review, follows=line.note)
+            note = line.note if line else ""
+            return replace(review, follows=note or _("Follows"))
         return review
 
     def _is_update(self, table: _ReviewedTable) -> bool:
@@ -217,6 +219,9 @@ class _SubmissionReview:
             return True
         if any(kind == TYPED for kind, _text in self._notes.get(table.path, ())):
             return True
+        return self._only_adds_receipts(table)
+
+    def _only_adds_receipts(self, table: _ReviewedTable) -> bool:
         change = self._comparison(table.location.village).changes.get(table.path)
         return change is not None and only_adds_receipts(change.rows)
 

@@ -11,6 +11,7 @@ from generator.compare.changes.compare_village import compare_village
 from generator.compare.changes.record_change import ChangeKind, RecordChange
 from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.manual_changes import with_typed_openings
+from generator.compare.changes.rows.row_updates import only_adds_receipts
 from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.changes.snapshot_states import SnapshotStates
 from generator.compare.changes.snapshots import Snapshot, state_of_folder
@@ -112,6 +113,10 @@ def _summary(change: RecordChange, item: DisclosureItem, rows: tuple[RowChangeVi
         return _("Rows moved between files, which is not a correction")
     if change.kind is ChangeKind.FORMATTING:
         return _("Same content")
+    if change.only_follows:
+        return _("No direct changes, only those carried over from earlier periods")
+    if only_adds_receipts(change.rows):
+        return _("No figure changed, only receipts")
     if item.is_document and rows:
         return ngettext("{count} change", "{count} changes", len(rows)).format(count=len(rows))
     counts = (phrase for table in _edited_tables(change) for phrase in change_counts(_rows_of(table)[0]))

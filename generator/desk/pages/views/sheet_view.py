@@ -27,7 +27,7 @@ class CellView:
     """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
 
     ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
-    column's enum values. ``followed`` is the former value of a formula recalculated after an edit.
+    column's enum values. ``followed`` is the former value of a cell that was recomputed after an edit.
     """
 
     name: str

@@ -260,7 +260,7 @@ def _rows_with(table: ImportedTable, codes: Sequence[str]) -> set[tuple[str, str
 def _untouched(upload: Upload, table: ImportedTable) -> set[tuple[str, str, int]]:
     """Return the rows that a correction leaves as published; none if the sheet is back only to be linked."""
     found, schema = table.target.difference, table.draft.item.schema
-    edited = {cell.column for row in found.changed_cells(schema) for cell in row}
+    edited = {cell.column for row in found.changed_cells for cell in row}
     if upload.links:
         edited -= {schema.name_of(role) for role in ("link", "meeting", "lead", "category")}
     if table.state != ImportState.REPLACED or not (found.added or found.removed or edited):

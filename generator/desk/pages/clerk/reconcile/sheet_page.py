@@ -11,6 +11,7 @@ from generator.core.language import _
 from generator.desk.pages.clerk.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
 from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
 from generator.desk.pages.clerk.reconcile.row_kinds import grid_layout, row_answers
+from generator.desk.pages.clerk.submitting.earlier_submissions import return_reason
 from generator.desk.pages.clerk.submitting.following_view import OtherTableNotice, upload_notices
 from generator.desk.pages.views.choices import item_choices, village_choices
 from generator.desk.pages.views.disposition_view import dispositions_of, marks_of
@@ -72,6 +73,7 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
         villages=village_choices(context.snapshot()),
         items=item_choices(imported.snapshot),
         money=money,
+        returned_for=return_reason(context, [table.target.display_path for table in tables]),
         **_upload_values(imported, tables, accounts),
         **_answer_values(upload, tables, here),
         **_tab_values(imported, tab, tables, hides),

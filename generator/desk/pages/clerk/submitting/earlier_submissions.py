@@ -84,6 +84,14 @@ def returned_before(
     return None
 
 
+def return_reason(context: AppContext, paths: Collection[str]) -> str:
+    """Return why the last submission of these tables was returned; "" if it was not."""
+    for submission in _listed(context, SubmissionKind.TABLES):
+        if not set(paths).isdisjoint(submission.paths):
+            return submission.answer if submission.state is SubmissionStatus.RETURNED else ""
+    return ""
+
+
 def _own_rows(context: AppContext, submission: Submission, location: TablePath) -> set[tuple[str, ...]]:
     """Return the keys of the rows that it adds or changes; of one that took the next number, all cells."""
     path, item = location.display_path, location.item

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from generator.check.calendar.obligations import nil_lines
 from generator.check.succession import outside_text
+from generator.compare.changes.later_changes import later_changes
 from generator.core.language import _
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, RegisterKind
@@ -27,7 +28,7 @@ from generator.desk.stores.preview_site import DraftChange
 from generator.desk.submission_service import Submission, SubmissionStatus
 from generator.desk.web.app_context import AppContext
 from generator.importer.staging.preview_checks import with_staged
-from generator.importer.write.later_tables import BrokenTable, broken_by
+from generator.importer.write.later_tables import BrokenTable, broken_by, rests_on
 from generator.render.parts.roles import role_text
 
 _LISTED_CHANGES = 5
@@ -163,6 +164,7 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
         notices += _period_notices(context, change, package)
         notices += _waiting_month_notices(context, change)
         notices += map(OtherTableNotice, questioned_rows(package, change.tables))
+        notices += _later_notices(context, submission, change)
         for broken in _broken(context, change):
             text = _withheld_text(broken)
             if broken.is_same_item and not change.tables:
@@ -174,6 +176,19 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
                 ).format(title=broken.resource.title, problem=broken.finding.message)
             notices.append(OtherTableNotice(text, broken.is_same_item))
     return notices
+
+
+def _later_notices(
+    context: AppContext, submission: Submission, change: DraftChange
+) -> list[OtherTableNotice]:
+    """Return a notice for each table whose figures follow those that the clerk has submitted."""
+    before = with_staged(context.package_of(change.village), change.waiting, ())
+    if not any(rests_on(resource, change.tables) for resource in before.resources):
+        return []
+    # Only the tables that the clerk uploaded have notes. The others had a balance carried into them.
+    uploaded = set(context.office.notes_of(submission.name) or submission.paths)
+    after = with_staged(before, change.tables, change.lines)
+    return [OtherTableNotice(later.notice) for later in later_changes(before, after, uploaded)]
 
 
 def _order_notices(context: AppContext, submission: Submission, package: Package) -> list[OtherTableNotice]:

@@ -10,6 +10,7 @@ from generator.desk.pages.clerk.submitting.build_submission import (
     build_submissions,
     needs_reason,
 )
+from generator.desk.pages.clerk.submitting.closing_consent import replaced_closings
 from generator.desk.pages.clerk.submitting.earlier_submissions import paths_of, returning_titles
 from generator.desk.pages.clerk.submitting.keep_original import keep_original
 from generator.desk.pages.clerk.submitting.submission_accounts import note_handed_in
@@ -44,6 +45,8 @@ def submit_tables(
     ``is_whole`` means that these tables are all of the upload. Each original is stored before its
     submission appears, so a desk that is killed leaves no submission without one.
     """
+    if problem := replaced_closings(imported).problem(form):
+        return SubmitResult(problem=problem)
     keep = partial(keep_original, context, imported, is_whole=is_whole)
     result = SubmitResult()
     try:

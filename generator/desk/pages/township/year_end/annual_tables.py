@@ -65,7 +65,7 @@ class AnnualTables:
         records = [record for record in statuses if record.name and self._stands_for(item, record)]
         if begun:
             differing = next((record for record in records if record.closing_difference), None)
-            if differing and begun[0].state in SHAREABLE:
+            if differing and not differing.error and begun[0].state in (*SHAREABLE, State.HELD):
                 return _to_correct(begun[0], village, differing)
             return begun[0]
         if records:

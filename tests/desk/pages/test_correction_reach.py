@@ -1,0 +1,183 @@
+"""A correction at the desk reaches every later table, and replaces no closing balance unasked."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from pathlib import Path
+
+import pytest
+
+from tests.support.desk.clerks import (
+    Clerk,
+    Page,
+    enrolled,
+    git,
+    hand_in,
+    reviewed,
+    waiting,
+    work_of,
+)
+from tests.support.desk.receipts import attach
+from tests.support.git.reminders import log_as_published
+from tests.support.sample import lean_sample
+
+pytestmark = pytest.mark.slow
+
+VILLAGE = "content/qingxi/qingshi"
+HEAD = "日期,摘要,收入,支出\n"
+JUNE = HEAD + "2026-06-01,上月结转,52100,\n2026-06-10,买笔,,100\n"
+JULY = HEAD + "2026-07-01,上月结转,52000,\n2026-07-10,修水渠,,3200\n"
+AUGUST = HEAD + "2026-08-01,上月结转,48800,\n2026-08-10,付电费,,100\n,本月结余,48700,\n"
+SEPTEMBER = HEAD + "2026-09-10,付水费,,50\n"
+STATEMENT = "类别,项目,金额\n上期结余,合计,52000\n支出,合计,3350\n本期结余,合计,48650\n"
+RUNNING = (
+    "日期,摘要,收入,支出,余额\n2026-07-01,上月结转,,,52000\n2026-07-10,修水渠,,3200,48800\n"
+    "2026-07-11,付电费,,100,48700\n2026-07-12,付水费,,50,48650\n"
+)
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    root = lean_sample(tmp_path / "county", "finance", "finance_summary", "notice")
+    for path in (root / VILLAGE).glob("finance*/*"):
+        path.unlink()
+    (root / VILLAGE / "publications.csv").unlink()
+    (root / ".gitignore").write_text("/content_private/\n/receipts/\n/build/\n")
+    git(root, "init", "--quiet", "--initial-branch=main")
+    return root
+
+
+def desk_with(county: Path, files: Mapping[str, str]) -> Clerk:
+    """Return a clerk of a village that has published ``files``."""
+    for name, text in files.items():
+        (county / VILLAGE / f"{name}.csv").write_bytes(text.encode())
+    log_as_published(county)
+    git(county, "add", "--all")
+    git(county, "commit", "--quiet", "--message=账")
+    clerk = Clerk(county, county.with_name("home"))
+    enrolled(clerk)
+    return clerk
+
+
+def stored(county: Path, stem: str) -> str:
+    return (county / VILLAGE / f"finance/{stem}.csv").read_text("utf-8")
+
+
+def july_of(clerk: Clerk) -> Page:
+    which = {"village": "qingshi", "item": "finance", "stem": "2026-07"}
+    return clerk.follow(clerk.post("/works/correction", which))
+
+
+def edited(clerk: Clerk, page: Page, **cells: str) -> Page:
+    return clerk.mend(page, cells, page.field("file"), page.field("sheet"))
+
+
+def test_clerk_and_reviewer_are_told_of_each_later_period_and_statement(county: Path):
+    ledgers = {"finance/2026-07": JULY, "finance/2026-08": AUGUST, "finance/2026-09": SEPTEMBER}
+    clerk = desk_with(county, ledgers | {"finance_summary/2026Q3": STATEMENT})
+
+    page = edited(clerk, july_of(clerk), I3="2300")
+    preview = clerk.get(f"{work_of(page)}/submit").text
+    address = hand_in(clerk, page, reason="金额抄错").onward
+    review = clerk.get(address).text
+
+    for text in (preview, review):
+        assert "期末 48,700.00 → 49,600.00" in text
+        assert "2026年9月 财务收支" in text
+        assert "报表的期末结余是 48,650.00 元，2026年9月逐笔的账期末是 49,550.00 元" in text
+    reviewed(clerk, address)
+    assert "报表的期末结余是 48,650.00 元" in clerk.get("/").text
+
+
+@pytest.mark.parametrize(
+    ("files", "stem", "closing"),
+    [
+        ({"finance/2026-07": JULY, "finance/2026-08": AUGUST}, "2026-08", "48,700.00 → 49,600.00"),
+        ({"finance/2026-07": JULY + ",本月结余,48800,\n"}, "2026-07", "48,800.00 → 49,700.00"),
+    ],
+    ids=["later", "own"],
+)
+def test_a_stated_closing_is_replaced_only_with_consent(county: Path, files, stem: str, closing: str):
+    clerk = desk_with(county, files)
+    page = edited(clerk, july_of(clerk), I3="2300")
+
+    refused = hand_in(clerk, page, reason="金额抄错", closings="")
+
+    assert (refused.status, closing in refused.text) == (409, True)
+    assert clerk.context.office.submissions() == []
+    reviewed(clerk, hand_in(clerk, page, reason="金额抄错").onward)
+    assert f",本月结余,{closing[-9:-3].replace(',', '')}," in stored(county, stem)
+
+
+def test_a_correction_reaches_the_next_file_of_its_month_and_asks_nothing_about_openings(county: Path):
+    second = HEAD + "2026-07-16,上月结转,48800,\n2026-07-20,买纸,,30\n"
+    august = HEAD + "2026-08-01,上月结转,48770,\n2026-08-10,付电费,,100\n"
+    files = {"finance/2026-07": JULY, "finance/2026-07--2": second, "finance/2026-08": august}
+    clerk = desk_with(county, files)
+    page = edited(clerk, july_of(clerk), I3="2300")
+
+    address = hand_in(clerk, page, reason="金额抄错", closings="").onward
+
+    assert clerk.get(address).text.count("涉及 900.00 元") == 1
+    reviewed(clerk, address)
+    assert stored(county, "2026-07--2") == second.replace("48800", "49700")
+    assert stored(county, "2026-08") == august.replace("48770", "49670")
+
+
+def test_running_balances_follow_an_edited_amount_except_the_last(county: Path):
+    clerk = desk_with(county, {"finance/2026-07": RUNNING})
+
+    page = edited(clerk, july_of(clerk), I3="2300")
+
+    assert "有 1 处要改" in page.text
+    assert "应为 49,550.00" in page.text
+    assert "这是期末结余" in page.text
+    page = edited(clerk, page, J5="49550")
+    reviewed(clerk, hand_in(clerk, page, reason="金额抄错", closings="").onward)
+    assert [line.split(",")[-1] for line in stored(county, "2026-07").splitlines()[2:]] == [
+        "49700",
+        "49600",
+        "49550",
+    ]
+
+
+def test_fixing_a_mistyped_amount_leaves_the_balances_that_were_right(county: Path):
+    clerk = desk_with(county, {})
+    sheet = "青石村2026年7月财务收支公开表\n" + RUNNING.replace("3200", "2300")
+
+    page = clerk.mend(clerk.put_in("账.csv", sheet.encode()), {"D4": "3200"})
+
+    assert "都对上了" in page.text
+
+
+@pytest.mark.parametrize("earlier", [{}, {"finance/2026-06": JUNE}], ids=["all-balances", "last-balance"])
+def test_a_returned_sheet_shows_the_reason_and_one_edit_counts_once(county: Path, earlier):
+    clerk = desk_with(county, earlier)
+    sheet = "青石村2026年7月财务收支公开表\n" + RUNNING
+    address = hand_in(clerk, clerk.put_in("账.csv", sheet.encode())).onward
+    reviewed(clerk, address, act="return", reason="水渠的钱不对")
+
+    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
+    assert "水渠的钱不对" in page.text
+    assert "没有发现问题" not in page.text
+    page = edited(clerk, edited(clerk, page, D4="3290"), E6="48560")
+    hand_in(clerk, page)
+
+    review = clerk.get(waiting(clerk)).text
+    assert "改 1 行" in review
+    assert "涉及 90.00 元" in review
+
+
+@pytest.mark.parametrize(
+    "text", [JULY, RUNNING, JULY + ",本月结余,48800,\n"], ids=["bare", "running", "closed"]
+)
+def test_an_added_receipt_is_not_a_correction(county: Path, text: str):
+    clerk = desk_with(county, {"finance/2026-07": text})
+    page = july_of(clerk)
+    attach(clerk, work_of(page), "002", table=f"{VILLAGE}/finance/2026-07.csv")
+
+    submitted = hand_in(clerk, page, closings="")
+
+    assert submitted.status == 302
+    review = clerk.get(submitted.onward).text
+    assert [words for words in ("更正", "涉及", "改 1 行") if words in review] == []
