@@ -150,9 +150,8 @@ def test_fixing_a_mistyped_amount_leaves_the_balances_that_were_right(county: Pa
     assert "都对上了" in page.text
 
 
-@pytest.mark.parametrize("earlier", [{}, {"finance/2026-06": JUNE}], ids=["all-balances", "last-balance"])
-def test_a_returned_sheet_shows_the_reason_and_one_edit_counts_once(county: Path, earlier):
-    clerk = desk_with(county, earlier)
+def test_a_returned_sheet_shows_the_reason_and_one_edit_counts_once(county: Path):
+    clerk = desk_with(county, {})
     sheet = "青石村2026年7月财务收支公开表\n" + RUNNING
     address = hand_in(clerk, clerk.put_in("账.csv", sheet.encode())).onward
     reviewed(clerk, address, act="return", reason="水渠的钱不对")
@@ -181,3 +180,14 @@ def test_an_added_receipt_is_not_a_correction(county: Path, text: str):
     assert submitted.status == 302
     review = clerk.get(submitted.onward).text
     assert [words for words in ("更正", "涉及", "改 1 行") if words in review] == []
+
+
+def test_a_closing_balance_that_is_a_ledgers_only_balance_is_not_a_second_mistake(county: Path):
+    july = "日期,摘要,收入,支出,余额\n2026-07-10,修水渠,,3200,\n2026-07-11,付电费,,100,48700\n"
+    clerk = desk_with(county, {"finance/2026-06": JUNE, "finance/2026-07": july})
+    page = edited(clerk, july_of(clerk), I2="3290", J3="48610")
+
+    review = clerk.get(hand_in(clerk, page, reason="金额抄错").onward).text
+
+    assert "改 1 行" in review
+    assert "涉及 90.00 元" in review

@@ -33,12 +33,16 @@ def test_a_corrected_cell_changes_only_itself_and_what_follows(county: Path, tmp
     clerk = Clerk(county, tmp_path / "home")
     enrolled(clerk)
     first, *others = ledger.entries
-    cell = "H3" if first.amount > 0 else "I3"
+    corrected = replace(
+        ledger, entries=(replace(first, amount=Decimal(4321).copy_sign(first.amount)), *others)
+    )
+    cells = {"H3" if first.amount > 0 else "I3": "4321"}
+    if ledger.habits.has_balances:
+        cells[f"J{len(ledger.entries) + 2}"] = str(corrected.closing)
     which = {"village": "qingshi", "item": "finance", "stem": "2026-01"}
 
     page = clerk.follow(clerk.post("/works/correction", which))
-    hand_in(clerk, clerk.mend(page, {cell: "4321"}, f"{TITLE}.csv", TITLE), reason="金额抄错")
+    hand_in(clerk, clerk.mend(page, cells, f"{TITLE}.csv", TITLE), reason="金额抄错")
     reviewed(clerk, waiting(clerk))
 
-    entries = (replace(first, amount=Decimal(4321).copy_sign(first.amount)), *others)
-    assert (folder / ledger.name).read_bytes() == replace(ledger, entries=entries).content()
+    assert (folder / ledger.name).read_bytes() == corrected.content()

@@ -61,7 +61,7 @@ class ManualChanges:
     unreadable: int = 0
     # For a financial statement, the check that says which rows are income, expenses, balances and totals.
     statement: PeriodBalance | None = None
-    # The kind and line, as in ``by_line``, of each row that only repeats a figure of another record.
+    # The kind and line, as in ``by_line``, of each row that only repeats a figure of other rows.
     repeats: frozenset[tuple[str, int]] = frozenset()
 
     def counted(self, difference: TableDiff) -> ManualChanges:
@@ -146,6 +146,7 @@ def find_manual_changes(
         if old is not None and new is not None:
             manual = _without_balances(manual, new)
             manual = replace(manual, effects=() if unreadable else effects_of(old, new))
+            manual = replace(manual, repeats=_lone_balances(manual, old, new))
         if total := item.check(Total):
             manual = _without_totals(manual, difference, total)
         if (check := item.check(PeriodBalance)) and {check.kind, check.label} <= {*difference.columns.names}:
@@ -249,6 +250,21 @@ def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChang
         if cells:
             changed.append(replace(row, cells=tuple(cells)))
     return replace(manual, changed=tuple(changed), followed=manual.followed + followed)
+
+
+def _lone_balances(
+    manual: ManualChanges, old: BalanceSummary, new: BalanceSummary
+) -> frozenset[tuple[str, int]]:
+    """Return the rows in which only a book's first stated balance changed, as far as the entries above.
+
+    No earlier balance in the file derives such a balance, but it implies the same opening as before.
+    """
+    cells = {cell for series, cell in new.stated.items() if old.opening.get(series) == new.opening[series]}
+    return frozenset(
+        ("changed", row.after.line)
+        for row in manual.changed
+        if all((cell.column, row.after.line) in cells for cell in row.cells)
+    )
 
 
 def _without_totals(manual: ManualChanges, difference: TableDiff, check: Total) -> ManualChanges:

@@ -161,7 +161,7 @@ def _rows_of(table: TableChange) -> tuple[RowsDiff, dict[Row, int]]:
 
     later = {row.after.line: named(row.after) for row in difference.changed}
     former = {row.after.line: {cell.column: cell.before for cell in row.cells} for row in difference.changed}
-    edited = {row.after.line for row in edits.changed}
+    edited = {row.after.line for row in edits.changed if ("changed", row.after.line) not in edits.repeats}
     for line, cells in _with_new_columns(table):
         later.setdefault(line, cells)
         former.setdefault(line, {}).update(dict.fromkeys(difference.columns.added, ""))
