@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from generator.render.templating.built_in_templates import FOLDERS, RELEASED_DIGESTS, file_digest
+from generator.core.config.setup_files import file_digest
+from generator.render.templating.built_in_templates import FOLDERS, RELEASED_DIGESTS
 from generator.render.templating.own_assets import PACKAGE_THEME
 
 

@@ -48,6 +48,7 @@ def test_a_changed_built_in_schema_is_attributed_to_the_program(tmp_path: Path):
         command = [sys.executable, "-c", "from generator.cli import main; main()", *words]
         subprocess.run(command, cwd=county.root, env=environment, check=True, capture_output=True)
 
-    page = county.served("corrections/index.html")
-    assert page.count("文件没有改，是程序现在的读法和原来不同") == 1
-    assert "债权和债务" in page
+    (change,) = county.site_changes()
+    assert [setting["key"] for setting in change["settings"]] == ["suggested_days", "program"]
+    assert change["files"] == [f"{VILLAGE}/debts/2026Q3.csv"]
+    assert "债权和债务" not in county.served("corrections/index.html")

@@ -63,10 +63,14 @@ class CountyAudit:
     ) -> tuple[Site, Sequence[CachedPageGroup]]:
         from generator.audit.pages.audit_site import audit_plan
         from generator.privacy.allowlist import load_allowances
+        from generator.render.portal.county_site_changes import county_site_changes
 
         titles = {item.name: translate_term(item.title) for item in config.catalogue.latest()}
         allowed = load_allowances(config.root).entries
-        plan = audit_plan(townships, summaries, as_of, renderer, titles, allowed, remember, worklist)
+        site_changes = county_site_changes(config.root, summaries, remember)
+        plan = audit_plan(
+            townships, summaries, as_of, renderer, titles, allowed, remember, worklist, site_changes
+        )
         return plan.site, plan.parts
 
 

@@ -13,6 +13,7 @@ from generator.audit.pages.correction_flags import CORRECTIONS, corrections_boar
 from generator.core.language import _, pgettext, translate_message
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.values.site import File, NavEntry, Page, Site
+from generator.core.values.site_change import SiteChange
 from generator.core.values.village import Township
 from generator.privacy.allowlist import AllowlistEntry
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember, without_cache
@@ -50,6 +51,7 @@ def audit_plan(
     allowances: Sequence[AllowlistEntry] = (),
     remember: Remember = without_cache,
     worklist: str = "",
+    site_changes: Sequence[SiteChange] = (),
 ) -> AuditPlan:
     """Return the plan of the audit site; villages are ordered by folder and never ranked.
 
@@ -58,10 +60,10 @@ def audit_plan(
     """
     villages = villages_of(summaries)
     if is_paged(summaries):
-        boards = tuple(township_boards(townships, villages, as_of, renderer, titles, remember))
+        boards = tuple(township_boards(townships, villages, as_of, renderer, titles, remember, site_changes))
     else:
-        make = partial(_county_pages, townships, villages, as_of, renderer, titles)
-        boards = (CachedPageGroup("boards", (as_of.isoformat(), townships), make, villages),)
+        make = partial(_county_pages, townships, villages, as_of, renderer, titles, site_changes)
+        boards = (CachedPageGroup("boards", (as_of.isoformat(), townships, site_changes), make, villages),)
     allowed = CachedPageGroup(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
     if not worklist:
         return AuditPlan(
@@ -122,6 +124,7 @@ def _county_pages(
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],
+    site_changes: Sequence[SiteChange],
 ) -> Iterator[LazyPage]:
     names = {township.folder: place_name(township) for township in townships}
     yield (
@@ -138,7 +141,9 @@ def _county_pages(
     yield BOARD, partial(items_board, villages, titles, renderer, AuditScope(BOARD, BOARD))
     yield (
         CORRECTIONS,
-        partial(corrections_board, villages, names, renderer, AuditScope(CORRECTIONS, CORRECTIONS)),
+        partial(
+            corrections_board, villages, names, renderer, AuditScope(CORRECTIONS, CORRECTIONS), site_changes
+        ),
     )
     yield HOUSEHOLDS, partial(households_board, villages, renderer)
 

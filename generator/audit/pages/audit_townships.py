@@ -22,8 +22,10 @@ from generator.audit.pages.correction_flags import (
     count_flags,
     flag_lines,
 )
+from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext
 from generator.core.values.site import Page
+from generator.core.values.site_change import SiteChange
 from generator.core.values.village import Township
 from generator.read.formats.pinyin import typed
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember, by_township
@@ -75,6 +77,7 @@ def township_boards(
     renderer: Renderer,
     titles: Mapping[str, str],
     remember: Remember,
+    site_changes: Sequence[SiteChange],
 ) -> Iterator[CachedPageGroup]:
     """Yield the groups of audit pages: the county's overviews, then the pages of each township."""
     names = township_titles(townships)
@@ -91,7 +94,8 @@ def township_boards(
         TIMELINESS, (inputs, late), partial(_timeliness_overviews, sums, late, names, as_of, renderer)
     )
     yield CachedPageGroup(BOARD, inputs, partial(_items_overview, sums, names, titles, renderer))
-    yield CachedPageGroup(CORRECTIONS, inputs, partial(_corrections_overview, sums, names, renderer))
+    overview = partial(_corrections_overview, sums, names, renderer, site_changes)
+    yield CachedPageGroup(CORRECTIONS, (inputs, site_changes), overview)
     for folder, members in present:
         make = partial(_township_pages, folder, members, names, as_of, renderer, titles)
         yield CachedPageGroup(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
@@ -263,7 +267,7 @@ def _items_overview(
 
 
 def _corrections_overview(
-    sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer
+    sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer, site_changes: Sequence[SiteChange]
 ) -> Iterator[LazyPage]:
     """Yield the page that counts each flag in the county, and links to the townships with flags."""
     counts: Counter[str] = Counter()
@@ -275,6 +279,7 @@ def _corrections_overview(
             "audit_questions.html.j2",
             CORRECTIONS,
             rules=flag_lines(counts),
+            site_changes=auditor_rows(site_changes),
             townships=[
                 (names[folder], f"{CORRECTIONS}{folder}/", totals["flagged"])
                 for folder, totals in sums

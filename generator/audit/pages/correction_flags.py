@@ -11,8 +11,10 @@ from generator.audit.pages.audit_boards import AuditScope
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.corrections.correction_phrases import author_text
 from generator.compare.corrections.record_corrections import Correction
+from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext, translate_message
 from generator.core.values.site import Page
+from generator.core.values.site_change import SiteChange
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.correction_reasons import ACCOUNT
 from generator.render.parts.place_names import place_name
@@ -75,7 +77,11 @@ def _unpublished(correction: Correction) -> str:
 
 
 def corrections_board(
-    villages: Sequence[VillageSummary], names: Mapping[str, str], renderer: Renderer, place: AuditScope
+    villages: Sequence[VillageSummary],
+    names: Mapping[str, str],
+    renderer: Renderer,
+    place: AuditScope,
+    site_changes: Sequence[SiteChange] = (),
 ) -> Page:
     """Return the audit page of corrections; villages are ordered by folder and never ranked.
 
@@ -93,7 +99,14 @@ def corrections_board(
         for entry in village.details.translated().flagged
     ]
     counts = flag_counts(villages)
-    content = renderer.content("audit_corrections.html.j2", place.url, place=place, rules=counts, rows=rows)
+    content = renderer.content(
+        "audit_corrections.html.j2",
+        place.url,
+        place=place,
+        rules=counts,
+        rows=rows,
+        site_changes=auditor_rows(site_changes),
+    )
     title = pgettext("overview", "Corrections")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
 

@@ -14,11 +14,11 @@ from generator.admin.migrations.upgrade_files import FileAction, UpgradeStep
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.core.config.own_site.mkdocs_file import MkDocsFile
 from generator.core.config.own_site.own_files import follow_links
+from generator.core.config.setup_files import theme_folders
 from generator.core.language import _
 from generator.core.values.finding import SetupError
 from generator.publish.builder.build_county import run_build
 from generator.publish.builder.build_paths import BuildPaths
-from generator.publish.builder.county_appearance import theme_folders
 from generator.publish.builder.posters.render_posters import try_poster_templates
 from generator.render.templating.county_theme import FAILURE_LOGGER, TEMPLATE_SUFFIXES, CountyTheme
 

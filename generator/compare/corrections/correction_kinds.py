@@ -28,6 +28,7 @@ from generator.compare.versions.public_versions import PublicVersion, is_same_re
 from generator.core.language import N_, _
 from generator.core.values.row_references import PageName, PageReferences
 from generator.core.values.shown_records import ShownState
+from generator.core.values.site_change import SiteChange
 from generator.read.record_path import RecordPath
 
 RowPlace = tuple[str, str, int | str]
@@ -46,7 +47,7 @@ class CorrectionKind(StrEnum):
     # The correction is declared in publications.csv, but no matching change of the file was found.
     REGISTERED = "registered"
     # The next three kinds change a page without touching the record's file: through publications.csv, through
-    # the configuration, or through templates and styles.
+    # the configuration, or through templates. A change of the site alone is a ``SiteChange`` instead.
     REGISTER = "register"
     RULES = "rules"
     LOOK = "look"
@@ -64,7 +65,7 @@ def kind_titles() -> dict[CorrectionKind, str]:
         CorrectionKind.PUT_BACK: _("reverted to an earlier published version"),
         CorrectionKind.REGISTERED: _("Corrections"),
         CorrectionKind.REGISTER: _("register changed"),
-        CorrectionKind.RULES: _("rules changed"),
+        CorrectionKind.RULES: _("settings changed"),
         CorrectionKind.LOOK: _("appearance changed"),
         CorrectionKind.ERASED: _("Personal data erased"),
     }
@@ -75,8 +76,8 @@ class ShownChange:
     """A change to a page that was not caused by an edit of the page's own data file.
 
     ``before`` and ``after`` hold all logged properties (aspects) of the page, and ``names`` are those that
-    changed. ``money`` is the change of the totals in yuan. ``is_of_village`` means that all pages of the
-    village are affected. ``is_same_file`` means that an unchanged public file is now read differently.
+    changed. ``money`` is the change of the totals in yuan. ``is_of_village`` means that village.yaml
+    changed. ``is_same_file`` means that an unchanged public file is now read differently.
     """
 
     names: tuple[str, ...]
@@ -374,6 +375,8 @@ class CorrectionHistory:
     rearranged: tuple[Correction, ...] = ()
     # The changes that are not in ``entries`` because they are ``only_follows``.
     followers: tuple[Correction, ...] = ()
+    # The village's part of the county's changes, which are not corrections. ``with_shown`` finds them.
+    site_changes: tuple[SiteChange, ...] = ()
     # Set when ``entries`` are made ready for public pages: the same corrections, with the removed names.
     for_auditors: tuple[Correction, ...] = ()
     # The references of the pages whose rows were renumbered, moved or deleted after publication.

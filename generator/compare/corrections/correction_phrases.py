@@ -28,6 +28,7 @@ from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import in_current_language
 from generator.core.values.fixed_reasons import worded_reason
 from generator.core.values.shown_records import (
+    ALTERED,
     APART,
     CARRIES,
     CURRENCY,
@@ -41,8 +42,13 @@ from generator.core.values.shown_records import (
 
 def author_text(correction: Correction) -> str:
     """Return who pushed or signed a correction; "" where the publication log does not say."""
+    return authors_text(correction.author)
+
+
+def authors_text(logged: str) -> str:
+    """Return the authors of a change in words, given their names in the publication log."""
     phrases = {"account": _("pushed by account {name}"), "key": _("signed by key {name}")}
-    authors = (author.partition(":") for author in correction.author.split(",") if author)
+    authors = (author.partition(":") for author in logged.split(",") if author)
     return _(", ").join(
         phrases[kind].format(name=name) if kind in phrases else _("also commits of unknown origin")
         for kind, _colon, name in authors
@@ -96,12 +102,11 @@ def reason_line(reason: str) -> str:
 
 
 def record_title(correction: Correction) -> str:
-    """Return what was corrected: a record, or something on all the pages of a village."""
+    """Return what was corrected: a record, or the details of a village."""
     change = correction.shown
     if change is None or not change.is_of_village:
         return title_with_book(correction.subject)
-    titles = {"village": _("Village details"), "settings": _("Site settings")}
-    return titles.get(change.names[0], _("Site appearance"))
+    return _("Village details")
 
 
 def shown_lines(correction: Correction, *, is_neutral: bool = False) -> Iterator[str]:
@@ -171,11 +176,8 @@ def _aspect_text(name: str, change: ShownChange) -> str:
             if name == APART
             else _("The content or the notes on the page have changed")
         )
-    if name == "look" and change.is_of_village:
-        return _(
-            "The county's templates, styles, scripts or translations changed; "
-            "the program cannot tell how this affects the pages, so please open them and check"
-        )
+    if name == "look" and ALTERED in change.after:
+        return _("The county's template hides or changes a figure of this record")
     if name == "cells" and UNSEALED in change.after:
         return _("Something other than the names changed in the list; it has no commitment")
     if name == "declared" and change.before.get("signed", "") == change.after.get("signed"):
@@ -192,13 +194,12 @@ def _aspect_text(name: str, change: ShownChange) -> str:
         )
     return {
         "village": _("The village's name, code, URL, phone number, number of households or status changed"),
-        "settings": _("The site's title, phone numbers, menu, languages or demo setting changed"),
         "look": _("The county's template for this record changed"),
         "rules": _(
-            "The rules changed: this record's title, columns, units, computation or legal basis differ"
+            "A setting changed: this record's title, columns, units, computation or legal basis differ"
         ),
         "cells": _(
-            "The rules changed, which affects the text shown in cells, "
+            "A setting changed, which affects the text shown in cells, "
             "the points that need explaining or whether the record counts as late"
         ),
         MAPPED: _("The file is unchanged, but the village changed what its columns mean"),

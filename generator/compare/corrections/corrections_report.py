@@ -9,8 +9,9 @@ from itertools import pairwise
 
 from generator.check.reports.report_html import render_report
 from generator.compare.changes.decisions import Decision
-from generator.compare.corrections.correction_phrases import reason_line
+from generator.compare.corrections.correction_phrases import authors_text, reason_line
 from generator.compare.corrections.county_corrections import CountyCorrections, ReportPart
+from generator.compare.corrections.site_change_phrases import auditor_lines, auditor_rows, site_changes_title
 from generator.compare.corrections.worded_corrections import (
     WordedCorrection,
     is_money_unknown,
@@ -22,6 +23,7 @@ from generator.core.language.json_wording import worded_json
 from generator.core.language.languages import ENGLISH
 from generator.core.language.report_lines import report_text
 from generator.core.values.names import readers_language
+from generator.core.values.site_change import SiteChange
 from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.read.formats.csv_text import format_csv
 
@@ -38,6 +40,10 @@ def corrections_text(found: CountyCorrections) -> str:
         lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}{kind}"]
         details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
         lines += [f"   {line}" for line in details if line]
+    if found.site_changes:
+        lines += ["", site_changes_title()]
+    for origin, sentences in auditor_rows(found.site_changes):
+        lines += [f"   {origin}", *(f"      {sentence}" for sentence in sentences)]
     if found.new:
         lines += ["", _new_heading(found)]
         lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
@@ -95,11 +101,28 @@ def corrections_csv(found: CountyCorrections) -> str:
                 *map(_cell, (*cells, *more)),
             ]
         )
+    rows += map(_site_change_row, found.site_changes)
     for record in found.new:
         new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
         rows.append([_("Newly published"), "", *map(_cell, new_record)])
     # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
     return "\ufeff" + format_csv(rows, "\r\n")
+
+
+def _site_change_row(change: SiteChange) -> list[str]:
+    lines = join_texts("\n", auditor_lines(change))
+    cells = ("", "", "", change.day, *[""] * 7, lines, "\n".join(change.files), authors_text(change.author))
+    return [site_changes_title(), *map(_cell, cells)]
+
+
+def _site_change_fields(change: SiteChange) -> dict[str, object]:
+    return {
+        "day": change.day,
+        "author": authors_text(change.author),
+        "settings": [setting._asdict() for setting in change.settings],
+        "changes": list(auditor_lines(change)),
+        "files": list(change.files),
+    }
 
 
 def _commit_heading() -> str:
@@ -142,7 +165,14 @@ def _report_values(found: CountyCorrections) -> dict[str, object]:
         for record in found.new
     ]
     span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
-    return {**span, "money": f"{found.money:.2f}", "corrections": corrections, "new": new}
+    site_changes = list(map(_site_change_fields, found.site_changes))
+    return {
+        **span,
+        "money": f"{found.money:.2f}",
+        "corrections": corrections,
+        "new": new,
+        "site_changes": site_changes,
+    }
 
 
 def corrections_html(found: CountyCorrections) -> str:
@@ -154,6 +184,7 @@ def corrections_html(found: CountyCorrections) -> str:
         _summary(found),
         entries=[(entry, _amount(entry), _timing_notes(entry), _origin_text(entry)) for entry in entries],
         headings=_headings(entries),
+        site_changes=auditor_rows(found.site_changes),
         new=found.new,
         new_heading=_new_heading(found),
     )
@@ -234,6 +265,12 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
             "{count} unpublished changes are not counted",
             unpublished,
         ).format(count=unpublished)
+    if found.site_changes:
+        yield ngettext(
+            "There is also {count} change to the site, which is not a correction",
+            "There are also {count} changes to the site, which are not corrections",
+            len(found.site_changes),
+        ).format(count=len(found.site_changes))
     if found.new:
         yield ngettext(
             "{count} record was published for the first time and is listed at the end",

@@ -23,6 +23,7 @@ from generator.compare.corrections.published_corrections import read_corrections
 from generator.compare.corrections.record_corrections import Correction
 from generator.compare.corrections.register_corrections import corrected_lines, with_register
 from generator.compare.corrections.shown_corrections import with_shown
+from generator.compare.corrections.site_changes import listed_changes
 from generator.compare.versions.history_index import read_timeline
 from generator.compare.versions.log_cache import has_log
 from generator.compare.versions.logged_lines import is_held_back, logged_lines, served_versions
@@ -30,9 +31,9 @@ from generator.compare.versions.public_versions import public_versions, record_n
 from generator.compare.versions.timeline import Timeline
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.relative_paths import is_below
-from generator.core.values.publication_log import SET_UP
 from generator.core.values.resource import Package, RegisterKind
 from generator.core.values.shown_records import NIL, read_aspects
+from generator.core.values.site_change import SiteChange
 from generator.core.values.village import Village
 from generator.read.folders.find_files import walk_county
 from generator.read.folders.standing_files import logged_path
@@ -83,6 +84,7 @@ class CountyCorrections:
     """The corrections (by section and amount) and the new records (by date) from ``first`` to ``last``.
 
     ``is_shallow`` means that the repository is a shallow clone, so older corrections may be missing.
+    ``site_changes`` are the county's own changes, newest first. They are not corrections.
     """
 
     county: str
@@ -91,6 +93,7 @@ class CountyCorrections:
     corrections: tuple[CountyCorrection, ...]
     new: tuple[NewRecord, ...]
     is_shallow: bool = False
+    site_changes: tuple[SiteChange, ...] = ()
 
     @property
     def money(self) -> Decimal:
@@ -127,6 +130,7 @@ def read_county_corrections(
     whole_reader = PackageReader(config)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
+    site_changes: list[SiteChange] = []
     for village in villages:
         package = reader.read_package(village)
         village_timeline = _with_inherited_files(timelines[village.folder], timeline)
@@ -137,12 +141,13 @@ def read_county_corrections(
             shown = tables_as_shown(whole_reader.read_package(village), config, as_of)
             of_files = read_corrections(replace(unchecked, package=shown), village_timeline, config)
         found = with_shown(of_files, village_timeline.logged, unchecked, config)
+        site_changes += (
+            change for change in found.site_changes if first <= date.fromisoformat(change.day) <= last
+        )
         published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
         entries = with_register(found, corrected_lines(package, config)).entries
         for correction in _without_rolled_back(without_repeats(entries)):
-            if first <= correction.since <= last and _is_below(
-                _filter_path(correction, village, display_path), below
-            ):
+            if first <= correction.since <= last and _is_below(correction.path, below):
                 day = published.get(_key(logged_path(config.root, correction.path), village))
                 corrections.append(CountyCorrection(village, correction, money_of(correction), day))
         # A record counts as newly published even if it has been removed from the site since.
@@ -168,7 +173,8 @@ def read_county_corrections(
     )
     new.sort(key=lambda record: (record.day, record.path))
     title = config.settings.county_name
-    return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow)
+    of_site = tuple(listed_changes(site_changes, config.root))
+    return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow, of_site)
 
 
 def _unread(package: Package, timeline: Timeline, config: CountyConfig) -> Iterator[str]:
@@ -189,11 +195,6 @@ def _with_inherited_files(timeline: Timeline, whole: Timeline) -> Timeline:
     }
     inherited = {path: whole.of(path) for path in logged_paths if path not in timeline.by_path}
     return replace(timeline, by_path={**timeline.by_path, **inherited})
-
-
-def _filter_path(correction: Correction, village: Village, display_path: str) -> str:
-    """Return the path by which a correction is filtered; a configuration change uses the village's."""
-    return f"{display_path}/{village.folder}" if correction.path == SET_UP else correction.path
 
 
 def _is_below(path: str, folders: Collection[str]) -> bool:

@@ -17,9 +17,7 @@ from generator.compare.corrections.correction_kinds import Correction, Correctio
 from generator.core.values.shown_records import APART, MAPPED, NIL, UNSEALED
 
 # The logged page properties (aspects) whose change never affects an amount.
-_WITHOUT_FIGURES = frozenset(
-    ("register", "posted", "declared", "followed", "receipts", "order", "village", "settings")
-)
+_WITHOUT_FIGURES = frozenset(("register", "posted", "declared", "followed", "receipts", "order", "village"))
 # The aspects of a change of mapping, which the compared rows explain completely.
 _OF_MAPPING = frozenset((MAPPED, "money", APART))
 

@@ -41,7 +41,8 @@ from generator.compare.corrections.correction_kinds import (
 from generator.compare.corrections.followers import line_of
 from generator.compare.corrections.page_transition import PageTransition
 from generator.compare.corrections.register_aspects import declared_in, lost_declarations
-from generator.compare.stored.counted_copies import stops_counting_copies, stops_counting_templates
+from generator.compare.corrections.site_or_record import SetupTransition, split_site_changes
+from generator.compare.stored.counted_copies import stops_counting_templates
 from generator.compare.versions.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator.compare.versions.public_versions import VILLAGE_FILE, PublicVersion, record_name, record_of
 from generator.compare.versions.unreached_lists import without_outages
@@ -49,7 +50,6 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.git.proved_authors import UNKNOWN, joint_authors
 from generator.core.values.item import TableSchema
 from generator.core.values.page_rules import OPTIONAL
-from generator.core.values.publication_log import SET_UP
 from generator.core.values.resource import Package
 from generator.core.values.shown_records import (
     APART,
@@ -115,14 +115,16 @@ def with_shown(
         }
     rereads = {(one.path, line_of(one)): one for one in history.rereads}
     explained = (_with_reread(one, rereads.get((one.path, line_of(one)))) for one in corrections.entries)
+    of_records, site_changes = split_site_changes(explained, corrections.transitions)
     # Within one date, unpublished changes come first, and then later log entries before earlier ones.
-    entries = sorted(explained, key=lambda entry: (entry.since, line_of(entry)), reverse=True)
+    entries = sorted(of_records, key=lambda entry: (entry.since, line_of(entry)), reverse=True)
     with_rows = _with_withheld_rows(entries, history.withheld)
     return replace(
         history,
         entries=tuple(_with_undone(with_rows, counts_next=now is not None)),
         withheld=(),
         rereads=(),
+        site_changes=tuple(site_changes),
     )
 
 
@@ -213,6 +215,8 @@ class _VillageCorrections:
         self._logged = logged
         # The moves of records to another item's folder that the replay has not reached yet.
         self._moves = dict(history.moves)
+        # The village's own aspects before and after each of the log entries that have been compared.
+        self.transitions: list[SetupTransition] = []
         # The log entries that have been replayed so far.
         self.earlier: list[LoggedLine] = []
         # The records whose content has been public. A record that was held back from the start is not here,
@@ -296,19 +300,16 @@ class _VillageCorrections:
                 self._add_carried(record, read_aspects(state[record]), read_aspects(aspects), line)
         has_records = any(aspects for record, aspects in state.items() if record != VILLAGE)
         if new and has_records:
-            self._add_village_changes(old, new, line)
+            self.transitions.append(SetupTransition(line, old, new, self._config))
+            if old.get("village") != new.get("village"):
+                self._add_village_details(old, new, line)
 
-    def _add_village_changes(self, old: Aspects, new: Aspects, line: LoggedLine) -> None:
-        """Add the corrections that affect all pages: changes to village.yaml, the settings or the theme."""
-        compares_look = has_other_rules(old, new) and not stops_counting_copies(old, new)
-        for name in ("village", "settings", "look"):
-            if old.get(name) != new.get(name) and (compares_look or name != "look"):
-                path = f"{self._folder}/{VILLAGE_FILE}" if name == "village" else SET_UP
-                subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
-                author = line.by.get(path.rpartition("/")[2], "")
-                change = ShownChange((name,), old, new, is_of_village=True)
-                kind = CorrectionKind.LOOK if name == "look" else CorrectionKind.RULES
-                self._add(path, subject, kind, change, line, author)
+    def _add_village_details(self, old: Aspects, new: Aspects, line: LoggedLine) -> None:
+        """Add the correction of village.yaml, which affects all pages of the village."""
+        path = f"{self._folder}/{VILLAGE_FILE}"
+        subject = RecordPath(path, self._package.village.folder, "", "", None, TableSchema(()))
+        change = ShownChange(("village",), old, new, is_of_village=True)
+        self._add(path, subject, CorrectionKind.CHANGED, change, line, line.by.get(VILLAGE_FILE, ""))
 
     def _is_first_display(self, record: str, page: PageTransition) -> bool:
         """Return whether a missing list has arrived, and no correction reported its names as removed."""

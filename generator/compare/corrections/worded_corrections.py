@@ -33,7 +33,6 @@ from generator.compare.diff.diff_phrases import column_lines, effect_text, refus
 from generator.compare.diff.diff_text import diff_row_lines, edited_row_lines, table_summary
 from generator.compare.diff.meaning_phrases import meaning_lines
 from generator.core.language import _, ngettext
-from generator.core.values.publication_log import SET_UP
 from generator.privacy.detectors.detect_personal_data import office_lines
 
 # The report lists this many rows of a correction; ``cunwu diff`` lists all.
@@ -85,7 +84,7 @@ def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
         is_shared = (
             correction.kind in (CorrectionKind.RULES, CorrectionKind.LOOK)
             and not located.money
-            and (correction.subject.name or correction.path == SET_UP)
+            and correction.subject.name
         )
         key = (correction.subject.name, entry.day, entry.kind, entry.author, entry.reason, entry.rows)
         groups.setdefault(key if is_shared else index, []).append(entry)

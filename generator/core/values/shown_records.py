@@ -55,6 +55,11 @@ OWN_ITEMS = "own_items"
 SCHEMAS = "schemas"
 # The aspect of a village that has the digest of the county's edited templates. Versions up to 0.7 lack it.
 TEMPLATES = "templates"
+# The aspect of a village that has the value or digest of each of the county's settings. Versions up to 0.7
+# lack it.
+VALUES = "values"
+# The aspect of a record whose custom template hides or changes a figure. Versions up to 0.7 lack it.
+ALTERED = "altered"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.

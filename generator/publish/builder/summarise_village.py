@@ -34,6 +34,7 @@ def summary_details(village_data: VillageData, site: Site) -> SummaryDetails:
     return obligation_details(village_data.checked_village, corrections)._replace(
         titles=titles_digest(site),
         news=correction_news(village_data),
+        site_changes=[change._replace(files=()) for change in village_data.corrections.site_changes],
         per_household=household_facts(village_data),
         kinds=kind_figures(village_data),
         books=newest_books(village_data),

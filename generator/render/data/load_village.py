@@ -80,6 +80,8 @@ def load_village(
         loaded = replace(
             loaded, corrections=corrections_for_readers(combined, loaded.checked_village.package, config)
         )
+    elif combined.site_changes:
+        loaded = replace(loaded, corrections=replace(loaded.corrections, site_changes=combined.site_changes))
     return replace(loaded, shown=fingerprint, today=today)
 
 

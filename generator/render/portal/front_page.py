@@ -5,17 +5,21 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from itertools import groupby
 from typing import Any
 
+from generator.compare.corrections.site_change_phrases import public_lines
 from generator.core.config.settings import Settings
 from generator.core.language import _, translate_term
 from generator.core.values.site import Page
+from generator.core.values.site_change import SiteChange
 from generator.core.values.village import Township
 from generator.read.formats.pinyin import letter_of, order_of, typed
 from generator.render.cached_parts import LazyPage, Remember, by_township, made_of
 from generator.render.parts.links import ListLink, MenuEntry
+from generator.render.parts.number_text import day
 from generator.render.parts.page_language import is_in_page_language
 from generator.render.parts.pagination import is_paged, township_titles, villages_of
 from generator.render.parts.place_names import county_title, place_name
@@ -32,6 +36,8 @@ from generator.render.village_summaries import VillageSummary
 
 # Every page's header or footer links to these, so the front page does not repeat them.
 _IN_FRAME = (search_url(""), DICTIONARY, READING)
+# The report and the audit site list all of them.
+_MOST_SITE_CHANGES = 20
 
 
 def front_news(
@@ -92,6 +98,7 @@ def front_page(
     renderer: Renderer,
     doors: Callable[[], Sequence[MenuEntry]],
     news: Mapping[str, Any],
+    site_changes: Sequence[SiteChange],
 ) -> Iterator[LazyPage]:
     """Yield the page with its ``front_news``; of a large county it names the townships alone."""
     title = county_title(settings.title, settings.county_name)
@@ -105,6 +112,10 @@ def front_page(
         "county_links": [entry for entry in links if entry.url not in _IN_FRAME],
         "chart": spending_chart(spending, villages_of(summaries)) if spending else None,
         "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+        "site_changes": [
+            (day(date.fromisoformat(change.day)), list(public_lines(change)))
+            for change in site_changes[:_MOST_SITE_CHANGES]
+        ],
         **news,
     }
     if is_paged(summaries):

@@ -41,6 +41,7 @@ from generator.render.parts.page_language import is_english_only, is_english_thr
 from generator.render.parts.pagination import VILLAGE_KINDS, is_paged, villages_of
 from generator.render.parts.place_names import county_title, place_name
 from generator.render.parts.qr_code import qr_svg
+from generator.render.portal.county_site_changes import county_site_changes
 from generator.render.portal.desk_tutorial_page import how_page, how_pictures
 from generator.render.portal.dictionary_pages import (
     DICTIONARY,
@@ -137,6 +138,7 @@ def portal_plan(
     withheld = {one.slug for one in unbuilt}
     built = [one for one in summaries if one.slug not in withheld]
     news = front_news(built, titles, remember, has_table=not is_paged(summaries))
+    site_changes = county_site_changes(config.root, summaries, remember)
     names = (nav, names_digest(summaries), townships)
     township_page = partial(
         township_pages, titles=titles, rates=news["rates"], county_language=config.settings.language
@@ -153,8 +155,8 @@ def portal_plan(
         CachedPageGroup("names", names, partial(_name_pages, config, townships, summaries, renderer)),
         CachedPageGroup(
             "front",
-            (names, is_compared, bool(downloads.files), news),
-            partial(front_page, config.settings, townships, summaries, renderer, entries, news),
+            (names, is_compared, bool(downloads.files), news, site_changes),
+            partial(front_page, config.settings, townships, summaries, renderer, entries, news, site_changes),
         ),
         *search_parts(townships, summaries, titles, searched_main, remember),
         *(

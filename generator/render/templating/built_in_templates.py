@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import hashlib
-import re
 from functools import cache
 from pathlib import Path
 
+from generator.core.config.setup_files import content_digest, file_digest
 from generator.core.language.embedded_messages import file_with_chinese_messages
 from generator.render.templating.own_assets import PACKAGE_THEME
 
@@ -22,12 +21,6 @@ FOLDERS = (
 )
 # The name and digest of each template and theme file of every release.
 RELEASED_DIGESTS = Path(__file__).with_name("released_templates.tsv")
-_COMMENTS = {
-    ".j2": re.compile(rb"\{#.*?#\}", re.DOTALL),
-    ".html": re.compile(rb"\{#.*?#\}", re.DOTALL),
-    ".yaml": re.compile(rb"^ *#.*$", re.MULTILINE),
-    ".po": re.compile(rb"^#(?!,).*$", re.MULTILINE),
-}
 
 
 def built_in_file(name: str) -> Path | None:
@@ -47,11 +40,6 @@ def is_unedited_copy(name: str, path: Path) -> bool:
     return original is not None and _digest_in_chinese(path) == _digest_in_chinese(original)
 
 
-def file_digest(path: Path) -> str:
-    """Return a file's digest, ignoring CRLF, and the comments and spacing of templates, YAML and .po."""
-    return _content_digest(path.read_bytes(), path.suffix)
-
-
 @cache
 def _released_digests() -> frozenset[str]:
     return frozenset(RELEASED_DIGESTS.read_text("utf-8").splitlines())
@@ -59,11 +47,4 @@ def _released_digests() -> frozenset[str]:
 
 def _digest_in_chinese(path: Path) -> str:
     """Return a digest that is the same whether the file's messages are written in English or in Chinese."""
-    return _content_digest(file_with_chinese_messages(path.read_bytes(), path.suffix), path.suffix)
-
-
-def _content_digest(content: bytes, suffix: str) -> str:
-    content = content.replace(b"\r\n", b"\n")
-    if suffix in _COMMENTS:
-        content = b" ".join(_COMMENTS[suffix].sub(b"", content).split())
-    return hashlib.sha256(content).hexdigest()
+    return content_digest(file_with_chinese_messages(path.read_bytes(), path.suffix), path.suffix)

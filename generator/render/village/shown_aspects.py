@@ -6,9 +6,11 @@ The fingerprint consists of named "aspects", such as a page's money totals or a 
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from markupsafe import escape
 
@@ -20,7 +22,13 @@ from generator.check.stored.newer_checks import is_newly_refused
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.corrections.register_aspects import nil_aspects, register_aspects
 from generator.compare.versions.public_versions import record_name
-from generator.core.language.languages import SOURCE
+from generator.core.config.logged_settings import (
+    SettingValues,
+    setting_values,
+    settings_digest,
+    setup_digest,
+    values_aspect,
+)
 from generator.core.values.item import DisclosureItem, Field
 from generator.core.values.page_rules import PageRules, optional_aspect
 from generator.core.values.resource import Publication, Resource
@@ -51,6 +59,7 @@ from generator.render.data.public_table import Totals, is_on_display
 from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import publish_resource
 from generator.render.renderer import Renderer
+from generator.render.village.altered_figures import alters_figures
 from generator.render.village.election_figures import election_figures
 from generator.render.village.period.period_view import PeriodView, period_view, record_variables
 from generator.render.village.period.receipt_list import hidden_columns
@@ -69,7 +78,7 @@ class CountyAppearance:
 
     ``templates`` has one for each template that may render a data file's page, by its name. If the county
     uses the program's schemas, ``built_in`` is their digest, and ``own_schemas`` are the paths of those that
-    it has added or changed.
+    it has added or changed. ``values`` have a digest for each kind of file, by which a change is named.
     """
 
     setup: str
@@ -77,6 +86,15 @@ class CountyAppearance:
     templates: tuple[tuple[str, str], ...] = ()
     built_in: str = ""
     own_schemas: tuple[str, ...] = ()
+    values: SettingValues = dataclasses.field(default_factory=dict)
+
+
+class _TemplateEffect(NamedTuple):
+    """The ``digest`` of the county's templates if they change a page, and what they do to its record."""
+
+    digest: str = ""
+    omits_content: bool = False
+    alters_figures: bool = False
 
 
 class ShownAspects:
@@ -108,17 +126,13 @@ class ShownAspects:
 
     def _village(self, village_data: VillageData) -> str:
         village, settings = village_data.village, village_data.config.settings
-        county = (settings.county_name, settings.title, settings.is_demo, settings.filing_numbers)
-        asking = (settings.asking.form_url, settings.asking.email, settings.asking.sms)
-        phones = [(c.title, c.phone, c.hours) for c in settings.contacts]
-        categories = list(settings.categories.items())
-        languages = settings.languages or (SOURCE,)
-        rules = (settings.profile, sorted(settings.thresholds.items()), settings.suggested_days)
+        values = {**setting_values(settings), **self._appearance.values}
         shown = (one for one in village_data.checked_village.package.resources if not one.is_withheld)
         return aspects_text(
-            setup=aspect_digest(self._appearance.setup, rules, *filter(None, settings.words)),
+            setup=setup_digest(settings, self._appearance.setup),
             village=village_aspect(village),
-            settings=aspect_digest(county, asking, phones, categories, languages),
+            settings=settings_digest(settings),
+            values=values_aspect(values),
             look=self._appearance.frame,
             templates=aspect_digest(self._appearance.templates) if self._appearance.templates else "",
             reader=READER_EDITION,
@@ -147,10 +161,10 @@ class ShownAspects:
         if _is_uncounted_account(resource):
             # The table's own figures are still on its page, so they are not a correction.
             summary = summarise(resource)
-        look, omits_content = self._template_effect(village_data, resource)
+        effect = self._template_effect(village_data, resource)
         digested = resource.digested or resource
         aspects = aspects_text(
-            state=ShownState.CUT if omits_content else _list_state(resource, obligation),
+            state=ShownState.CUT if effect.omits_content else _list_state(resource, obligation),
             money=money_aspect(resource, summary, village_data.closed.get(resource.path)),
             whole=_gross_amount(resource),
             carries=_carried_forward(resource),
@@ -160,7 +174,8 @@ class ShownAspects:
             text=text_digest(digested),
             apart=_set_apart(village_data, resource),
             receipts=_lost_receipts(village_data, resource, lines),
-            look=look,
+            look=effect.digest,
+            altered="yes" if effect.alters_figures else "",
             waits="yes" if resource.waiting else "",
             unsealed="yes" if resource.item.is_private and resource.commitment is None else "",
             **_mapping_aspects(digested),
@@ -180,8 +195,8 @@ class ShownAspects:
             )
         return self._rules[key]
 
-    def _template_effect(self, village_data: VillageData, resource: Resource) -> tuple[str, bool]:
-        """Return a digest of the county's templates if they change the page, and if they omit content."""
+    def _template_effect(self, village_data: VillageData, resource: Resource) -> _TemplateEffect:
+        """Return what the county's templates do to the page of a record."""
         template = self._county_renderer.template_for(resource.item)
         used = [
             entry
@@ -189,20 +204,26 @@ class ShownAspects:
             if entry[0] == template or not entry[0].startswith("items/")
         ]
         if not used:
-            return "", False
+            return _TemplateEffect()
         url = village_data.resource_url(resource)
         view = period_view(village_data, resource, publish_resource(village_data, resource))
         # The texts of rules are searched for in the page, so they must not be formatted.
         if view.rules:
             view = replace(view, document=replace(view.document, rules=view.rules.unformatted()))
         variables = record_variables(village_data, resource, view)
-        custom_html = _without_spaces(self._county_renderer.content(resource.item, url, **variables))
-        stock_html = _without_spaces(self._stock.content(resource.item, url, **variables))
+        custom_page = self._county_renderer.content(resource.item, url, **variables)
+        stock_page = self._stock.content(resource.item, url, **variables)
+        custom_html = _without_spaces(custom_page)
+        stock_html = _without_spaces(stock_page)
         if custom_html == stock_html:
-            return "", False
+            return _TemplateEffect()
         fragments = map(_without_spaces, _contents(view))
         expected = (fragment for fragment in fragments if fragment in stock_html)
-        return aspect_digest(used), any(fragment not in custom_html for fragment in expected)
+        return _TemplateEffect(
+            aspect_digest(used),
+            omits_content=any(fragment not in custom_html for fragment in expected),
+            alters_figures=alters_figures(village_data, resource, stock_page, custom_page),
+        )
 
 
 def _named_books(village_data: VillageData) -> dict[str, Mapping[str, str]]:

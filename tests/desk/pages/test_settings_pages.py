@@ -116,6 +116,16 @@ def test_a_limit_is_typed_as_the_notice_writes_it(administrator):
     assert re.findall(r"改成 (\S+) 元", preview) == ["25000", "1000"]
 
 
+def test_the_preview_says_what_will_be_listed(administrator):
+    limit = send(administrator, "thresholds", {"thresholds.large_expense": "2.5万元"}).text
+    address = send(administrator, "county", {"site_url": "https://cunwu.example.org/"}).text
+
+    assert "「网站的变动」里列出一次" in limit
+    assert "→ 25,000" in limit
+    assert "不算更正" in limit
+    assert "这次改动不会列出" in address
+
+
 def test_two_administrators_meet_only_in_the_same_box(desk, administrator, county):
     other = desk.person("administrator", name="另一位")
     form, preview = other.get("/settings"), send(other, "county", {"title": "乙的网站"})

@@ -129,7 +129,7 @@ def test_a_filled_column_is_not_blamed_on_a_schema_s_change_that_the_page_does_n
     [("title: 财务收支", "title: 收支明细"), ("    role: link\n", "")],
     ids=["title", "optional column"],
 )
-def test_a_schema_that_changes_together_with_the_file_is_reported(county: ShownCounty, old: str, new: str):
+def test_a_schema_that_changes_together_with_the_file_is_listed(county: ShownCounty, old: str, new: str):
     add_column(county, "关联")
     county.publish()
     add_column(county, "所属期", "2026Q3")
@@ -137,7 +137,8 @@ def test_a_schema_that_changes_together_with_the_file_is_reported(county: ShownC
     county.edit(REGISTER, "财务收支", "finance")
     county.publish()
 
-    assert len(changes_of_rules(county)) == 1
+    assert changes_of_rules(county) == []
+    assert [change["files"] for change in county.site_changes()] == [[AUGUST]]
 
 
 def test_a_version_that_an_error_stops_is_no_correction(
@@ -164,18 +165,18 @@ def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCo
     assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
 
 
-def test_a_change_that_reaches_every_page_is_reported_once_for_the_village(county: ShownCounty):
+def test_a_change_that_reaches_every_page_is_the_county_s_except_for_the_village_s_details(
+    county: ShownCounty,
+):
     county.write("site_config/theme/assets/own.css", ".rows { display: none }")
     county.edit("mkdocs.yml", "- assets/cunwu.css", "- assets/cunwu.css\n  - assets/own.css")
     county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
     county.edit(f"{VILLAGE}/village.yaml", "青石村", "白石村")
     county.publish()
 
-    assert {found[:2] for found in county.told()} == {
-        ("网站的外观", "外观改了"),
-        ("网站的设置", "规则改了"),
-        ("村的基本情况", "规则改了"),
-    }
+    assert county.told() == [("村的基本情况", "改动", "0.00")]
+    (change,) = county.site_changes()
+    assert [setting["key"] for setting in change["settings"]] == ["theme", "title"]
 
 
 @pytest.mark.soak
@@ -195,6 +196,7 @@ def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: Show
     county.publish()
 
     assert county.told() == []
+    assert county.site_changes() == []
 
 
 def test_a_corrected_table_is_one_correction_and_a_short_line_however_many_months_follow(county: ShownCounty):
@@ -340,16 +342,16 @@ def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(co
     assert sorted(changes[1:]) == [["原来登记的「本期无」撤下了"], ["各行的先后变了"]]
 
 
-def test_one_change_of_the_rules_is_one_entry_of_the_printed_report(county: ShownCounty):
+def test_another_layout_is_one_entry_of_the_printed_report(county: ShownCounty):
     county.write(f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,,\n")
     county.publish()
     county.edit(SCHEMA, "layout: ledger", "layout: register")
     county.publish()
 
     report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")
-    assert report.count("（规则改了）") == 1
-    assert "同样的改动共 2 处，涉及 1 个村" in report
-    assert "2 处金额不明" in report
+    assert report.count("公开项目的表样有改动") == 1
+    assert "2 份记录的网页上" in report
+    assert "金额不明" not in report
 
 
 def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):

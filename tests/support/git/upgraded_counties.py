@@ -70,6 +70,11 @@ def _by_record(folder: str, records: dict[str, str]) -> dict[tuple[str, str], st
     return {(folder, name): aspects for name, aspects in records.items() if name != "."}
 
 
+def site_changes(county: Path) -> list[dict]:
+    report = cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county)
+    return json.loads(report.stdout)["site_changes"]
+
+
 def corrections(county: Path) -> list[tuple[str, str]]:
     report = json.loads(
         cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county).stdout

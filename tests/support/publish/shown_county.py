@@ -97,6 +97,10 @@ class ShownCounty:
         found: list[dict[str, Any]] = json.loads(report)["corrections"]
         return found
 
+    def site_changes(self) -> list[dict[str, Any]]:
+        report = self.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", "json")
+        return json.loads(report)["site_changes"]
+
     def told(self) -> list[tuple[str, str, str]]:
         """Return title, kind and amount of each correction in the auditor's report."""
         return [(one["title"], one["kind"], one["money"]) for one in self.corrections()]

@@ -15,13 +15,18 @@ import pytest
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.git.released_counties import COUNTIES, unpack_county
-from tests.support.git.upgraded_counties import VILLAGE, corrections, page, publish, upgraded_county
+from tests.support.git.upgraded_counties import (
+    VILLAGE,
+    corrections,
+    page,
+    publish,
+    site_changes,
+    upgraded_county,
+)
 from tests.support.privacy import purging
 
 # In the county of 0f269dcc this ledger has a typo, so the site keeps its published version.
 KEPT_LEDGER = "content/dong/nan/finance/2026-09.csv"
-# 0f269dcc itself logged the settings that were changed at its desk, once for each village.
-CHANGED_SETTINGS = [("site_config", "规则改了")] * 3
 # The entries that each release logged, and one for the publication after the upgrade.
 LOG_ENTRIES = {
     "e191634": 2,
@@ -69,7 +74,9 @@ def test_sound_records_are_neither_withdrawn_nor_corrected(county: Path):
 @pytest.mark.parametrize("release", ["0f269dcc"])
 def test_upgrading_and_publishing_logs_no_correction_for_an_unchanged_record(county: Path):
     assert "state=held" not in (county / "disclosure-log.jsonl").read_text("utf-8")
-    assert corrections(county) == CHANGED_SETTINGS
+    assert corrections(county) == []
+    # The release logged the settings that were changed at its desk, once for each village.
+    assert len(site_changes(county)) == 1
 
 
 @pytest.mark.parametrize("release", ["0f269dcc"])
@@ -90,7 +97,7 @@ def test_no_record_is_corrected_when_the_server_publishes_before_the_county_is_u
 
     publish(repo)
 
-    assert corrections(repo.root) == CHANGED_SETTINGS
+    assert corrections(repo.root) == []
 
 
 @pytest.mark.parametrize("release", ["0f269dcc"])
@@ -127,7 +134,7 @@ def test_fixing_the_file_of_a_kept_version_adds_one_correction(tmp_path: Path):
 
     publish(repo)
 
-    assert corrections(repo.root) == [(KEPT_LEDGER, "改动"), *CHANGED_SETTINGS]
+    assert corrections(repo.root) == [(KEPT_LEDGER, "改动")]
 
 
 def test_a_purge_reaches_the_mirror_that_the_release_noted(tmp_path: Path):

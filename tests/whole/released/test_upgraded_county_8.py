@@ -16,6 +16,7 @@ from tests.support.git.upgraded_counties import (
     log_entries,
     publish,
     released_aspects,
+    site_changes,
     text,
     upgraded_county,
 )
@@ -36,18 +37,9 @@ ENGLISH_LEDGERS = {
     "oak": ["2026-08", "2026-09", "2026-10"],
     "willow": ["2026-08", "2026-09", "2026-10"],
 }
-# The release logged the site's new title for each village, the new threshold for the one ledger that has a
-# payment above it, and the edited template for every ledger.
-CHANGED_TITLE = [("site_config", "规则改了")] * 4
-CHANGED_THRESHOLD = [("content/east/elm/finance/2026-08.csv", "规则改了")]
-CHANGED_TEMPLATE = [
-    (f"content/east/{village}/finance/{stem}.csv", "外观改了")
-    for village, stems in ENGLISH_LEDGERS.items()
-    for stem in stems
-]
 CORRECTIONS = {
     CHINESE: [("content/dong/bei/finance/2026-08.csv", "改动")],
-    ENGLISH: sorted(CHANGED_TITLE + CHANGED_THRESHOLD + CHANGED_TEMPLATE),
+    ENGLISH: [],
 }
 # The release showed the names on these lists, which were saved by hand under unconfirmed schemes.
 UNCONFIRMED = {
@@ -97,6 +89,23 @@ def test_the_logged_corrections_stay_and_the_upgrade_adds_none(
     county = upgraded_county(release, tmp_path_factory)
 
     assert corrections(county) == CORRECTIONS[release]
+
+
+def test_the_logged_title_threshold_and_template_are_changes_of_the_site(english_county: Path):
+    changes = site_changes(english_county)
+
+    named = {setting["key"]: setting for change in changes for setting in change["settings"]}
+    assert sorted(named) == ["theme", "thresholds.large_expense", "title"]
+    assert named["thresholds.large_expense"] == {
+        "key": "thresholds.large_expense",
+        "old": "5000",
+        "new": "4000",
+    }
+    assert {file for change in changes for file in change["files"]} == {
+        f"content/east/{village}/finance/{stem}.csv"
+        for village, stems in ENGLISH_LEDGERS.items()
+        for stem in stems
+    }
 
 
 @pytest.mark.parametrize("release", CORRECTIONS)

@@ -10,8 +10,10 @@ from datetime import date
 from typing import Literal, NamedTuple
 
 from generator.check.check_village import check_tables
+from generator.compare.corrections.site_change_phrases import setting_line
 from generator.core.config.catalogue.county_words import FILE, CountyWords
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.logged_settings import changes_between, setting_values
 from generator.core.language import N_, _, translate_message
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
@@ -40,10 +42,14 @@ _REFUSALS: dict[Effect, str] = {
 
 
 class SettingEffects(NamedTuple):
-    """The titles of the ``tables`` by effect; ``sample`` counts the villages tried, if not all were."""
+    """The titles of the ``tables`` by effect; ``sample`` counts the villages tried, if not all were.
+
+    ``listed`` are the sentences with which the county's page will list the change.
+    """
 
     tables: dict[Effect, list[str]]
     sample: int
+    listed: list[str]
 
 
 def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: bytes, day: date) -> None:
@@ -98,7 +104,9 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):
             raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))
-    return SettingEffects(dict(tables), len(tried) if len(tried) < len(villages) else 0)
+    changes = changes_between(setting_values(old.settings), setting_values(new.settings))
+    sample = len(tried) if len(tried) < len(villages) else 0
+    return SettingEffects(dict(tables), sample, list(map(setting_line, changes)))
 
 
 def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:

@@ -1,0 +1,106 @@
+"""A change of the site is listed once for the county, and only a change of a record is a correction."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+
+from tests.support.copies import copy_whole
+from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER, ShownCounty
+
+pytestmark = pytest.mark.slow
+
+SETTINGS = "site_config/county.yaml"
+TEMPLATE = "site_config/theme/items/finance.html.j2"
+EXTENDS = '{% extends "layouts/ledger.html.j2" %}\n'
+MONTH = "2026年8月 财务收支"
+OTHER_AUGUST = AUGUST.replace("qingshi", "zhuyuan")
+LOWERED = "5,000 → 500"
+
+
+@pytest.fixture(scope="module")
+def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return the folder of a county in which two villages have published a payment of 1,000."""
+    county = ShownCounty(tmp_path_factory.mktemp("site"))
+    county.begin()
+    county.run("new-village", "qingxi", "zhuyuan", "竹园村", "999901202000")
+    county.write(OTHER_AUGUST, LEDGER.replace("50000.00,", "50000.00,上年结转"))
+    county.append(REGISTER.replace("qingshi", "zhuyuan"), LINE)
+    county.append(SETTINGS, 'thresholds: {large_expense: "5000"}\n')
+    county.publish()
+    return county.root.parent
+
+
+@pytest.fixture
+def county(first: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(first, tmp_path / "copy")
+    return ShownCounty(tmp_path / "copy")
+
+
+def served(county: ShownCounty, path: str) -> str:
+    return (county.www / "current" / path).read_text("utf-8")
+
+
+def flags(county: ShownCounty) -> list[dict]:
+    return json.loads(county.run("flags", "--workers", "1", "--format", "json"))
+
+
+def test_a_threshold_is_listed_once_for_the_county_and_a_correction_beside_it_stays(county: ShownCounty):
+    county.edit(SETTINGS, '"5000"', '"500"')
+    county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
+    county.edit(AUGUST, "1000.00", "1200.00")
+    county.publish()
+
+    newest, _first_threshold = county.site_changes()
+    assert newest["settings"] == [
+        {"key": "thresholds.large_expense", "old": "5000", "new": "500"},
+        {"key": "title", "old": "", "new": ""},
+    ]
+    assert newest["files"] == [OTHER_AUGUST]
+    assert county.told() == [(MONTH, "改动", "200.00")]
+    assert served(county, "index.html").count(LOWERED) == 1
+    assert (county.root / "site-audit/corrections/index.html").read_text("utf-8").count(LOWERED) == 1
+    assert served(county, "corrections/feed.xml").count("<entry>") == 1
+    assert "<entry>" not in served(county, "zhuyuan/corrections/feed.xml")
+    assert MONTH not in served(county, "zhuyuan/corrections/index.html")
+    for form in ("text", "csv", "html"):
+        report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", form)
+        assert report.count(LOWERED) == 1
+    county.run("verify", county.www / "current")
+
+
+def test_a_template_that_adds_a_sentence_is_only_a_change_of_the_site(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}<p>有问题请打 12345</p>{{ super() }}{% endblock %}\n")
+    county.publish()
+
+    assert county.told() == []
+    assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
+
+
+def test_a_template_that_changes_a_balance_is_listed_for_the_county_and_the_auditor(county: ShownCounty):
+    page = '{% set page %}{% include "layouts/ledger.html.j2" %}{% endset %}'
+    county.write(TEMPLATE, page + '{{ page | replace("49,000", "94,000", 1) | safe }}')
+    county.publish()
+
+    assert "94,000" in county.served("finance/2026-08/index.html")
+    assert county.told() == [(MONTH, "外观改了", "0.00")] * 2
+    for listing in (served(county, "index.html"), county.audit(), str(county.site_changes())):
+        assert "模板、样式或脚本有改动" in listing
+        assert "还可能影响 2 份记录的内容" in listing
+
+
+def test_the_answer_to_a_flag_on_a_hiding_template_stands(county: ShownCounty):
+    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
+    county.edit(SETTINGS, '"5000"', '"500"')
+    county.publish()
+    raised = [flag["id"] for flag in flags(county) if flag["flag"] == "indirect-change"]
+    county.run("flags", "--answer", raised[0], "--text", "县里改的模板", "--by", "报账员")
+    county.edit(SETTINGS, '"500"', '"5000"')
+    county.publish()
+
+    standing = {flag["id"]: flag for flag in flags(county) if flag["flag"] == "indirect-change"}
+    assert len(raised) == 2
+    assert sorted(standing) == sorted(raised)
+    assert "县里改的模板" in str(standing[raised[0]])
