@@ -45,7 +45,7 @@ class Language:
 
     ``code`` is a BCP 47 tag and ``name`` the native name. ``messages`` are the program's, ``terms`` those of
     schemas and settings. ``plurals`` holds the plural forms; ``plural_of`` gives the form's index for 0 to
-    399, and repeats modulo 200 above that.
+    399, and repeats modulo 200 above that. ``places`` spells the names of places for a reader of the desk.
 
     ``name_fact`` is set only for a reader of the language in which the county keeps its files. It takes a
     message's placeholder and its value, and returns the value as those files spell it.
@@ -58,6 +58,7 @@ class Language:
     plurals: Mapping[str, tuple[str, ...]] = field(default_factory=dict, repr=False)
     plural_of: tuple[int, ...] = field(default=(0,), repr=False)
     is_rtl: bool = False
+    places: Mapping[str, str] = field(default_factory=dict, repr=False)
     name_fact: Callable[[str, str], str] | None = field(default=None, repr=False)
 
     def say(self, message: str) -> str:

@@ -463,6 +463,9 @@ def _spelt(message: str, placeholder: str, text: str) -> str:
 
 
 def _reworded(fact: object, *, guesses_terms: bool) -> object:
+    language = _language.get()
+    if language is not None and type(fact) is str and fact in language.places:
+        return language.places[fact]
     if isinstance(fact, SubstitutedMessage) and _language.get() is None:
         fact = str(fact)
     if isinstance(fact, FormattedMessage):

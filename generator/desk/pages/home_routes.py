@@ -5,6 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.core.config.county_language import in_county_language
 from generator.core.language import _, for_user
 from generator.core.values.period import read_stem
 from generator.desk.pages.auditor.flags.village_questions import questions_on_board
@@ -120,7 +121,8 @@ def correct() -> AnyResponse:
         )
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
     content = as_sheet(path.read_bytes(), location.display_path, location.village, snapshot.config)
-    upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
+    title = in_county_language(context.root, location.title)
+    upload = context.begin_upload([(f"{title}.csv", content)], hints, is_taken_up=True)
     return redirect(url_for("sheet.show", key=upload.key))
 
 

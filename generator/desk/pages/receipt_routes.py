@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.core.config.county_language import in_county_language
 from generator.core.language import _, join_texts
 from generator.core.values.receipt import CAPTION_LIMIT, SHA256
 from generator.desk.pages.clerk.submitting.attaching import (
@@ -213,7 +214,8 @@ def begin() -> AnyResponse:
     )
     content = as_sheet(path.read_bytes(), location.display_path, location.village, config)
     hints = TableHints(location.village.slug, location.item.name, location.period.text, location.slug)
-    upload = context.begin_upload([(f"{location.title}.csv", content)], hints, is_taken_up=True)
+    title = in_county_language(context.root, location.title)
+    upload = context.begin_upload([(f"{title}.csv", content)], hints, is_taken_up=True)
     return redirect(url_for("receipts.show", key=upload.key))
 
 

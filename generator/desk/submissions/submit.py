@@ -351,15 +351,15 @@ def _register_line(
     unknown = [name for name in table.register if name not in columns]
     if unknown:
         raise GitRefusedError(_("The disclosure register has no column “{name}”").format(name=unknown[0]))
-    is_english = record_roots.open().settings.language == ENGLISH
-    item = location.item.name if is_english else location.item.title
-    cells: dict[str, str] = {"项目": item, "期间": location.stem, "编制": role}
+    cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
     cells |= {
         name: validate_cell(text, _("“{label}”").format(label=translate_term(name)))
         for name, text in table.register.items()
         if text.strip()
     }
     cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
+    if record_roots.open().settings.language == ENGLISH:
+        cells["项目"] = location.item.name
     return csv_line([cells.get(name, "") for name in columns])
 
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import date
 from pathlib import Path
 
+from generator.core.config.county_language import county_language
 from generator.core.git.commit_messages import list_notes
 from generator.core.git.ref_stamp import file_stamp, ref_stamp
 from generator.core.git.remote.push_in_turn import push_in_turn
@@ -199,9 +200,9 @@ class Sync:
             remote_refs = refs_below(repository.repo_root, f"refs/remotes/{remote}/") if remote else {}
             refs = [branch, *refs_below(repository.repo_root, WAITING_FOLDER, DONE)]
             is_private = record_root.folder != self._record_roots.main_repository.repo_root
-            file_stem = (
-                f"{county}-{_('lists-of-persons-not-public-') if is_private else ''}{today.isoformat()}"
-            )
+            with county_language(self._record_roots.root):
+                kind = _("lists-of-persons-not-public-") if is_private else ""
+            file_stem = f"{county}-{kind}{today.isoformat()}"
             path = _unused_path(folder, file_stem)
             if create_bundle(repository.repo_root, path.resolve(), refs, set(remote_refs.values())):
                 written.append(path)

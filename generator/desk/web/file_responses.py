@@ -6,14 +6,15 @@ from urllib.parse import quote
 
 from flask import Response
 
+from generator.core.language import for_user
 from generator.desk.stores.uploads import UploadNotFoundError
 from generator.read.registers.receipt_store import ReceiptStore, look_up
 
 
 def download(content: bytes, name: str) -> Response:
-    """Return a file to be saved under a Chinese name."""
+    """Return a file to be saved under ``name``, which is worded for the reader."""
     response = Response(content, mimetype="application/octet-stream")
-    response.headers["Content-Disposition"] = f"attachment; filename*=UTF-8''{quote(name, safe='')}"
+    response.headers["Content-Disposition"] = f"attachment; filename*=UTF-8''{quote(for_user(name), safe='')}"
     return response
 
 

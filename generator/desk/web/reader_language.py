@@ -9,6 +9,7 @@ Code that runs under ``in_user_language`` must therefore not store or cache its 
 from __future__ import annotations
 
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import timedelta
 
 import flask
@@ -16,10 +17,12 @@ from flask import Blueprint, Flask, abort, g, redirect, request
 from werkzeug.wrappers import Response
 
 from generator.core.config.translations import load_user_language
-from generator.core.language.languages import ENGLISH, SOURCE
+from generator.core.language import use_language
+from generator.core.language.languages import ENGLISH, SOURCE, Language
 from generator.core.language.translate import for_user, reader_reads, user_language
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_input import local_target
+from generator.render.parts.place_names import latin_name, place_name
 
 # Apart from the session, so that the choice holds before signing in and after signing out.
 _COOKIE = "cunwu-language"
@@ -68,9 +71,22 @@ def _enter_language() -> None:
     code = request.cookies.get(_COOKIE, "")
     if code not in _offered_codes():
         code = _county_code()
-    language = None if code == SOURCE else load_user_language(current_context().root, code, _county_code())
+    language = None
+    if code != SOURCE:
+        language = _with_places(load_user_language(current_context().root, code, _county_code()))
     g.language_scope = ExitStack()
     g.language_scope.enter_context(reader_reads(language))
+
+
+def _with_places(language: Language) -> Language:
+    """Return ``language`` with the names that its pages give to the county and its places."""
+    snapshot = current_context().counties.last()
+    county_name = snapshot.config.settings.county_name
+    with use_language(language):
+        places = {county_name: latin_name(county_name)}
+        places |= {township.name: place_name(township) for township in snapshot.county.townships}
+        places |= {village.name: place_name(village) for village in snapshot.county.villages}
+    return replace(language, places=places)
 
 
 def _leave_language(_error: BaseException | None) -> None:

@@ -15,6 +15,7 @@ _TRANSLATED_ROLES = (
     *DESK_ROLES,
     stored_word("审计人员", "Auditor"),
     stored_word("县管理员", "County administrator"),
+    stored_word("（待审核）", "(awaiting review)"),
 )
 
 

@@ -40,8 +40,8 @@ def in_english(person: Person) -> Person:
 
 
 def chinese_words(page: Page) -> set[str]:
-    """Return the Chinese of a page, but for the names of places and the link to that language."""
-    return set(re.findall("[一-鿿]+", page.text)) - {"示范县", "清溪镇", "青石村", "中文"}
+    """Return the Chinese of a page, but for the link to that language."""
+    return set(re.findall("[一-鿿]+", page.text)) - {"中文"}
 
 
 def configure(county: Path, line: str) -> None:
@@ -91,28 +91,77 @@ def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
     assert [(page.status, chinese_words(page)) for page in pages] == [(200, set())] * 5
 
 
-@pytest.mark.soak
-def test_what_is_committed_does_not_depend_on_the_language(tmp_path):
-    histories = []
-    for code in ("zh-Hans", "en"):
-        county = one_village(tmp_path / code)
-        desk = Desk(county, tmp_path / f"home-{code}")
-        clerk = desk.person("clerk")
-        supervisor = desk.person("supervisor")
-        clerk.get(f"/language/{code}")
-        supervisor.get(f"/language/{code}")
-        start = git(county, "rev-parse", "HEAD").strip()
-        hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
-        address = waiting(supervisor)
-        reasons = re.findall(r'name="ticked" value="([^"]*)"', supervisor.get(f"{address}/return").html)
-        supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
-        log = git(county, "log", "--topo-order", "--patch", "-m", "--format=%an%n%B", f"{start}..")
-        # The reviewer's key is random, and with it the key's name and the hashes of commits.
-        histories.append((reasons, re.sub(r"-[0-9a-f]{4,7}(?=）|$)", "", log, flags=re.MULTILINE)))
+def _stored_by_a_month(folder: Path, code: str) -> dict[str, str]:
+    """Return what a Chinese county stores when everybody at its desk reads the language ``code``."""
+    county = one_village(folder / "county")
+    desk = Desk(county, folder / "home")
+    clerk, supervisor, administrator = map(desk.person, ("clerk", "supervisor", "administrator"))
+    for person in (clerk, supervisor, administrator):
+        person.get(f"/language/{code}")
+    page = clerk.put_in("账.csv", ledger(OPENING, ROWS[1].replace("Canal", "Canl")))
+    review = hand_in(clerk, clerk.mend(page, {"D4": "Canal"})).onward
+    desk.wait(minutes=1)
+    page = clerk.follow(
+        clerk.post(review.replace("/review/", "/submissions/") + "/take-up", {"withdraw": "1"})
+    )
+    review = hand_in(clerk, page).onward
+    ticks = re.findall(r'name="ticked" value="([^"]*)"', supervisor.get(f"{review}/return").html)
+    supervisor.post(review, {"act": "return", "ticked": ticks, "passphrase": PASSWORD})
+    desk.wait(minutes=1)
+    review = hand_in(clerk, clerk.put_in("账.csv", ledger(*ROWS))).onward
+    supervisor.post(review, {"act": "pass", "passphrase": PASSWORD})
+    clerk.post("/works/correction", {"village": "qingshi", "item": "finance", "stem": "2026-10"})
+    seen = administrator.get("/settings/thresholds").field("seen.thresholds.large_expense")
+    change = {"seen.thresholds.large_expense": seen, "thresholds.large_expense": "40000", "act": "save"}
+    administrator.post("/settings/thresholds", change)
 
-    assert "序号 002：请补上票据" in histories[0][0]
-    assert "已核对" in histories[0][1]
-    assert histories[1] == histories[0]
+    commits = git(county, "log", "--all", "--patch", "-m", "--format=%x00%an%n%B", "--author=role@").split(
+        "\0"
+    )
+    desk_files = [path.read_text("utf-8") for path in (folder / "home").rglob("*.json")]
+    return {
+        "commits": _without_ids(commits),
+        "desk files": _without_ids(desk_files),
+        "settings history": repr(desk.county_desk.setting_changes.all()),
+    }
+
+
+def _without_ids(texts: list[str]) -> str:
+    """Join texts without the random keys of reviewers and drafts, or the hashes that follow from them."""
+    random = r"-[0-9a-f]{4,7}\b|\b[0-9a-f]{16}\b|ssh-ed25519 \S+|index \S+"
+    return "\n".join(sorted(re.sub(random, "", text) for text in texts))
+
+
+def test_what_a_chinese_county_stores_does_not_depend_on_the_reader_s_language(tmp_path):
+    chinese = _stored_by_a_month(tmp_path / "chinese", "zh-Hans")
+    english = _stored_by_a_month(tmp_path / "english", "en")
+
+    for text in ("撤回原因: 拿回去接着改", "退回原因: 序号 002：", "已核对: ", "自定: ", "审核: "):
+        assert text in chinese["commits"]
+    assert "2026年10月" in chinese["desk files"]
+    assert "40000 元" in chinese["settings history"]
+    assert english == chinese
+
+
+def test_an_english_reader_gets_the_names_of_places_in_latin_letters(desk):
+    auditor = in_english(desk.person("auditor", "qingxi"))
+    start_warm_up(desk.context).join()
+
+    for page in (auditor.get("/records"), auditor.get("/"), auditor.get("/account")):
+        assert "Qingxi" in page.text
+        assert not re.search("青石村|清溪镇|示范县", page.text)
+
+
+def test_a_choice_is_shown_in_the_reader_s_language_and_sent_as_it_is_stored():
+    environment = Environment(autoescape=True)
+    add_wording(environment)
+    template = environment.from_string('{{ option("当选", true) }}{{ option("<typed>") }}')
+
+    with reader_reads(load_language(ROOT, "en")):
+        english = template.render()
+
+    assert english == '<option selected value="当选">Elected</option><option>&lt;typed&gt;</option>'
+    assert template.render().startswith("<option selected>当选</option>")
 
 
 @pytest.mark.soak

@@ -13,7 +13,7 @@ from werkzeug.datastructures import MultiDict
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.desk_settings import Setting, SettingBox
-from generator.core.language import _, join_texts, translate_message
+from generator.core.language import _, join_texts, translate_message, translate_term
 from generator.core.values.shown_records import aspect_digest
 from generator.desk.accounts.setting_changes import SettingChange
 from generator.desk.submissions.contacts import is_office_number
@@ -69,10 +69,14 @@ class SettingEntry:
         """Return one row in words."""
         kind = self.setting.columns[0].kind
         if kind == "item":
-            return item_titles.get(row[0], row[0])
+            return translate_term(item_titles.get(row[0], row[0]))
         if kind == "amount":
             return _("¥{amount}").format(amount=row[0])
-        return join_texts(" · ", filter(None, row))
+        cells = (
+            translate_term(cell) if column.kind in ("income", "expense") else cell
+            for column, cell in zip(self.setting.columns, row, strict=True)
+        )
+        return join_texts(" · ", filter(None, cells))
 
     def as_change(self, item_titles: Mapping[str, str]) -> SettingChange:
         """Return the change for the history. No purge reaches the history, so it gets no mobile numbers."""

@@ -11,6 +11,7 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.config.catalogue.county_words import FILE
 from generator.core.config.county_config import load_config, used_thresholds
+from generator.core.config.county_language import county_language
 from generator.core.config.desk_settings import PAGES
 from generator.core.config.strict_yaml.yaml_edit import values_in, with_values
 from generator.core.git.repository import GitRefusedError
@@ -117,7 +118,8 @@ def _commit(before: bytes, after: bytes, changed: Sequence[SettingEntry]) -> Non
         names=_("; ").join(translate_message(entry.setting.label) for entry in changed)
     )
     titles = {item.name: item.title for item in context.whole_county().config.catalogue.latest()}
-    changes = [entry.as_change(titles) for entry in changed]
+    with county_language(context.root):
+        changes = [entry.as_change(titles) for entry in changed]
     moment = context.clock()
     context.office.write_evidence(files, context.role_in({}), moment, subject)
     context.require_county_desk().setting_changes.record(context.require_account(), changes, moment)

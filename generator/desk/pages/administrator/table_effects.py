@@ -100,7 +100,8 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
                 by_path = {resource.path: resource for resource in after.resources}
                 for resource in before.resources:
                     for effect in _effects(resource, by_path.get(resource.path)):
-                        tables[effect].append(village.name + resource.title)
+                        title = _("{first} {second}").format(first=village.name, second=resource.title)
+                        tables[effect].append(title)
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):
             raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from flask import Blueprint, Response, render_template
 
-from generator.core.language.stored_notes import translatable_note
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.auditor.records.opened_record import open_record
 from generator.desk.pages.reviewer.submission_review import table_reviews
@@ -41,7 +40,6 @@ def original(name: str) -> str:
     found = original_of(context, submission_named(context, name))
     return render_template(
         "review_original.html.j2",
-        translatable_note=translatable_note,
         name=name,
         sheets=context.originals.sheets(found) if found else [],
         files=found.files if found else (),

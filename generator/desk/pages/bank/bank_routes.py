@@ -28,6 +28,8 @@ from generator.check.bank_marks.standing_marks import standing_marks
 from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
 from generator.core.language import N_, _, for_user, translate_message
+from generator.core.language.translate import user_language
+from generator.core.values.names import names_in
 from generator.core.values.village import distinct_names
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_input import text_field, uploads_of
@@ -108,9 +110,16 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         },
         form=request.form,
         columns=refusal.columns if refusal else {},
-        column_names=COLUMN_NAMES,
+        column_names=_column_titles(),
         asks_columns=isinstance(refusal, ColumnsError),
     )
+
+
+def _column_titles() -> dict[str, str]:
+    """Return the title of each column that a statement may have, in the reader's language."""
+    language = user_language()
+    names = names_in(language.code if language else "")
+    return {name: names.choice(name) for name in COLUMN_NAMES}
 
 
 @bank.get("/bank/<village>/print")

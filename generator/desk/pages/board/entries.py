@@ -364,7 +364,7 @@ class EntryMaker:
         if not versions:
             return next(iter(names), _("Draft"))
         heading = (upload.document or {}).get(versions[-1].schema.name_of("lead") or "", "")
-        return heading or versions[-1].title
+        return heading or translate_term(versions[-1].title)
 
     def _waiting(
         self, submission: Submission, of_table: Sequence[Submission], village: Village | None
@@ -375,7 +375,13 @@ class EntryMaker:
             button = Button(pgettext("button", "Open"), url) if self._approves else None
             reminder = self._reminder(_("{title}; please have a look: {link}"), title, url)
             return BoardEntry(
-                title, State.TAKEN_BACK, Turn.SUPERVISOR, submission.answer, url, button, reminder=reminder
+                title,
+                State.TAKEN_BACK,
+                Turn.SUPERVISOR,
+                worded_reason(submission.answer),
+                url,
+                button,
+                reminder=reminder,
             )
         if submission.state is SubmissionStatus.STALE:
             note = _("The table has changed since this was submitted; withdraw or return it")

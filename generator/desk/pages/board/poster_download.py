@@ -25,7 +25,7 @@ def poster_download(sheets: Sequence[str], title: str) -> Response:
         return Response(_PAGE_BREAK.join(sheets), headers={"Content-Security-Policy": PREVIEW_POLICY})
     # Joining loses the tags for screen readers, so a single poster is sent as it is.
     content = joined_pdf(parts) if len(parts) > 1 else parts[0].content
-    response = download(content, f"{title}.pdf")
+    response = download(content, title + ".pdf")
     response.mimetype = "application/pdf"
     return response
 

@@ -5,14 +5,17 @@ An upload is a clerk's files with all edits so far; its ``version`` serves for o
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 
 from flask import redirect, render_template, request, url_for
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response
 
-from generator.core.language import N_, _, pgettext, translate_message
+from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
+from generator.core.language.translate import desk_term
 from generator.desk.pages.views.row_choices import answer_titles
 from generator.desk.stores.uploads import EditConflictError, TableHints, Upload
 from generator.desk.web.app_context import AppContext
@@ -89,8 +92,8 @@ def _shown_collisions(context: AppContext, upload: Upload, changed: Upload) -> l
     return [
         replace(
             conflict,
-            now=HIDDEN if is_personal(conflict.now) else conflict.now,
-            ours=HIDDEN if is_personal(conflict.ours) else conflict.ours,
+            now=translate_message(HIDDEN) if is_personal(conflict.now) else conflict.now,
+            ours=translate_message(HIDDEN) if is_personal(conflict.ours) else conflict.ours,
         )
         for conflict in collisions(upload, changed)
     ]
@@ -134,11 +137,9 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
         (_("This row is"), _row_texts(now), _row_texts(ours)),
         (_("Figure to compare"), _figure_texts(now), _figure_texts(ours)),
         (_("This entry belongs to"), _link_texts(now), _link_texts(ours)),
-        ("", _typed_fields(now), _typed_fields(ours)),
     ):
-        for name in sorted({*old, *new}):
-            if old.get(name) != new.get(name):
-                yield EditConflict(f"{title} {name}".strip(), old.get(name, ""), new.get(name, ""))
+        yield from _differences(old, new, partial(_answer_title, title))
+    yield from _differences(_typed_fields(now), _typed_fields(ours), _field_title)
     for name in sorted({*now.form, *ours.form}):
         if now.form.get(name, "") != ours.form.get(name, ""):
             yield EditConflict(
@@ -146,6 +147,30 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
                 now.form.get(name, ""),
                 ours.form.get(name, ""),
             )
+
+
+def _differences(
+    now: Mapping[str, str], ours: Mapping[str, str], title_of: Callable[[str], str]
+) -> Iterator[EditConflict]:
+    for name in sorted({*now, *ours}):
+        if now.get(name) != ours.get(name):
+            # Most answers are a column or a choice.
+            yield EditConflict(
+                title_of(name), translate_term(now.get(name, "")), translate_term(ours.get(name, ""))
+            )
+
+
+def _answer_title(question: str, name: str) -> str:
+    return join_texts(" ", (question, *map(translate_term, name.split(" "))))
+
+
+def _field_title(name: str) -> str:
+    """Return the title of a form's field. In a list, its ``name`` has the list, an index and the column."""
+    match = re.fullmatch(r"(.+)\.([0-9]+)\.(.+)", name)
+    if match is None:
+        return desk_term(name)
+    row = _("{list}, row {number}").format(list=translate_term(match[1]), number=int(match[2]) + 1)
+    return join_texts(" ", (row, desk_term(match[3])))
 
 
 def _row_texts(upload: Upload) -> dict[str, str]:

@@ -14,6 +14,7 @@ from flask import Blueprint, Response, redirect, render_template, request, url_f
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.core.config.county_language import in_county_language
 from generator.core.language import _
 from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.accounts.rights import Action
@@ -341,8 +342,9 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
             table = read_csv(sheet, display_path, TableReader(location.item.schema))[0]
             lines = read_party_lines(named.ours, location.period.start.year) or ()
             sheet = with_party_columns(sheet, table, lines)
-        files.append((f"{location.title}.csv", sheet))
-        sheets[f"{location.title}.csv", location.title] = hints
+        title = in_county_language(context.root, location.title)
+        files.append((f"{title}.csv", sheet))
+        sheets[f"{title}.csv", title] = hints
     if not files:
         raise BadFormError(
             _(

@@ -13,7 +13,7 @@ from generator.core.values.table import Table
 from generator.desk.submissions.submission_contents import SubmittedVersions
 from generator.read.registers.party_file import NOBODY, Parties, entry_keys, fit_lines, read_party_lines
 from generator.read.village_receipts import receipts_of
-from generator.render.parts.html_tables import TableLayout, format_cell, heading
+from generator.render.parts.html_tables import TableLayout, format_cell, heading, unfilled_columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,9 +33,11 @@ class RowCard:
 
 def row_cards(table: Table) -> tuple[RowCard, ...]:
     """Return every row of a table, with its cells written as on the public page."""
-    if not len(table):
-        return ()
     schema = table.schema
+    hidden = {*unfilled_columns(table), *table.silent_columns}
+    # A document may have all of its facts in its lists.
+    if not len(table) or all(field.name in hidden for field in schema.fields):
+        return ()
     receipts = receipts_of(table)
     lead, *fields = TableLayout.of_filled(table).fields
     keys = [

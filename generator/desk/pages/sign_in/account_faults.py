@@ -19,13 +19,13 @@ class AccountFault(Enum):
 
     NO_PLACE = (
         N_("Place is gone"),
-        N_("This account's place is no longer on the county's list. Press “停用” and send a new invitation."),
+        N_("This account's place is no longer on the county's list. Press “Disable” and send a new invitation."),
     )
     CLOSED_VILLAGE = (
         N_("Village closed"),
         N_(
             "This account covers only a village that has closed. Send a new invitation for its successor; "
-            "once the old books are done, press “停用”."
+            "once the old books are done, press “Disable”."
         ),
     )
     NO_KEY = (

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from generator.core.language import N_, _, translate_message
 from generator.core.values.item import Field
+from generator.core.values.names import names_in
 from generator.core.values.receipt import receipts_in
 from generator.importer.import_results import ImportedTable
 from generator.read.formats.cells.grid import Cell, Grid, Kind, cell_name, column_name, parse_cell_name
@@ -101,13 +102,17 @@ def view_sheet(
     wanted: Viewport,
     hides: Callable[[str], bool],
     recalculated: Grid | None = None,
+    language: str = "",
 ) -> SheetView:
-    """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``."""
+    """Return the view of the uploaded ``grid`` with the clerk's edits, and its formulas ``recalculated``.
+
+    A choice goes into the clerk's sheet, so it is offered in the county's ``language``.
+    """
     uploaded = grid
     grid = recalculated or grid
     height, width = _extent(grid)
     by_cell, by_row = _by_place(findings)
-    choices = _enum_values(imported_tables)
+    choices = _enum_values(imported_tables, language)
     records = {r.row for table in imported_tables for r in table.draft.records if r.sheet == grid.name}
     sheet_cells = _SheetCells(
         grid=grid,
@@ -178,13 +183,13 @@ class _SheetCells:
         )
         raw = _text(cell)
         is_hidden = bool(raw.strip()) and (is_personal or self.hides(raw))
-        before = HIDDEN if is_hidden else raw
+        before = translate_message(HIDDEN) if is_hidden else raw
         text = before
         typed = "" if is_hidden else _editable_text(cell)
         was = None
         if name in self.edits:
             is_hidden = is_personal or self.hides(self.edits[name])
-            text = HIDDEN if is_hidden and self.edits[name] else self.edits[name]
+            text = translate_message(HIDDEN) if is_hidden and self.edits[name] else self.edits[name]
             typed = "" if is_hidden else self.edits[name]
             was = before
         state = _worst_severity(cell_findings)
@@ -246,10 +251,11 @@ def _personal_columns(findings: Sequence[CellFinding]) -> set[int]:
     return {position[1] for position in positions if position is not None}
 
 
-def _enum_values(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
+def _enum_values(tables: Sequence[ImportedTable], language: str) -> dict[int, tuple[str, ...]]:
     """Return the values of each enum column, by its index in the sheet."""
     choices: dict[int, tuple[str, ...]] = {}
     for table in tables:
+        names = names_in(language, table.draft.item.schema)
         for column in table.draft.item.schema.fields:
             for block in table.draft.columns:
                 if column.name in block and (words := allowed_words(column)):
@@ -258,7 +264,8 @@ def _enum_values(tables: Sequence[ImportedTable]) -> dict[int, tuple[str, ...]]:
                         (one.cells[column.name] for one in table.draft.records) if column.names_books else ()
                     )
                     named = (name for name in own if name not in ("", column.default))
-                    choices[block[column.name]] = tuple(dict.fromkeys((*words, *named)))
+                    offered = (names.cell(column.name, word) for word in (*words, *named))
+                    choices[block[column.name]] = tuple(dict.fromkeys(offered))
     return choices
 
 

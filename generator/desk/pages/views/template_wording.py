@@ -14,6 +14,7 @@ from jinja2.runtime import Context
 from markupsafe import Markup
 
 from generator.core.config.county_language import county_language
+from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import (
     LazyText,
     current_language,
@@ -25,11 +26,16 @@ from generator.core.language.translate import (
     translate_counted,
     translate_message,
     translate_term,
+    user_language,
 )
 from generator.core.system.template_messages import EnglishMessages
 from generator.core.values.fixed_reasons import worded_reason
+from generator.core.values.names import names_in
 from generator.core.values.period import month_name
+from generator.desk.pages.views.choices import worded_cell
 from generator.desk.web.app_context import current_context
+from generator.importer.links.link_choices import link_word
+from generator.read.grids.cell_findings import HIDDEN
 from generator.render.parts.roles import role_text
 
 # HTML that ends inside the value of a form's field.
@@ -53,8 +59,13 @@ def add_wording(environment: Environment) -> None:
         printed=_printed,
         join=_join,
         stored=_stored,
-        labelled=_labelled,
+        named=_named,
+        cell=worded_cell,
+        original=_original_cell,
+        note=translatable_note,
+        link_word=link_word,
     )
+    environment.globals["option"] = _option
     environment.globals["as_county_stores"] = _as_county_stores
 
 
@@ -73,21 +84,46 @@ def _spaced(chinese: str, translation: str) -> str:
 
 def _printed(value: object) -> object:
     """Translate a lazy message that other text may follow without a separator."""
-    return _spaced(value, for_user(value)) if isinstance(value, LazyText) else value
+    return _spaced(value, for_user(value)) if isinstance(value, LazyText) else _worded(value)
 
 
 def _worded(value: object) -> object:
-    return for_user(value) if isinstance(value, LazyText) else value
+    if isinstance(value, LazyText):
+        return for_user(value)
+    language = user_language()
+    # Markup and the values of fields are subclasses of str, and are never taken for the name of a place.
+    if language is not None and type(value) is str:
+        return language.places.get(value, value)
+    return value
 
 
-def _labelled(term: str) -> Markup:
-    """Return the attribute with which an option shows a term's translation, but still sends the term."""
-    label = for_user(translate_term(term))
-    return Markup() if label == term else Markup(' label="{}"').format(label)
+def _option(word: str, is_selected: bool = False, title: str = "") -> Markup:
+    """Return an option that sends ``word``, and shows its translation or else ``title``."""
+    text = for_user(title or translate_term(word))
+    selected = Markup(" selected") if is_selected else ""
+    value = "" if text == word else Markup(' value="{}"').format(word)
+    return Markup("<option{}{}>{}</option>").format(selected, value, text)
+
+
+def _original_cell(text: str) -> str:
+    """Return a cell of a stored original. Its placeholder for personal data is a message."""
+    return translate_message(HIDDEN) if text == HIDDEN else text
+
+
+def _named(word: str) -> str:
+    """Return a choice that a browser will put into a text field, as the county writes it."""
+    return names_in(current_context().counties.last().config.settings.language).choice(word)
+
+
+class _FieldValue(str):
+    """The value of a form's field, which is printed as it is."""
+
+    __slots__ = ()
 
 
 def _stored(value: object) -> object:
-    return str(value) if isinstance(value, LazyText) else value
+    is_text = type(value) is str or isinstance(value, LazyText)
+    return _FieldValue(value) if is_text else value
 
 
 @pass_context

@@ -24,6 +24,7 @@ from generator.audit.flags.lot_seed import lot_seed
 from generator.audit.pages.worklist import Question, Worklist
 from generator.audit.pages.worklist_addresses import Selection
 from generator.audit.pages.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
+from generator.core.config.county_language import county_language
 from generator.core.language import _, use_language
 from generator.core.language.translate import user_language
 from generator.core.values.flag import Flag, short_digest
@@ -355,7 +356,9 @@ def note_step(context: AppContext, village: Village, flag: Flag | str, kind: Ste
     text = " ".join(request.form.get("text", "").split())
     if len(text) > _LONGEST:
         raise BadFormError(_("That is too long: at most {limit} characters.").format(limit=_LONGEST))
-    by = context.role_in(request.form) or (_("village") if kind is StepKind.ANSWER else _("auditor"))
+    with county_language(context.root):
+        usual_role = _("village") if kind is StepKind.ANSWER else _("auditor")
+    by = context.role_in(request.form) or usual_role
     line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
     step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
     files = answer_files(context, village)

@@ -187,8 +187,8 @@ class _Ledger:
         sides = ledger_sides(self._table.draft.item.schema)
         assert sides is not None
         # A column's total includes loans, so it is not called income or expense.
-        income = self._side("＋", _("Money in"), sides[0], sums.income, sums.incomes)
-        expense = self._side("－", _("Money out"), sides[1], sums.expense, sums.expenses)
+        income = self._side(_("+"), _("Money in"), sides[0], sums.income, sums.incomes)
+        expense = self._side(_("−"), _("Money out"), sides[1], sums.expense, sums.expenses)
         received = income.hers.amount if income.hers else sums.income
         paid = expense.hers.amount if expense.hers else sums.expense
         # An opening that was worked out from the sheet's balances cannot prove one of them.
@@ -199,7 +199,7 @@ class _Ledger:
             income,
             expense,
             ComparedLine(
-                "＝",
+                _("="),
                 _("This month's balance"),
                 closing,
                 SourcedFigure(sums.result, _("from the three above")),

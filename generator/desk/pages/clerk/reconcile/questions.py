@@ -9,6 +9,7 @@ from enum import StrEnum
 from itertools import accumulate
 
 from generator.check.arithmetic.own_words import category_column
+from generator.core.language import translate_message
 from generator.desk.pages.views.proof_view import SumsView, proof_of
 from generator.desk.pages.views.row_choices import choices_made, row_of
 from generator.desk.pages.views.upload_view import (
@@ -222,7 +223,7 @@ def _about_links(
         is_open = offer.is_accepted is None and _place(record) in largest
         if is_open and (record.file, record.sheet) == (tab.file, tab.sheet):
             summary = record.cells[table.draft.item.schema.name_of("lead") or ""]
-            entry = _entry(table, record, HIDDEN if hides(summary) else summary)
+            entry = _entry(table, record, translate_message(HIDDEN) if hides(summary) else summary)
             key = offer.key_of(offer.choice)
             yield key, SheetQuestion(QuestionTopic.LINK, tab, record.row + 1, entry=entry, link=offer)
 

@@ -217,7 +217,15 @@ def _grid_values(
         if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
     }
     view = view_sheet(
-        without_cells(tab.grid, withheld), edits, tab.findings, tables, reasons, viewport, hides, recalculated
+        without_cells(tab.grid, withheld),
+        edits,
+        tab.findings,
+        tables,
+        reasons,
+        viewport,
+        hides,
+        recalculated,
+        imported.snapshot.config.settings.language,
     )
     marks = marks_of(imported.report, tab, tables, view, withheld)
     is_sorting = question is not None and question.topic is QuestionTopic.CATEGORY and not picked

@@ -16,7 +16,7 @@ from generator.core.values.village import Village
 from generator.desk.pages.clerk.edit_conflicts import Form, apply_edit
 from generator.desk.pages.clerk.rows.contact_routes import contacts_file
 from generator.desk.pages.clerk.rows.row_form import current_period, new_row, row_page, row_title, typed_row
-from generator.desk.pages.views.choices import table_items, village_choices
+from generator.desk.pages.views.choices import table_items, village_choices, worded_cell
 from generator.desk.stores.county_cache import CountySnapshot
 from generator.desk.stores.row_drafts import TablesSoFar, row_draft, stored
 from generator.desk.stores.uploads import Upload
@@ -88,7 +88,9 @@ def choose(village: str, item: str) -> str:
 
 def _status(item: DisclosureItem, row: Mapping[str, str]) -> str:
     names = status_columns(item)
-    return pgettext("clauses", ", ").join(cell for name, cell in row.items() if cell and name in names)
+    return pgettext("clauses", ", ").join(
+        worded_cell(cell, item, name) for name, cell in row.items() if cell and name in names
+    )
 
 
 def _requested_row(context: AppContext, village: str, item: str) -> RowDraft:

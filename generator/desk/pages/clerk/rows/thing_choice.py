@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from generator.check.books.things import things_of
 from generator.check.books.village_books import Books
 from generator.compare.changes.rows.row_updates import is_kept_by_row
-from generator.core.language import _, join_texts
+from generator.core.language import _, join_texts, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.spoken_references import is_sayable
 from generator.core.values.village import Village
@@ -21,6 +21,7 @@ from generator.desk.stores.row_drafts import TablesSoFar
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import text_field
 from generator.importer.links.link_choices import link_word
+from generator.subjects.finance.citations import Ref
 
 _NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）)")
 
@@ -77,8 +78,8 @@ def thing_choice(
             elif name and name in words and citation[1:-1] not in words:
                 named.append(name)
         if choices:
-            groups.append(ChoiceGroup(other.title, tuple(choices)))
-    part = next((one.title for one in item.parts.values() if one.name_of("link")), "")
+            groups.append(ChoiceGroup(translate_term(other.title), tuple(choices)))
+    part = next((translate_term(one.title) for one in item.parts.values() if one.name_of("link")), "")
     return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named), part) if groups else None
 
 
@@ -91,15 +92,15 @@ def choices_by_role(
     snapshot = context.snapshot()
     package = context.package_of(village)
     books = Books(package, snapshot.config, context.day(snapshot))
-    things = {str(thing.ref): f"{thing.ref} {thing.name}" for thing in things_of(books).all}
+    things = {str(thing.ref): _link_title(thing.ref, thing.name) for thing in things_of(books).all}
     # Also those that still wait for approval.
     tables = TablesSoFar(context.office, snapshot.config)
     for other in filter(is_kept_by_row, table_items(snapshot)):
         if (rule := other.things) is None or not rule.cited:
             continue
         for _draft, row in tables.rows(village, other):
-            ref = f"{rule.cited} {row[rule.key]}"
-            things.setdefault(ref, f"{ref} {row.get(other.schema.name_of('lead') or '', '')}")
+            ref = Ref(rule.cited, row[rule.key])
+            things.setdefault(str(ref), _link_title(ref, row.get(other.schema.name_of("lead") or "", "")))
     changeable = dict.fromkeys(
         one.item.name for one in package.resources if one.item.schema.name_of("changes")
     )
@@ -112,6 +113,10 @@ def choices_by_role(
     }
     records.pop(f"{item.name}/{stem}", None)
     return {"link": things, "changes": records}
+
+
+def _link_title(ref: Ref, name: str) -> str:
+    return join_texts(" ", (link_word(ref.word), ref.key, name))
 
 
 def with_link(item: DisclosureItem, fields: Mapping[str, str], form: Mapping[str, str]) -> dict[str, str]:
