@@ -203,7 +203,7 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
     yield from (item.entitlement.title,) if item.entitlement is not None else ()
     yield from _of_schema(item.schema)
     for name, part_schema in item.parts.items():
-        yield part_schema.title or name
+        yield from (name, part_schema.title)
         yield from _of_schema(part_schema)
     for options in item.written_checks.values():
         bases = (rule.get("basis") for rule in written_rules(options))

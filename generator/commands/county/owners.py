@@ -11,6 +11,7 @@ from generator.commands.common_options import output_option, root_option, write_
 from generator.commands.terminal import warn
 from generator.core.config.code_owners import FORMS, code_owners
 from generator.core.config.county_config import load_config
+from generator.core.config.county_language import county_language
 from generator.core.config.engine_version import LOCK
 from generator.core.config.people import load_staff
 from generator.core.language import N_, _
@@ -37,7 +38,10 @@ def owners(form: str | None, root: Path, output: Path | None) -> None:
     if form is None:
         hosts = read_lock(root).hosts if (root / LOCK).is_file() else ()
         form = hosts[0] if len(hosts) == 1 else "github"
-    write_report(code_owners(people, content, form, titles), output)
+    # The file is committed, so its comments follow the county.
+    with county_language(root):
+        text = code_owners(people, content, form, titles)
+    write_report(text, output)
     listed = {scope for person in (*people.editors, *people.reviewers) for scope in person.places}
     unknown = sorted(listed - {".", *titles})
     if unknown:

@@ -25,12 +25,12 @@ def english_fact(placeholder: str, text: str) -> str:
     name = _english_name(placeholder, text)
     if name is not None:
         return name
-    words = re.split("[、，,]", text)
+    words = re.split("[、，,] ?", text)
     names = [_english_name(placeholder, word) for word in words]
     if None in names:
         return text
     # A plain comma separates the headings of a CSV file, which the reader may copy.
-    separator = "," if "," in text else ", "
+    separator = "," if re.search(",[^ ]", text) else ", "
     return separator.join(map(str, names))
 
 

@@ -46,7 +46,7 @@ from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
 from generator.read.documents.document_yaml import named_field
 from generator.read.formats.decode_text import NAMES
-from generator.read.grids.cell_findings import CellFinding, without_answered
+from generator.read.grids.cell_findings import HIDDEN, CellFinding, without_answered
 
 _MAX_ROWS_LISTED = 10
 _FORMS = {"picture": N_("picture"), **NAMES}
@@ -101,7 +101,9 @@ def _report_values(report: ImportReport, language: str) -> dict[str, object]:
 
 def _named_rows(imported: ImportedTable, language: str) -> list[dict[str, str]]:
     names = names_in(language, imported.draft.item.schema)
-    return [names.record(row) for row in imported.rows()]
+    hidden = {HIDDEN: translate_message(HIDDEN)}
+    rows = ({name: hidden.get(text, text) for name, text in row.items()} for row in imported.rows())
+    return [names.record(row) for row in rows]
 
 
 def _finding_json(file: str, finding: CellFinding, language: str) -> dict[str, object]:
@@ -248,12 +250,17 @@ def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
         yield "  " + _("Note on {where}: {message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
+def _readers_cell(finding: CellFinding) -> str:
+    """Return a finding's cell. In a document that is a field, which is named in the reader's language."""
+    return named_field(finding.cell, names_in(readers_language()))
+
+
 def _with_cell(finding: CellFinding) -> Finding:
     """Return a finding with its cell in the clerk's sheet, or its line in a text file."""
-    cell = finding.cell
+    cell = _readers_cell(finding)
     if cell.isdigit():
         cell = _("row {line}").format(line=cell)
-    elif cell.isalpha():
+    elif cell.isalpha() and cell == finding.cell:
         cell = _("column {column}").format(column=cell)
     return _with_label(finding, cell, line=None)
 
@@ -261,13 +268,10 @@ def _with_cell(finding: CellFinding) -> Finding:
 def report_findings(report: ImportReport) -> list[Finding]:
     """Return the findings of an import, each in the clerk's file, for the formats of ``check``."""
     findings = report.in_own_cells(report.all_findings())
-    return [_with_label(finding, finding.cell, file=file) for file, finding in findings]
+    return [_with_label(finding, _readers_cell(finding), file=file) for file, finding in findings]
 
 
 def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
-    if cell and cell == finding.cell:
-        # In a document, the cell is the name of a field.
-        cell = named_field(cell, names_in(readers_language()))
     label = finding.sheet + " " + cell if finding.sheet or cell else ""
     return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
 

@@ -14,7 +14,6 @@ from generator.core.language import N_, _, pgettext, translate_message, translat
 from generator.core.values.item import CADENCES, DisclosureItem, TableSchema
 from generator.core.values.site import File, Page
 from generator.render.downloads.data_package import item_descriptor
-from generator.render.parts.page_language import page_names
 from generator.render.portal.guide_page import guide_url
 from generator.render.portal.required_disclosures_page import codes_link
 from generator.render.portal.shown_columns import shown_aliases, shown_example, shown_name
@@ -220,15 +219,9 @@ def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
         columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
     keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
     sources = [statutes.articles[key].citation for key in keys] or [rule.get("basis", "")]
-    column_names = _(", ").join(map(_column_title, columns))
+    column_names = _(", ").join(map(translate_term, columns))
     basis = _(", ").join(dict.fromkeys(translate_term(source) for source in sources if source))
     return _("{columns} ({basis})").format(columns=column_names, basis=basis) if basis else column_names
-
-
-def _column_title(name: str) -> str:
-    """Return the translation of a column's name; of a document's list, which has none, its English name."""
-    title = translate_term(name)
-    return page_names().choice(name) if title == name else title
 
 
 def cited_by(item: DisclosureItem, name: str) -> tuple[str, ...]:
