@@ -670,7 +670,9 @@ class SubmissionService:
         """Add a step to a village's private file of questions and answers; raises FlagLogError."""
         # No commit of the records belongs to it, so one that was cut short is finished.
         with self._locked(is_atomic=False):
-            files = {log: with_step(log.read_bytes() if log.is_file() else b"", step)}
+            config = self._record_roots.open()
+            stored = log.read_bytes() if log.is_file() else b""
+            files = {log: with_step(stored, step.as_stored(config.root), config.settings.language)}
             files |= {log.parent / FLAG_FILES / name: content for name, content in (attached or {}).items()}
             author = desk_author(self._record_roots.root, moment)
             write_directly(self._record_roots, files, _("Note a step of a question"), author)

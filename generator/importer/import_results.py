@@ -60,7 +60,7 @@ class ImportedTable:
     words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
     retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
     reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
-    edited: bytes | None = None  # the existing file with the rows of ``target``, set by ``edit_files``
+    edited: bytes | None = None  # the file with the rows of ``target``, set by ``edit_files``
     # The old and new amount of each stated closing balance that ``edited`` replaces, and no sheet gave.
     replaced_closings: tuple[tuple[Decimal, Decimal], ...] = ()
     later: tuple[LaterChange, ...] = ()  # what it changes in other tables, set by ``follow_corrections``

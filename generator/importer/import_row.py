@@ -143,7 +143,7 @@ def import_row(
     check_tables(
         report, county, config, as_of, lambda text: bool(detect(text, offices=offices)), read_package
     )
-    edit_files(report, are_own_files=True)
+    edit_files(report, config.settings.language, are_own_files=True)
     follow_corrections(report, read_package, config, as_of, replaces=True)
     table.findings = list(_of_row(table.findings, index + 2))
     if meanwhile:

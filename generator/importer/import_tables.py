@@ -97,7 +97,7 @@ def import_tables(
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
     for table in report.placed:
         ask_for_passbook(table, parsed.left_behind.get(table.file, ()))
-    edit_files(report, are_own_files=options.has_own_files)
+    edit_files(report, config.settings.language, are_own_files=options.has_own_files)
     hold_refused_sheets(report, options)
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)
     hold_refused_sheets(report, options)  # the step above may have held back more tables

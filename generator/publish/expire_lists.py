@@ -79,7 +79,7 @@ def write_commitment(
     path = (
         config.settings.content / village.folder / resource.item.name / f"{resource.stem}{COMMITMENT_SUFFIX}"
     )
-    write_atomic(path, commitment_text(commitment, config.settings.language).encode())
+    write_atomic(path, commitment_text(commitment, config.settings.language, resource.item.schema).encode())
     return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
 

@@ -7,13 +7,15 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource
-from generator.read.editing.edit_table import has_only_entries
+from generator.read.editing.edit_table import has_only_entries, language_of_table
+from generator.read.editing.new_table import new_table
+from generator.read.editing.next_version import EditError
 from generator.read.folders.find_files import list_files, walk_county
 from generator.read.folders.source_file import SourceFile
 from generator.read.folders.stored_files import format_of
 from generator.read.package_reader import PackageReader
-from generator.read.registers.english_register import in_english, is_english
 from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.table_reader import TableReader
 
@@ -50,19 +52,28 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
         for file in files:
             before = file.read()
             schema = schemas.get(file.display_path)
-            if schema is not None and isinstance(before, bytes):
-                after = canonical_csv(before, schema, file.display_path, file.mappings)
-                if file is listing.publications and is_english(before):
-                    after = in_english(after, config.catalogue)
-                # Rewriting drops the total row, which may be the only proof that another row is an entry and
-                # not a total. Skip the file if a row would become ambiguous.
-                if after != before and not any(
-                    one.code == "row-doubt"
-                    for one in read_csv(after, file.display_path, TableReader(schema))[1]
-                ):
-                    table_reader = TableReader(schema, mappings=file.mappings)
-                    is_lossless = has_only_entries(before, file.display_path, table_reader)
-                    yield FixedFile(file, before, after, removes_text=not is_lossless)
+            if schema is not None and isinstance(before, bytes) and (fixed := _fixed(file, before, schema)):
+                yield fixed
+
+
+def _fixed(file: SourceFile, before: bytes, schema: TableSchema) -> FixedFile | None:
+    """Return a file's canonical form in the language of its headings; None if it stays as it is."""
+    path = file.display_path
+    canonical = canonical_csv(before, schema, path, file.mappings)
+    if canonical == before:
+        return None
+    reader = TableReader(schema, mappings=file.mappings)
+    language = language_of_table(before, path, reader) or ""
+    try:
+        after = new_table(canonical, language, path, TableReader(schema))
+    except EditError:
+        return None
+    # Rewriting drops the total row, which may be the only proof that another row is an entry and not a total.
+    # Skip the file if a row would become ambiguous.
+    findings = read_csv(after, path, TableReader(schema))[1]
+    if after == before or any(finding.code == "row-doubt" for finding in findings):
+        return None
+    return FixedFile(file, before, after, removes_text=not has_only_entries(before, path, reader))
 
 
 def _can_be_rewritten(resource: Resource) -> bool:

@@ -17,7 +17,6 @@ from generator.core.system.verbose import log_step
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
-from generator.core.values.list_commitment import ListCommitment
 from generator.core.values.mapped_item import mapped_item
 from generator.core.values.period import Period, read_stem
 from generator.core.values.publication_log import NAME as LOG
@@ -44,7 +43,7 @@ from generator.read.folders.source_file import SourceFile
 from generator.read.folders.stored_files import PARTIES_SUFFIX, format_of, precedence, record_key
 from generator.read.formats.decode_text import GB18030, decode
 from generator.read.formats.yaml_table import yaml_table
-from generator.read.registers.commitment_file import read_commitment, read_salt
+from generator.read.registers.commitment_file import read_commitment, read_salt, with_schema_names
 from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
@@ -367,20 +366,17 @@ class PackageReader:
         commitment = read_commitment(content, file.display_path, file.parse_yaml)
         if isinstance(commitment, Finding):
             return commitment
-        return (
-            replace(resource, commitment=commitment)
-            if resource
-            else self._expired_list(village, file, content, commitment)
-        )
+        listed = resource or self._expired_list(village, file, content)
+        if isinstance(listed, Finding):
+            return listed
+        return replace(listed, commitment=with_schema_names(commitment, listed.item.schema))
 
-    def _expired_list(
-        self, village: Village, file: SourceFile, content: bytes, commitment: ListCommitment
-    ) -> Resource | Finding:
+    def _expired_list(self, village: Village, file: SourceFile, content: bytes) -> Resource | Finding:
         found = self._empty_resource(village, file, "csv")
         if isinstance(found, Finding):
             return found
         digest = hashlib.sha256(content).hexdigest()
-        return replace(found, sha256=digest, committed=content, commitment=commitment, is_forgotten=True)
+        return replace(found, sha256=digest, committed=content, is_forgotten=True)
 
     def _records(
         self, village: Village, files: Iterable[SourceFile], findings: list[Finding]

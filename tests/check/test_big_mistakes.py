@@ -9,7 +9,7 @@ from random import Random
 import pytest
 
 from generator.core.values.resource import Resource
-from generator.read.formats.csv_text import named_cells
+from generator.read.formats.side_files import named_cells
 from tests.support.importer.habits import SEPTEMBER, UNHEARD, USUAL
 from tests.support.importer.outcomes import put, told
 from tests.support.pages.drawing import SmallCounty

@@ -17,7 +17,7 @@ from generator.desk.submission_service import (
 )
 from generator.importer.staging.table_csv import RowsDiff
 from generator.read.package_reader import PackageReader
-from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import empty_register
 from tests.support.desk.county import (
     CLERK,
     COMMITTEE,

@@ -39,7 +39,7 @@ from generator.core.language import N_, _, translate_message
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.language.translate import lazy_term
 from generator.core.values.finding import SetupError
-from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import empty_register
 
 REQUIREMENTS = "ci/requirements.txt"
 INSTALLER = "ci/installer.txt"

@@ -19,7 +19,7 @@ from generator.core.language import WordedError, _
 from generator.core.values.finding import Finding
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County, walk_county
-from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import empty_register
 
 _VILLAGE = "village.yaml"
 _REGISTER = "publications.csv"

@@ -196,7 +196,8 @@ def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) ->
             continue
         if is_outdated(old, resource) and old.binds(resource.table, salt):
             path = config.settings.content / resource.village.folder / record_name(resource)
-            new = commitment_text(new_commitment(resource, salt), config.settings.language).encode()
+            commitment = new_commitment(resource, salt)
+            new = commitment_text(commitment, config.settings.language, resource.item.schema).encode()
             yield UpgradeStep(config.display_path(path), FileAction.CHANGED, old.written, new)
 
 

@@ -22,11 +22,11 @@ from generator.check.bank_marks.lines import BankError, surplus
 from generator.check.bank_marks.standing_marks import line_name
 from generator.check.books.village_books import Books
 from generator.check.figures import money
+from generator.core.config.county_language import in_county_language
 from generator.core.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator.core.language import N_, _, pgettext, translate_message
 from generator.privacy.detectors.detect_personal_data import detect_row
-from generator.read.formats.csv_text import format_csv
-from generator.read.registers.marks_file import HEADER, Mark, read_marks
+from generator.read.registers.marks_file import Mark, marks_content, read_marks
 
 LONGEST_EXPLANATION = 200
 _FEWEST_LETTERS = 4
@@ -65,13 +65,15 @@ def change_with(books: Books, private: Mapping[str, bytes], today: date) -> Bank
         books, read_bank_files(replace(package, bank_files={**package.bank_files, **private}))
     )
     files: dict[Path, bytes | None] = {folder / name: content for name, content in private.items()}
-    marks = _marks_content(results, package.marks, today)
+    marks = _marks_content(results, package.marks, today, books.config.settings.language)
     if (marks or b"") != package.marks:
         files[books.config.settings.content / books.village.folder / BANK_MARKS] = marks
     return BankChange(files, results, results)
 
 
-def _marks_content(results: Iterable[Reconciliation], before: bytes, today: date) -> bytes | None:
+def _marks_content(
+    results: Iterable[Reconciliation], before: bytes, today: date, language: str
+) -> bytes | None:
     """Return the record of the ``results`` that agree, None if none does; an unchanged mark keeps its day."""
     known = read_marks(before)
     marks = []
@@ -82,7 +84,7 @@ def _marks_content(results: Iterable[Reconciliation], before: bytes, today: date
         digest = result.ledger.digest
         day = known[key].day if key in known and result.ledger.has_digest(known[key].digest) else today
         marks.append(Mark(*key, day, digest, later, len(result.vouched) + len(result.unmatched)))
-    return format_csv([HEADER, *marks]).encode() if marks else None
+    return marks_content(marks, before, language) if marks else None
 
 
 def explain_line(books: Books, explanation: Explanation) -> BankChange:
@@ -111,7 +113,7 @@ def join_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
                 _("The sides differ by {amount} yuan, so they cannot be matched").format(amount=money(amount))
             )
         reference = JOINED.join(names_of(result.entity, lines))
-        return _recorded(books, result, Explanation(reference, _("The same"), by, books.as_of))
+        return _answered(books, result, reference, _("The same"), by)
     raise BankError(translate_message(_UNKNOWN))
 
 
@@ -122,22 +124,22 @@ def part_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
     seen = {line for result in results for line in result.ledger.lines}
     for result in results:
         if names in [(x.answer.reference.partition("-")[0],) for x in result.payees if x.answer]:
-            return _recorded(
-                books,
-                result,
-                Explanation(names[0] + PARTED, pgettext("a confirmation", "Take back"), by, books.as_of),
-            )
+            return _answered(books, result, names[0] + PARTED, pgettext("a confirmation", "Take back"), by)
         for match in (x for x in result.matches if len(x) > 1 and names_of(result.entity, x) == names):
             if any(line.row and line not in seen for line in match):
                 raise BankError(_("This row's month has no statement yet; import it first"))
-            return _recorded(
-                books, result, Explanation(PARTED.join(names), _("Not the same"), by, books.as_of)
-            )
+            return _answered(books, result, PARTED.join(names), _("Not the same"), by)
     raise BankError(translate_message(_UNKNOWN))
 
 
 def _names(references: Iterable[str]) -> tuple[str, ...]:
     return tuple(sorted(" ".join(references).upper().replace(JOINED, " ").split()))
+
+
+def _answered(books: Books, result: Reconciliation, reference: str, answer: str, by: str) -> BankChange:
+    """Return the change that records one of the program's fixed answers, in the county's language."""
+    text = in_county_language(books.config.root, answer)
+    return _recorded(books, result, Explanation(reference, text, by, books.as_of))
 
 
 def _recorded(books: Books, result: Reconciliation, explanation: Explanation) -> BankChange:
@@ -159,7 +161,8 @@ def _recorded(books: Books, result: Reconciliation, explanation: Explanation) ->
             )
         )
     earlier = read_bank_files(books.package).explanations
-    content = explanations_content([*earlier, explanation._replace(text=text, by=by)])
+    explanations = [*earlier, explanation._replace(text=text, by=by)]
+    content = explanations_content(explanations, books.package.bank_files, books.config.settings.language)
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)
     own = [one for one in change.results if (one.entity, one.month) == (result.entity, result.month)]
     return change._replace(concerned=own)

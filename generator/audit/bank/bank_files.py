@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -11,12 +11,16 @@ from typing import NamedTuple
 from generator.check.bank_marks.lines import BankAccount, BankError, MoneyLine, Statement, kind_of
 from generator.core.config.county_config import mask_digits
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.book_kinds import UNNAMED_OWNER
+from generator.core.values.names import names_in
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package
 from generator.privacy.detectors.detect_personal_data import detect_row
 from generator.read.formats.cells.date_parser import read_stored_day
-from generator.read.formats.csv_text import format_csv, named_cells
+from generator.read.formats.side_files import language_of_file, named_cells, side_file
+from generator.read.registers.marks_file import stored_owner
 
 ACCOUNTS = "accounts.csv"
 EXPLANATIONS = "explanations.csv"
@@ -55,7 +59,10 @@ def read_bank_files(package: Package) -> BankFiles:
         try:
             if name == ACCOUNTS:
                 rows = _rows(files[name], _ACCOUNT_HEADER)
-                found.accounts = {int(n): BankAccount(int(n), *rest) for _line, (n, *rest) in rows}
+                found.accounts = {
+                    int(number): BankAccount(int(number), entity or UNNAMED_OWNER, tail, digest)
+                    for _line, (number, entity, tail, digest) in rows
+                }
             elif name == EXPLANATIONS:
                 rows = _rows(files[name], _EXPLANATION_HEADER)
                 found.explanations = [
@@ -87,7 +94,8 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFile
         lines.append(MoneyLine(day, amount, text, party, kind, None, account.number, line, more=more))
     if month.kind != "month" or not balance.is_finite():
         raise ValueError
-    return Statement(account, month, opening, tuple(lines), _OPEN_END in rows[0][1])
+    has_open_end = not {_OPEN_END, names_in(ENGLISH).choice(_OPEN_END)}.isdisjoint(rows[0][1])
+    return Statement(account, month, opening, tuple(lines), has_open_end)
 
 
 def _rows(content: bytes, header: Sequence[str]) -> list[tuple[int, list[str]]]:
@@ -102,24 +110,40 @@ def statement_name(statement: Statement) -> str:
     return f"{statement.month.text}--{statement.account.number}.csv"
 
 
-def statement_content(statement: Statement) -> bytes:
-    """Return a statement's file: the opening, then each line with its balance."""
+def statement_content(statement: Statement, stored: Mapping[str, bytes], county_language: str) -> bytes:
+    """Return a statement's file: the opening, then each line with its balance.
+
+    Like the village's other bank files, it keeps the language that it has among the ``stored`` ones.
+    """
+    language = language_of_file(stored.get(statement_name(statement)), "日期", county_language)
+    names = names_in(language)
     balance = statement.opening
-    rows = [(statement.month.start, "期初", "", _OPEN_END * statement.has_open_end, "", f"{balance:.2f}")]
+    open_end = names.choice(_OPEN_END) if statement.has_open_end else ""
+    rows = [(statement.month.start, names.choice("期初"), "", open_end, "", f"{balance:.2f}")]
     for line in statement.lines:
         balance += line.amount
         rows.append((line.day, line.text, line.party, line.more, f"{line.amount:.2f}", f"{balance:.2f}"))
-    return format_csv([_STATEMENT_HEADER, *rows]).encode()
+    return side_file(_STATEMENT_HEADER, rows, language)
 
 
-def accounts_content(accounts: Iterable[BankAccount]) -> bytes:
+def accounts_content(
+    accounts: Iterable[BankAccount], stored: Mapping[str, bytes], county_language: str
+) -> bytes:
     """Return the file of accounts."""
-    return format_csv([_ACCOUNT_HEADER, *((a.number, a.entity, a.tail, a.digest) for a in accounts)]).encode()
+    language = language_of_file(stored.get(ACCOUNTS), "编号", county_language)
+    rows = (
+        (account.number, stored_owner(account.entity, language), account.tail, account.digest)
+        for account in accounts
+    )
+    return side_file(_ACCOUNT_HEADER, rows, language)
 
 
-def explanations_content(explanations: Iterable[Explanation]) -> bytes:
+def explanations_content(
+    explanations: Iterable[Explanation], stored: Mapping[str, bytes], county_language: str
+) -> bytes:
     """Return the file of explanations."""
-    return format_csv([_EXPLANATION_HEADER, *explanations]).encode()
+    language = language_of_file(stored.get(EXPLANATIONS), "编号", county_language)
+    return side_file(_EXPLANATION_HEADER, explanations, language)
 
 
 def stored_words(text: str, party: str, more: str) -> tuple[str, str, str]:

@@ -15,9 +15,12 @@ from generator.audit.flags.flag_ids import with_ids
 from generator.audit.flags.flagged_rows import without_leaks
 from generator.audit.flags.stored.change_days import ChangeDays
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_language import in_county_language
 from generator.core.language import N_, WordedError, _, join_texts, translate_message
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.english_names import choice_in_english
 from generator.core.values.flag import EDITION, Flag
+from generator.core.values.names import names_in
 from generator.core.values.village import Village
 from generator.privacy.detectors.detect_personal_data import detect_row
 from generator.read.folders.find_files import FLAG_FILES, FLAG_LOG
@@ -26,6 +29,7 @@ from generator.read.formats.cells.date_parser import read_day
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.csv_text import format_csv, headed_rows
 from generator.read.formats.decode_text import decode_or_none
+from generator.read.formats.side_files import known_headings, language_of_file
 from generator.read.registers.receipt_store import ReceiptFolder
 
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
@@ -118,6 +122,10 @@ class Step:
     def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
         """Return a step about a flag that is not raised; a reply holds only while that is so."""
         return cls(name, kind, day, by, text, _GONE if kind in _REPLIES else "")
+
+    def as_stored(self, root: Path) -> Step:
+        """Return the step with the flag's message in the language of the county at ``root``."""
+        return replace(self, matter=in_county_language(root, self.matter)) if self.matter else self
 
 
 class FlagStatus(NamedTuple):
@@ -464,10 +472,11 @@ def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max)
         rows, head = _rows(content, file)
     except FlagLogError as error:
         return FlagLog(problems=(str(error),), is_known=False)
+    headings = known_headings(rows[head], COLUMNS)
     steps: dict[str, list[Step]] = {}
     problems = []
     for line, row in enumerate(rows[head + 1 :], head + 2):
-        cells = dict(zip(rows[head], (_as_typed(cell.strip()) for cell in row), strict=False))
+        cells = dict(zip(headings, (_as_typed(cell.strip()) for cell in row), strict=False))
         if any(cells.values()):
             step = _step(cells, line, is_too_long=any(row[len(rows[head]) :]))
             if isinstance(step, Step):
@@ -489,7 +498,7 @@ def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
     return tuple(replace(step, turn=turn) for turn, step in enumerate(sorted(steps, key=days.__getitem__)))
 
 
-def with_step(content: bytes, step: Step) -> bytes:
+def with_step(content: bytes, step: Step, county_language: str = "") -> bytes:
     """Return a file's bytes (b"" for a new one) with a line added, all else kept; raises FlagLogError."""
     step = replace(step, text=without_unseen(step.text).strip(), by=without_unseen(step.by).strip())
     if not step.text and step.kind in _REPLIES:
@@ -499,22 +508,25 @@ def with_step(content: bytes, step: Step) -> bytes:
             _("This appears to contain personal data, such as an ID, card or phone number; remove it")
         )
     rows, head = _rows(content, FLAG_LOG)
-    rows[head] += [name for name in COLUMNS if name not in rows[head]]
+    names = names_in(language_of_file(content, COLUMNS[0], county_language))
+    present = known_headings(rows[head], COLUMNS)
+    missing = [name for name in COLUMNS if name not in present]
+    rows[head] += names.columns(missing)
     text = " sha256:".join((step.text, *step.files))
-    texts = (step.id, step.kind.value, step.day.isoformat(), step.by, text, step.digest, step.matter)
-    cells = dict(
-        zip(COLUMNS, map(spreadsheet_text, (*texts, step.rule, _OTHERS[step.names_others])), strict=True)
-    )
+    kind = names.choice(step.kind.value)
+    others = names.choice(_OTHERS[step.names_others])
+    texts = (step.id, kind, step.day.isoformat(), step.by, text, step.digest, step.matter, step.rule, others)
+    cells = dict(zip(COLUMNS, map(spreadsheet_text, texts), strict=True))
     padded = (row + [""] * (len(rows[head]) - len(row)) for row in rows)
-    return format_csv([*padded, (cells.get(name, "") for name in rows[head])]).encode("utf-8-sig")
+    return format_csv([*padded, (cells.get(name, "") for name in (*present, *missing))]).encode("utf-8-sig")
 
 
 def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:
     """Return all rows, and which of them is the heading; raises FlagLogError."""
     text = decode_or_none(content)
     if text is not None and not text.strip():
-        return [list(COLUMNS)], 0
-    if found := headed_rows(content, set(_REQUIRED).issubset):
+        return [[]], 0
+    if found := headed_rows(content, lambda row: set(_REQUIRED).issubset(known_headings(row, COLUMNS))):
         return found
     problem = _(
         "{file} cannot be read, so its answers were ignored. "
@@ -532,7 +544,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     name, word, written, by, text, digest, matter, rule, others = (
         cells.get(column, "") for column in COLUMNS
     )
-    kind = _KINDS.get(normalise_label(word))
+    kind = _KINDS.get(normalise_label(word)) or _KINDS.get(choice_in_english(word, StepKind))
     if is_too_long:
         return "内容", _(
             "There are more cells than headings; put quotation marks around any text that contains commas"
@@ -555,4 +567,5 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     text = _FILE.sub("", f" {text}").strip()
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
     step = Step(name, kind, day, by, text, digest, matter, line, files=files)
+    others = choice_in_english(others, _OTHERS.values()) or others
     return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

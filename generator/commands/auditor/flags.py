@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 from collections.abc import Sequence
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from datetime import date
 from itertools import chain
 from pathlib import Path
@@ -35,8 +35,10 @@ from generator.commands.common_options import (
 )
 from generator.commands.terminal import say, warn
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_language import in_county_language
 from generator.core.language import N_, _
 from generator.core.language.report_lines import lines_text, one_line
+from generator.core.language.translate import lazy_messages
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.period import Period
 from generator.publish.builder.config_cache import copied_histories
@@ -104,18 +106,20 @@ def flags(
         else:
             slugs |= named[0]
             below += named[1]
-    found = read_flags(
-        config,
-        county,
-        effective_date(as_of, config.settings.check_as_of),
-        slugs=slugs or None,
-        workers=workers or os.cpu_count() or 1,
-        cache=copied_histories(root),
-    )
+    # A step stores its flag's message in the county's language, which need not be the user's.
+    with lazy_messages() if steps else nullcontext():
+        found = read_flags(
+            config,
+            county,
+            effective_date(as_of, config.settings.check_as_of),
+            slugs=slugs or None,
+            workers=workers or os.cpu_count() or 1,
+            cache=copied_histories(root),
+        )
     report = FlagReport(found, tuple(spans), tuple(below), hides_closed)
     if steps:
         kind, name = steps[0]
-        by = by or (_("village") if kind is StepKind.ANSWER else _("auditor"))
+        by = by or in_county_language(root, _("village") if kind is StepKind.ANSWER else _("auditor"))
         _note(found, Step.on_gone(name.strip().lower(), kind, found.as_of, by, text))
     elif form == "text":
         write_report_parts(report.text(), output)
@@ -177,8 +181,11 @@ def _note(found: CountyFlags, step: Step) -> None:
         )
     if flag:
         step = Step.on(flag, step.kind, step.day, step.by, step.text)
+    stored = path.read_bytes() if path.is_file() else b""
     try:
-        write_atomic(path, with_step(path.read_bytes() if path.is_file() else b"", step))
+        write_atomic(
+            path, with_step(stored, step.as_stored(found.config.root), found.config.settings.language)
+        )
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
     log = read_flag_log(village, found.config, found.as_of)

@@ -26,7 +26,7 @@ from generator.importer.register.edit_register import RegisterStatement, Stateme
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
-from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import empty_register
 
 
 @click.command()

@@ -29,6 +29,8 @@ class AccountKind(Enum):
     UNKNOWN = ""
 
 
+# The owner of a ledger that names none.
+UNNAMED_OWNER = "集体"
 NUMERAL = "[一二三四五六七八九十0-9]{1,3}"
 _DIGITS = str.maketrans("一二三四五六七八九", "123456789")
 # The first match decides: a group may have a cooperative of its own, and a fixed deposit is at a bank.

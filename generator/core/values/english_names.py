@@ -15,7 +15,8 @@ from generator.core.values.item import Field, TableSchema
 
 _FILE = Path(__file__).with_suffix(".tsv")
 # The released names of these choices (Is, Ballots, M, Ha) are unclear. Files may use either name.
-_CLEARER_CHOICES = {"是": "Yes", "张": "Sheets", "米": "Metres", "公顷": "Hectares"}
+# A ledger's "Opening balance" is read as brought forward, so the first balance of a book needs another name.
+_CLEARER_CHOICES = {"是": "Yes", "张": "Sheets", "米": "Metres", "公顷": "Hectares", "期初": "First balance"}
 _WITHOUT_SEPARATORS = str.maketrans("", "", " _-'(),./:")
 
 

@@ -58,6 +58,14 @@ class Names:
         """Return a row that has its ``cells`` by column, with its columns and choices named."""
         return dict(zip(self.columns(cells), self.cells(list(cells), cells.values()), strict=True))
 
+    def stored_cell(self, field: Field, text: str) -> str:
+        """Return a cell for a record, as ``cell`` does.
+
+        A default stays as it is, because its name would be read as a word of the village's own. So does the
+        name of a ledger's owner or account, because that name links the ledger to the earlier ones.
+        """
+        return text if text == field.default or field.names_books else self.cell(field.name, text)
+
 
 class _EnglishNames(Names):
     """The English names. A name that has no English form stays as its schema writes it."""
@@ -68,6 +76,10 @@ class _EnglishNames(Names):
         self._columns = _english_headings(schema) if schema else {}
         self._fields = {field.name: field for field in schema.fields} if schema else {}
         self._choices: dict[str, Mapping[str, str]] = {}
+        if schema and schema.rows.statement:
+            # The reader labels a statement's totals itself.
+            labels = {word: offered_choice(word) for word in schema.rows.kept_totals}
+            self._choices[schema.name_of("lead") or ""] = labels
 
     def column(self, name: str) -> str:
         return self._columns.get(name) or english_name(name)
@@ -120,7 +132,7 @@ def standard_choice(field: Field, cell: str) -> str:
 
     A column that takes any word keeps its cells as they were typed, so use this function to compare them.
     """
-    if not cell or not cell.isascii() or not (field.takes_any_word or field.role == "post"):
+    if not cell or not cell.isascii() or not (field.words or field.role == "post"):
         return cell
     return choice_in_english(cell, _choices_of(field)) or cell
 

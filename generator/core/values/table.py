@@ -196,12 +196,14 @@ class Table:
         return replace(self, values={**self.values, **columns}, texts={**self.texts, **columns})
 
     def standard_column(self, name: str) -> Sequence[Any]:
-        """Return a column as rules and other tables know it: with the standard word for each book's name."""
+        """Return a column as rules and other tables know it: with the standard words for books and posts."""
         cells = self.values[name]
         for column in self.schema.book_fields:
             if column.name == name:
                 words = {cell: column.standard_name(cell) for cell in set(cells)}
                 return [words[cell] for cell in cells]
+        if self.standard_posts and name == self.schema.name_of("post"):
+            return [self.standard_posts.get(cell, cell) for cell in cells]
         return cells
 
     def has_default(self, name: str | None) -> bool:

@@ -317,7 +317,7 @@ class Approval:
                 )
             if path.name == WORDS:
                 old, new, current = repository.read([f"{commit}:{name}" for commit in (base, theirs, tip)])
-                yield name, with_words(current, added_words(old, new))
+                yield name, with_words(current, added_words(old, new), roots.open().settings.language)
                 continue
             if is_mapping:
                 before, now = repository.blobs([f"{base}:{name}", f"{tip}:{name}"])

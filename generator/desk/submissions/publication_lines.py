@@ -28,9 +28,13 @@ from generator.desk.submissions.submission_status import SubmissionRecord
 from generator.importer.staging.register_entry import with_line
 from generator.read.editing.register_file import edited_register
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX, format_of
-from generator.read.registers.commitment_file import commitment_text, read_commitment, read_salt
-from generator.read.registers.english_register import empty_register
-from generator.read.registers.publications_file import kept_register
+from generator.read.registers.commitment_file import (
+    commitment_text,
+    read_commitment,
+    read_salt,
+    with_schema_names,
+)
+from generator.read.registers.publications_file import empty_register, kept_register
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
 
@@ -179,9 +183,12 @@ def commitments_of(
         stored = committed(commitment_path) or b""
         # Other bytes for the same rows would be logged as a correction.
         former = read_commitment(stored, submitted.sheet.path)
+        if not isinstance(former, Finding):
+            former = with_schema_names(former, table.schema)
         is_unchanged = not isinstance(former, Finding) and former == commitment and former.binds(table, salt)
         language = record_roots.open().settings.language
-        files[commitment_path] = stored if is_unchanged else commitment_text(commitment, language).encode()
+        text = commitment_text(commitment, language, table.schema)
+        files[commitment_path] = stored if is_unchanged else text.encode()
     return files
 
 

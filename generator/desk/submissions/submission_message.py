@@ -28,7 +28,7 @@ from generator.core.values.fixed_reasons import FixedReason, reason_stored_as, r
 from generator.core.values.names import names_in
 from generator.core.values.resource import RegisterKind
 from generator.read.formats.csv_text import format_csv
-from generator.read.registers.english_register import canonical_marker, english_marker
+from generator.read.registers.publications_file import canonical_marker, named_marker
 
 TABLE = "表"
 LIST = "名单"
@@ -270,7 +270,7 @@ def _english_register(line: str) -> str:
     """Return a line of the register with its kind and its markers in English."""
     names = names_in(ENGLISH)
     kinds = {kind.value: names.choice(kind) for kind in RegisterKind}
-    return csv_line(list(map(english_marker, _with_kinds(csv_cells(line), kinds))))
+    return csv_line([named_marker(cell, ENGLISH) for cell in _with_kinds(csv_cells(line), kinds)])
 
 
 def _canonical_register(line: str) -> str:

@@ -97,7 +97,7 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
         return change
     saved = load_confirmed(config.root, folder, config.catalogue.versions)
     saved[STATEMENT] = merged(saved.get(STATEMENT, ColumnMapping()), ColumnMapping(new))
-    remembered = {confirmed_path(config.root, folder): confirmed_text(saved).encode()}
+    remembered = {confirmed_path(config.root, folder): confirmed_text(saved, config).encode()}
     return change._replace(files={**change.files, **remembered})
 
 
@@ -166,8 +166,12 @@ def file_export(
     _require_new(statements, on_file, overrides)
     joins_start, joins_end = _require_joined(books, statements, on_file, overrides)
     accounts = {**files.accounts, account.number: account}
-    private = {statement_name(statement): statement_content(statement) for statement in statements}
-    change = change_with(books, {ACCOUNTS: accounts_content(accounts.values()), **private}, today)
+    stored = books.package.bank_files
+    language = books.config.settings.language
+    private = {ACCOUNTS: accounts_content(accounts.values(), stored, language)}
+    for statement in statements:
+        private[statement_name(statement)] = statement_content(statement, stored, language)
+    change = change_with(books, private, today)
     own = [
         result
         for result in change.results

@@ -16,7 +16,7 @@ from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.village import Village
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, SourceLine
-from generator.importer.documents.keep_format import in_format_of
+from generator.importer.documents.keep_format import has_same_fields, in_format_of, new_document
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState, TargetFile, is_outside
@@ -73,7 +73,7 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     asked -= {schema.name_of("votes") for schema in draft.item.parts.values()}
     document = document_text(draft.item, draft.fields, asked)
     table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
-    target, refusals = _target(table, document, config)
+    target, refusals = _target(table, draft.fields, document, config)
     office_phones = public_phone_numbers(draft.village, county.townships, config)
     leaks = list(_leak_findings(draft.item, document, target, office_phones, config, as_of))
     findings = [
@@ -144,28 +144,29 @@ def _line_findings(
 
 
 def _target(
-    table: ParsedTable, document: DocumentText, config: CountyConfig
+    table: ParsedTable, typed: Mapping[str, str], document: DocumentText, config: CountyConfig
 ) -> tuple[TargetFile, list[CellFinding]]:
-    """Return the file of a document, and the reason why an existing one cannot take it, if any."""
+    """Return the file of a document, and the reason why it cannot be written, if any."""
     base = config.settings.content
     path = _path(table, config)
     existing = path.read_bytes() if path.is_file() and not is_outside(path, base) else None
     state = ImportState.NEW if existing is None else ImportState.DIFFERENT
     target = TargetFile(path, config.display_path(path), document.content, state)
-    if existing is None:
-        return target, []
-    fields = fields_of(table.item, document.content)
-    stored_fields = fields_of(table.item, existing, path.name)
-    if stored_fields == fields:
-        target = replace(target, state=ImportState.SAME)
+    language = config.settings.language
+    content = None
     try:
-        if not stored_fields:
-            require_copy_in_git(target, existing)
-        content = in_format_of(target.display_path, existing, table.item, fields)
+        if existing is not None:
+            fields = fields_of(table.item, document.content)
+            stored_fields = fields_of(table.item, existing, path.name)
+            if has_same_fields(table.item, stored_fields, fields):
+                target = replace(target, state=ImportState.SAME)
+            if not stored_fields:
+                require_copy_in_git(target, existing)
+            content = in_format_of(target.display_path, existing, table.item, fields, language)
+        if content is None and (existing is None or format_of(path.name) == "yaml"):
+            content = new_document(target.display_path, table.item, typed, language)
     except EditError as error:
         return target, [CellFinding(error.finding)]
-    if content is None and format_of(path.name) == "yaml":
-        return target, []
     return replace(target, content=content or b""), []
 
 

@@ -8,12 +8,14 @@ from collections.abc import Callable, Iterator, Mapping
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_reader import read_spans
 from generator.core.language import _
-from generator.core.values.item import DisclosureItem
+from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.values.names import language_of_headings, names_in
 from generator.read.documents.document_file import known_values
 from generator.read.documents.document_keys import field_for, main_list
-from generator.read.documents.document_yaml import document_text, fields_of, rows_of
+from generator.read.documents.document_yaml import document_text, fields_of, meant_fields, rows_of
 from generator.read.documents.full_form import full_form
-from generator.read.editing.edit_document import edited_document
+from generator.read.editing.edit_document import edited_document, language_of_document
 from generator.read.editing.next_version import EditError
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.article_numbers import UNNUMBERED, usual_label
@@ -23,11 +25,31 @@ from generator.read.formats.decode_text import decode_or_none, encoded_like
 _Fields = Mapping[str, str]
 # Each replacement is tried by reading the whole file again.
 _MOST_REPLACED = 12
+_FRONT_MATTER = lazy_regex(r"(?s)\s*---\s*\n(.*?)\n---")
 
 
-def in_format_of(name: str, existing: bytes, item: DisclosureItem, fields: _Fields) -> bytes | None:
+def new_document(name: str, item: DisclosureItem, fields: _Fields, language: str) -> bytes:
+    """Return a YAML file in ``language``. Raises EditError unless it reads back as the Chinese one does."""
+    content = document_text(item, fields, language=language).content
+    canonical = document_text(item, fields).content
+    if content != canonical and not has_same_fields(
+        item, fields_of(item, content), fields_of(item, canonical)
+    ):
+        raise EditError(name, _("with English headings and choices, its rows would be read differently"))
+    return content
+
+
+def has_same_fields(item: DisclosureItem, fields: _Fields, others: _Fields) -> bool:
+    """Return whether two versions of a document differ at most in the language of their choices."""
+    return meant_fields(item, fields) == meant_fields(item, others)
+
+
+def in_format_of(
+    name: str, existing: bytes, item: DisclosureItem, fields: _Fields, county_language: str = ""
+) -> bytes | None:
     """Return the file ``name`` so that it reads back as exactly ``fields``; None if its format cannot.
 
+    The file keeps the language of its keys, and one without keys gets them in the county's language.
     Raises EditError if the file would lose a comment or an extra key.
     """
 
@@ -35,14 +57,36 @@ def in_format_of(name: str, existing: bytes, item: DisclosureItem, fields: _Fiel
         return fields_of(item, text.encode(), name)
 
     stored = decode_or_none(existing) or ""
-    for text in _versions(stored, name, item, fields, read):
-        if read(text) == fields:
+    language = _language_of(stored, name, item)
+    for text in _versions(
+        stored, name, item, fields, read, county_language if language is None else language
+    ):
+        if has_same_fields(item, read(text), fields):
             return encoded_like(text, existing)
     return None
 
 
+def _language_of(stored: str, name: str, item: DisclosureItem) -> str | None:
+    """Return the language of a document's keys, front matter or headings; None if it has none."""
+    if format_of(name) == "csv":
+        table = split_table(stored)
+        labels = table[1][table[2]] if table and table[1] else []
+        fields = ((label, field_for(label, item.parts[main_list(item.parts)])) for label in labels)
+        headings = {field.name: label for label, field in fields if field}
+        return language_of_headings(headings) if headings else None
+    if format_of(name) != "yaml":
+        front_matter = _FRONT_MATTER.match(stored)
+        stored = front_matter[1] if front_matter else ""
+    return language_of_document(read_yaml(stored).value, item)
+
+
 def _versions(
-    stored: str, name: str, item: DisclosureItem, fields: _Fields, read: Callable[[str], _Fields]
+    stored: str,
+    name: str,
+    item: DisclosureItem,
+    fields: _Fields,
+    read: Callable[[str], _Fields],
+    language: str,
 ) -> Iterator[str]:
     """Yield the texts that the file may get, beginning with those that change it least."""
     if format_of(name) == "yaml":
@@ -52,11 +96,11 @@ def _versions(
         why = _("its comments, totals or extra columns do not fit the new content")
         raise EditError(name, why, _("Make this change in the file itself"))
     if format_of(name) == "yaml":
-        yield document_text(item, fields).content.decode()
+        yield document_text(item, fields, language=language).content.decode()
     elif format_of(name) == "csv":
-        yield _tally(item, fields)
+        yield _tally(item, fields, language)
     else:
-        yield from _texts(item, fields)
+        yield from _texts(item, fields, language)
 
 
 def _has_other_text(stored: str, name: str, item: DisclosureItem, fields: _Fields) -> bool:
@@ -95,7 +139,7 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
     return text
 
 
-def _texts(item: DisclosureItem, fields: _Fields) -> Iterator[str]:
+def _texts(item: DisclosureItem, fields: _Fields, language: str) -> Iterator[str]:
     """Yield the articles as text below the other fields, and then all of them as front matter."""
     part = main_list(item.parts)
     head = {key: text for key, text in fields.items() if not key.startswith(f"{part}.")}
@@ -106,11 +150,12 @@ def _texts(item: DisclosureItem, fields: _Fields) -> Iterator[str]:
         label = label or (usual_label(int(number)) if number.isdecimal() else "")
         opening = f"{'' if label == UNNUMBERED else label} {f'【{title}】' if title else ''}"
         blocks += [f"## {line}" for line in chapter.splitlines()] + f"{opening}{text}".strip().splitlines()
-    yield "\n\n".join((f"---\n{document_text(item, head).content.decode()}---", *blocks)) + "\n"
-    yield f"---\n{document_text(item, fields).content.decode()}---\n"
+    front_matter = document_text(item, head, language=language).content.decode()
+    yield "\n\n".join((f"---\n{front_matter}---", *blocks)) + "\n"
+    yield f"---\n{document_text(item, fields, language=language).content.decode()}---\n"
 
 
-def _tally(item: DisclosureItem, fields: _Fields) -> str:
+def _tally(item: DisclosureItem, fields: _Fields, language: str) -> str:
     """Return a row for each candidate, with the cells of its round and post in further columns."""
     part = main_list(item.parts)
     rows = rows_of(fields, part)
@@ -121,5 +166,13 @@ def _tally(item: DisclosureItem, fields: _Fields) -> str:
                     if all(row.get(key) == other.get(key) for key in schema.primary_key):
                         row.update(other)
     columns = list(dict.fromkeys(name for row in rows for name in row))
-    head = [(field.name, fields[field.name]) for field in item.schema.fields if field.name in fields]
-    return format_csv([*head, columns, *([row.get(name, "") for name in columns] for row in rows)])
+    head_names = names_in(language, item.schema)
+    head = [
+        (head_names.column(field.name), head_names.stored_cell(field, fields[field.name]))
+        for field in item.schema.fields
+        if field.name in fields
+    ]
+    of_lists = (field for schema in (*item.parts.values(), item.parts[part]) for field in schema.fields)
+    names = names_in(language, TableSchema(tuple({field.name: field for field in of_lists}.values())))
+    body = (names.cells(columns, (row.get(name, "") for name in columns)) for row in rows)
+    return format_csv([*head, names.columns(columns), *body])

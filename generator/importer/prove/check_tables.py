@@ -64,7 +64,10 @@ def check_tables(
         for table, all_findings in zip(group, findings, strict=True):
             cell_findings = [finding for finding in all_findings if not _is_settled_later(finding, table)]
             if not any(one.finding.is_error for one in (*table.findings, *cell_findings)):
-                content, errors = final_content(table.draft, table.target, changes[table.target.display_path])
+                differences = changes[table.target.display_path]
+                content, errors = final_content(
+                    table.draft, table.target, differences, config.settings.language
+                )
                 table.target = replace(table.target, content=content)
                 if errors and table.state != ImportState.SAME:
                     cell_findings.extend(locate_in_sheet(errors, table.draft))

@@ -18,7 +18,7 @@ from generator.importer.register.edit_register import RegisterStatement, Stateme
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import register_path
 from generator.read.package_reader import PackageReader
-from generator.read.registers.english_register import empty_register
+from generator.read.registers.publications_file import empty_register
 
 _USUAL_DAYS = 15  # where no statute sets a minimum
 _SETTLED = ("seal-missing", "seal-stale")

@@ -16,7 +16,8 @@ from generator.core.values.entry_mark import REMARKS, with_mark
 from generator.core.values.finding import Finding
 from generator.core.values.table import Table
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.importer.staging.import_target import TargetFile
+from generator.importer.staging.import_target import ImportState, TargetFile
+from generator.read.editing.new_table import named_table
 from generator.read.grids.schema_roles import ledger_sides
 from generator.read.tables.canonical_rows import canonical_bytes
 from generator.read.tables.csv_file import read_csv
@@ -48,26 +49,39 @@ def can_be_marked(draft: ParsedTable) -> bool:
 
 
 def final_content(
-    draft: ParsedTable, target: TargetFile, changes: DraftDifferences
+    draft: ParsedTable, target: TargetFile, changes: DraftDifferences, language: str
 ) -> tuple[bytes, list[Finding]]:
-    """Return the bytes to store, and the errors that reading them still gives."""
-    reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
+    """Return the canonical table to store, and the errors that reading it still gives.
+
+    A new file is written in the county's ``language``, so it must also be read correctly in that one.
+    """
     emptied = changes.computed | changes.redundant
     marked = set(changes.to_mark)
     while True:
         content = _edited(target.content, draft, emptied, marked)
-        table, findings = read_csv(content, target.display_path, reader)
-        errors = [finding for finding in findings if finding.is_error]
-        misread = _misread_rows(draft, table, errors)
-        if REMARKS in table.texts and not errors:
-            # The import has asked about these rows, or proved them by a total that the file lacks.
-            misread |= {unpaid.row for unpaid in unanswered_rows(table)}
+        errors, misread = _read_back(content, draft, target.display_path)
+        if target.state == ImportState.NEW and not errors and not misread:
+            named = named_table(content, draft.item.schema, language)
+            if named != content:
+                errors, misread = _read_back(named, draft, target.display_path)
         if (errors or misread) and emptied > changes.computed:
             emptied = changes.computed
         elif misread - marked:
             marked |= misread
         else:
             return content, errors
+
+
+def _read_back(content: bytes, draft: ParsedTable, file: str) -> tuple[list[Finding], set[int]]:
+    """Return the errors of a draft's file, and the rows that need a mark."""
+    reader = TableReader(draft.item.schema, hides_values=draft.item.is_private)
+    table, findings = read_csv(content, file, reader)
+    errors = [finding for finding in findings if finding.is_error]
+    misread = _misread_rows(draft, table, errors)
+    if REMARKS in table.texts and not errors:
+        # The import has asked about these rows, or proved them by a total that the file lacks.
+        misread |= {unpaid.row for unpaid in unanswered_rows(table)}
+    return errors, misread
 
 
 def _misread_rows(draft: ParsedTable, stored: Table, errors: Sequence[Finding]) -> set[int]:

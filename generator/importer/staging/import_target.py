@@ -11,7 +11,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.entry_mark import REMARKS, has_mark, without_mark
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.importer.staging.stored_rows import stored_rows, without_unsaid
+from generator.importer.staging.stored_rows import spelt_like, stored_rows, without_unsaid
 from generator.importer.staging.table_csv import (
     NO_DIFFERENCE,
     Row,
@@ -42,7 +42,7 @@ class ImportState(StrEnum):
 class TargetFile:
     """The file of a draft: absolute ``path``, ``display_path`` as findings name it, its new ``content``.
 
-    The content of a table is canonical CSV. ``edit_files`` puts its rows into an existing file.
+    The content of a table is canonical CSV. ``edit_files`` makes the bytes of the file from it.
     A later table whose balances are recomputed already has the bytes of its file.
     """
 
@@ -85,7 +85,8 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     content = csv_content(schema, without_unsaid(draft.rows, schema, written or (), before or ()), header)
     if existing is None:
         return TargetFile(path, display_path, content, ImportState.NEW)
-    changes = difference(draft.item.schema, _unmarked(before or [], draft), draft.rows, draft.item)
+    after = spelt_like(before or [], draft.rows, schema)
+    changes = difference(schema, _unmarked(before or [], draft), after, draft.item)
     state = ImportState.DIFFERENT
     if existing == content or (before is not None and not changes):
         state = ImportState.SAME

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.item import TableSchema
+from generator.core.values.names import standard_choice
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.importer.staging.table_csv import Row, csv_content, header_of, parse_table_rows
@@ -52,6 +53,19 @@ def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) 
         return content if source is None else source.csv_text(header).encode()
     canonical = canonical_csv(content, record.schema, file, mappings_of(record))
     return csv_content(record.schema, rows, header_of(canonical))
+
+
+def spelt_like(models: Sequence[Row], rows: Sequence[Row], schema: TableSchema) -> list[Row]:
+    """Return ``rows`` with each choice in the language in which the rows ``models`` have it."""
+    columns = list(zip(*rows, strict=True))
+    for at, field in enumerate(schema.fields if rows else ()):
+        written = dict.fromkeys(row[at] for row in models)
+        spellings = {standard_choice(field, cell): cell for cell in written}
+        columns[at] = tuple(
+            cell if cell in written else spellings.get(standard_choice(field, cell), cell)
+            for cell in columns[at]
+        )
+    return list(zip(*columns, strict=True))
 
 
 def without_unsaid(

@@ -1,4 +1,4 @@
-"""Puts the rows of each replaced table into its existing file, and holds back a table that does not fit."""
+"""Gives each imported table the bytes of its file, and holds back a table that does not fit."""
 
 from __future__ import annotations
 
@@ -10,6 +10,7 @@ from generator.core.language import _
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.staging.import_target import ImportState, TargetFile
 from generator.read.editing.edit_table import edited_table
+from generator.read.editing.new_table import new_table
 from generator.read.editing.next_version import EditError, NextVersion
 from generator.read.editing.written_closings import written_closings
 from generator.read.folders.stored_files import format_of
@@ -19,25 +20,34 @@ from generator.read.tables.csv_file import saved_table
 from generator.read.tables.table_reader import TableReader
 
 
-def edit_files(report: ImportReport, *, are_own_files: bool) -> None:
-    """Set the ``edited`` bytes of the tables that have a file. Nothing is written yet.
+def edit_files(report: ImportReport, language: str, *, are_own_files: bool) -> None:
+    """Set the ``edited`` bytes of the tables. Nothing is written yet.
 
-    If the sheets ``are_own_files``, the clerk has edited stored entries, and their closing balance follows.
+    An existing file keeps its headings, and a new one is in the county's ``language``. If the sheets
+    ``are_own_files``, the clerk has edited stored entries, and their closing balance follows.
     The desk then asks for consent to the ``replaced_closings``.
     """
     for table in report.placed:
-        if table.state == ImportState.SAME:
-            table.edited = table.target.path.read_bytes()
-        elif table.state == ImportState.REPLACED:
-            try:
-                table.edited = _edited(table, keeps_closing=not are_own_files and not _states_closing(table))
-            except EditError as error:
-                table.hold(error.finding)
-            else:
+        try:
+            if table.state == ImportState.SAME:
+                table.edited = table.target.path.read_bytes()
+            elif table.state == ImportState.NEW:
+                table.edited = _new_file(table, language)
+            elif table.state == ImportState.REPLACED:
+                keeps_closing = not are_own_files and not _states_closing(table)
+                table.edited = _edited(table, language, keeps_closing=keeps_closing)
                 table.replaced_closings = _replaced_closings(table)
+        except EditError as error:
+            table.hold(error.finding)
 
 
-def _edited(table: ImportedTable, *, keeps_closing: bool) -> bytes:
+def _new_file(table: ImportedTable, language: str) -> bytes:
+    item = table.draft.item
+    reader = TableReader(item.schema, hides_values=item.is_private)
+    return new_table(table.target.content, language, table.target.display_path, reader)
+
+
+def _edited(table: ImportedTable, language: str, *, keeps_closing: bool) -> bytes:
     target = table.target
     item = table.draft.item
     stored = target.path.read_bytes()
@@ -46,14 +56,14 @@ def _edited(table: ImportedTable, *, keeps_closing: bool) -> bytes:
     version = NextVersion(header, rows, computed, keeps_closing=keeps_closing, must_be_valid=True)
     reader = TableReader(item.schema, hides_values=item.is_private, mappings=target.mappings)
     try:
-        return edited_table(stored, version, target.display_path, reader)
+        return edited_table(stored, version, target.display_path, reader, language)
     except EditError:
         if saved_table(stored, item.schema, target.display_path, target.mappings) is not None:
             raise
     require_copy_in_git(target, stored)
     if format_of(target.display_path) == "yaml":
-        return edited_table(b"[]\n", version, target.display_path, reader)
-    return target.content
+        return edited_table(b"[]\n", version, target.display_path, reader, language)
+    return _new_file(table, language)
 
 
 def require_copy_in_git(target: TargetFile, stored: bytes) -> None:

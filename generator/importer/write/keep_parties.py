@@ -103,7 +103,8 @@ def keep_parties(
         return
     if not is_named and not path.is_file():
         return
-    lines = read_party_lines(path.read_bytes(), draft.period.start.year) if path.is_file() else []
+    before = path.read_bytes() if path.is_file() else b""
+    lines = read_party_lines(before, draft.period.start.year) if path.is_file() else []
     is_unreadable = lines is None
     lines = lines or []
     keys = entry_keys(read_csv(table.target.content, "", TableReader(draft.item.schema))[0])
@@ -124,11 +125,12 @@ def keep_parties(
 
     former = _by_number(former_lines(lines), old_keys, keys)
     # Rows without names get a line too, so that a later import can tell when equal rows have moved.
-    content = party_content(
+    new_lines = (
         _line(key, named.get(at, NOBODY), stored.last.get(at, NOBODY), former.get(at, NOBODY))
         for at, key in enumerate(keys)
         if key.amount
     )
+    content = party_content(new_lines, before, config.settings.language)
     state = ImportState.DIFFERENT if path.is_file() else ImportState.NEW
     table.parties = TargetFile(path, display_path, content, state)
 

@@ -20,7 +20,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.recognise.last_balances import series_columns
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState
-from generator.importer.staging.stored_rows import stored_rows
+from generator.importer.staging.stored_rows import spelt_like, stored_rows
 from generator.read.folders.stored_files import record_stem, stored_files
 from generator.read.grids.answers import Series
 
@@ -167,7 +167,9 @@ def _read_stored_rows(path: Path, draft: ParsedTable, config: CountyConfig) -> l
     names = [column.name for column in draft.item.schema.fields]
     file = config.display_path(path)
     rows = stored_rows(path.read_bytes(), file, draft.village, config) if path.is_file() else None
-    return [dict(zip(names, row, strict=True)) for row in rows or ()]
+    return [
+        dict(zip(names, row, strict=True)) for row in spelt_like(draft.rows, rows or (), draft.item.schema)
+    ]
 
 
 def _movements(item: DisclosureItem, rows: Sequence[Cells]) -> list[_Transaction]:

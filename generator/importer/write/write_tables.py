@@ -10,8 +10,7 @@ from generator.importer.import_results import EmptyPeriod, ImportedTable, Import
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import register_path, with_line
 from generator.read.editing.register_file import edited_register
-from generator.read.registers.english_register import empty_register
-from generator.read.registers.publications_file import kept_register
+from generator.read.registers.publications_file import empty_register, kept_register
 
 
 def write_tables(report: ImportReport, config: CountyConfig) -> None:

@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator, Sequence
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.values.english_names import english_name
 from generator.core.values.finding import Severity
 from generator.core.values.item import TableSchema
 from generator.privacy.detectors.masking import without_any_name
@@ -14,15 +13,15 @@ from generator.privacy.detectors.person_names import names_person
 from generator.privacy.leaks import LISTED_NAME, Leak
 from generator.read.folders.source_file import read_bytes
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.csv_text import named_cells
 from generator.read.formats.decode_text import searchable_texts
+from generator.read.formats.side_files import named_cells
 from generator.read.registers.publications_file import NOTE, item_by_name
 
 
 def persons_in(content: bytes, schema: TableSchema) -> list[str] | None:
     """Return the cells in a list's column of persons; None if that column cannot be found."""
     person = schema.name_of("person")
-    headings = (person, english_name(person), *schema.field_named(person).aliases) if person else ()
+    headings = (person, *schema.field_named(person).aliases) if person else ()
     for heading in headings:
         if (rows := named_cells(content, [heading])) is not None:
             return [name for _line, (name,) in rows]

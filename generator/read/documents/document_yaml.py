@@ -13,8 +13,8 @@ from dataclasses import dataclass
 
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.system.lazy_regex import lazy_regex
-from generator.core.values.item import DisclosureItem
-from generator.core.values.names import Names
+from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.names import Names, names_in, standard_choice
 from generator.read.documents.document_file import known_values, typed_document
 from generator.read.documents.document_keys import main_list
 from generator.read.documents.elections.stated_round import take_stated_round
@@ -74,9 +74,12 @@ def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
 
 
 def document_text(
-    item: DisclosureItem, fields: Mapping[str, str], asked: Container[str] = ()
+    item: DisclosureItem, fields: Mapping[str, str], asked: Container[str] = (), *, language: str = ""
 ) -> DocumentText:
-    """Return form fields as YAML in schema order. Empty fields are omitted unless they are in ``asked``."""
+    """Return form fields as YAML in schema order, with keys and choices in ``language``.
+
+    Empty fields are omitted unless they are in ``asked``.
+    """
     lines: list[str] = []
     starts: list[int] = []
     names: list[str] = []
@@ -86,25 +89,43 @@ def document_text(
         names.append(name)
         lines.extend(written)
 
+    head_names = names_in(language, item.schema)
     for field in item.schema.fields:
         if fields.get(field.name) or field.name in asked:
-            add(field.name, _entry(field.name, fields.get(field.name, ""), ""))
-    for part, schema in item.parts.items():
+            add(field.name, _entry(field, fields.get(field.name, ""), "", head_names))
+    list_keys = names_in(language).columns(item.parts)
+    for key, (part, schema) in zip(list_keys, item.parts.items(), strict=True):
         rows = rows_of(fields, part)
+        row_names = names_in(language, schema)
         if rows:
-            add(part, [f"{part}:"])
+            add(part, [f"{key}:"])
         for number, row in enumerate(rows):
             first = "  - "
             for column in schema.fields:
                 if row.get(column.name) or (column.name in asked and column.is_required):
-                    entry = _entry(column.name, row.get(column.name, ""), "    ")
+                    entry = _entry(column, row.get(column.name, ""), "    ", row_names)
                     add(field_name(part, number, column.name), [first + entry[0][4:], *entry[1:]])
                     first = "    "
     text = "\n".join(lines) + "\n" if lines else "{}\n"
     return DocumentText(text.encode("utf-8"), tuple(starts), tuple(names))
 
 
-def _entry(key: str, text: str, indent: str) -> list[str]:
+def meant_fields(item: DisclosureItem, fields: Mapping[str, str]) -> dict[str, str]:
+    """Return form fields for a comparison, in which a choice equals its English name."""
+    columns = {("", field.name): field for field in item.schema.fields}
+    for part, schema in item.parts.items():
+        columns |= {(part, field.name): field for field in schema.fields}
+    meant = {}
+    for name, text in fields.items():
+        part, _dot, rest = name.partition(".")
+        column = columns.get(("", name)) or columns.get((part, rest.partition(".")[2]))
+        meant[name] = standard_choice(column, text) if column else text
+    return meant
+
+
+def _entry(field: Field, cell: str, indent: str, names: Names) -> list[str]:
+    key = names.column(field.name)
+    text = names.stored_cell(field, cell)
     name = key if _PLAIN_KEY.fullmatch(key) else json.dumps(key, ensure_ascii=False)
     if "\n" in text and not _UNPRINTABLE.search(text):
         return [f"{indent}{name}: |-", *(f"{indent}  {line}" if line else "" for line in text.split("\n"))]

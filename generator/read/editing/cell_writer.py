@@ -7,22 +7,15 @@ from contextlib import suppress
 from datetime import date
 from decimal import Decimal
 
-from generator.core.values.english_names import english_columns, offered_choice
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.names import names_in
 from generator.read.editing.layout import EntryList, PlacedEntry, SheetLayout
 from generator.read.editing.sheet import EditedRow, Sheet
-from generator.read.formats.cells.normalise_label import listed_word
 from generator.read.formats.cells.own_notation import Notation, date_like, number_in
 from generator.read.grids.schema_roles import ledger_sides
 
 _SAMPLES = 200
 _CANONICAL = Notation(".")
-
-
-def choice_in_english(field: Field, cell: str) -> str:
-    """Return a cell with its English name if it is one of the field's choices, and otherwise as it is."""
-    english = offered_choice(cell)
-    return english if english != cell and listed_word(english, field) == cell else cell
 
 
 class CellWriter:
@@ -35,9 +28,10 @@ class CellWriter:
         self._sides = ledger_sides(schema) or ()
         # New cells imitate the stored ones, so those are copied before any of them changes.
         self._stored = {entry: EditedRow(dict(entry.row.cells)) for entry in layout.entries}
-        first = layout.lists[0]
-        headings = [first.heading.cell(column) for column in first.columns.values()]
-        self._is_english = all(map(str.isascii, headings))
+        self._names = names_in(layout.language, schema)
+        # The columns whose choices the file has in the schema's words, and in their other names.
+        self._unnamed: set[str] = set()
+        self._named: set[str] = set()
         self.notation = Notation.of(self._written_numbers())
         self._models: dict[tuple[int | None, str], PlacedEntry] = {}
         self._spellings: dict[tuple[int, str, str], str] = {}
@@ -97,7 +91,7 @@ class CellWriter:
         if cell and name in self._sides and entry_list.side_column is not None:
             model = self._models.get((entry_list.number, name))
             word = self._stored[model].cell(entry_list.side_column) if model else ""
-            entry.row.cells[entry_list.side_column] = word or self._heading(name)
+            entry.row.cells[entry_list.side_column] = word or self._names.column(name)
 
     def _plain(self, field: Field, cell: str, entry_list: EntryList) -> str:
         number = number_in(cell) if field.is_numeric else None
@@ -107,7 +101,9 @@ class CellWriter:
             return self.notation.written(
                 signed / entry_list.factor(field.name), next(_CANONICAL.numbers(cell))
             )
-        return choice_in_english(field, cell) if self._is_english else cell
+        if field.name in self._unnamed - self._named:
+            return cell
+        return self._names.stored_cell(field, cell)
 
     def _like(self, model: PlacedEntry, field: Field, cell: str, entry_list: EntryList) -> str | None:
         """Return ``cell`` in the notation of the same field of ``model``; None if that has none."""
@@ -123,9 +119,6 @@ class CellWriter:
         old /= model.entry_list.factor(field.name)
         return self.notation.replaced(text, old, new / entry_list.factor(field.name))
 
-    def _heading(self, name: str) -> str:
-        return english_columns(self._schema)[name] if self._is_english else name
-
     def _add_column(self, entry_list: EntryList, name: str) -> None:
         """Add a column to ``entry_list``, and to the lists that are under the same columns."""
         sheet = self._sheet
@@ -137,7 +130,7 @@ class CellWriter:
         sharing = [other for other in self._layout.lists if other.span == entry_list.span]
         # A long sheet repeats its heading on each page.
         headings = [row for row in sheet.rows if any(row.cells == other.heading.cells for other in sharing)]
-        column = sheet.add_column(self._heading(name), headings, position)
+        column = sheet.add_column(self._names.column(name), headings, position)
         for other in sharing:
             other.columns[name] = column
             other.span.append(column)
@@ -152,6 +145,10 @@ class CellWriter:
             self._models[entry.entry_list.number, name] = entry
             self._models[None, name] = entry
             field = self._schema.field_named(name)
+            if self._names.stored_cell(field, text) != text:
+                self._unnamed.add(name)
+            elif text.isascii():
+                self._named.add(name)
             # An account's code and sub-account say more than its category does.
             if field.type == "date" or ("enum" in field.constraints and not entry.account):
                 self._spellings.setdefault((column, name, cell), text)

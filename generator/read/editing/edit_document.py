@@ -7,15 +7,25 @@ from typing import Any
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_edit import with_cells
-from generator.core.values.english_names import english_columns
 from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.values.names import language_of_headings, names_in, standard_choice
 from generator.read.documents.document_keys import field_for, names_list, outer_field
 from generator.read.documents.document_yaml import document_text, rows_of
-from generator.read.editing.cell_writer import choice_in_english
 from generator.read.editing.pairing import Cells, paired_rows
 from generator.read.editing.sheet import EditedRow
 from generator.read.editing.yaml_sheet import YamlSheet
 from generator.read.formats.yaml_table import YamlTable, with_one_spelling
+
+
+def language_of_document(written: object, item: DisclosureItem) -> str | None:
+    """Return the language of the keys in a document's parsed YAML; None if it has no keys."""
+    if not isinstance(written, dict) or not written:
+        return None
+    headings = {}
+    for key in written:
+        field = outer_field(key, item.schema, item.parts)
+        headings[field.name if field else key] = key
+    return language_of_headings(headings)
 
 
 def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> str:
@@ -24,12 +34,12 @@ def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> 
     The caller must read the result, because a document has short forms that this function cannot edit.
     """
     written = read_yaml(text).value
-    if not isinstance(written, dict) or not written:
+    language = language_of_document(written, item)
+    if language is None or not isinstance(written, dict):
         return text
-    is_english = all(map(str.isascii, written))
     fields = ((key, outer_field(key, item.schema, item.parts)) for key in written)
     own_keys = {field.name: key for key, field in fields if field}
-    cells = _changed_cells(item.schema, old, new, own_keys, is_english=is_english)
+    cells = _changed_cells(item.schema, old, new, own_keys, language)
     for part, schema in item.parts.items():
         before = rows_of(old, part)
         after = rows_of(new, part)
@@ -37,25 +47,26 @@ def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> 
             continue
         key = next((key for key in written if key == part or names_list(key, part, item.schema)), None)
         if key is not None:
-            text = _edited_list(text, key, schema, before, after, is_english=is_english)
+            text = _edited_list(text, key, schema, before, after, language)
         elif schema.short.in_head and len(before) <= len(after) == 1:
-            cells |= _changed_cells(schema, (*before, {})[0], after[0], own_keys, is_english=is_english)
+            cells |= _changed_cells(schema, (*before, {})[0], after[0], own_keys, language)
         elif not before:
             own_fields = {name: cell for name, cell in new.items() if name.startswith(f"{part}.")}
-            text = text.rstrip("\n") + "\n" + document_text(item, own_fields).content.decode()
+            added = document_text(item, own_fields, language=language)
+            text = text.rstrip("\n") + "\n" + added.content.decode()
     return with_cells(text, cells)
 
 
 def _changed_cells(
-    schema: TableSchema, old: Cells, new: Cells, own_keys: Mapping[str, str], *, is_english: bool
+    schema: TableSchema, old: Cells, new: Cells, own_keys: Mapping[str, str], language: str
 ) -> dict[str, str]:
     """Return the cells that differ, under the keys that the file has for them or would give them."""
-    keys = (english_columns(schema) if is_english else {}) | dict(own_keys)
+    names = names_in(language, schema)
     cells = {}
     for field in schema.fields:
         cell = new.get(field.name, "")
-        if cell != old.get(field.name, ""):
-            cells[keys.get(field.name, field.name)] = choice_in_english(field, cell) if is_english else cell
+        if standard_choice(field, cell) != standard_choice(field, old.get(field.name, "")):
+            cells[own_keys.get(field.name) or names.column(field.name)] = names.stored_cell(field, cell)
     return cells
 
 
@@ -65,8 +76,7 @@ def _edited_list(
     schema: TableSchema,
     before: Sequence[Cells],
     after: Sequence[Cells],
-    *,
-    is_english: bool,
+    language: str,
 ) -> str:
     """Return ``text`` with the rows ``after`` in the list under ``key``, if its entries are rows."""
     document = read_yaml(text)
@@ -91,7 +101,7 @@ def _edited_list(
             row = EditedRow({})
             former = {name: cell for name, cell in implied.items() if cells.get(name) == cell}
         sheet.rows.append(row)
-        for own, cell in _changed_cells(schema, former, cells, own_keys, is_english=is_english).items():
+        for own, cell in _changed_cells(schema, former, cells, own_keys, language).items():
             if own not in columns:
                 columns[own] = sheet.add_column(own, [heading], len(sheet.columns))
             row.cells[columns[own]] = cell

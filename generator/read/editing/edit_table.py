@@ -11,6 +11,7 @@ import csv
 
 from generator.core.language import _
 from generator.core.values.finding import Finding
+from generator.core.values.names import names_in
 from generator.read.editing.layout import read_layout
 from generator.read.editing.next_version import EditError, NextVersion
 from generator.read.editing.sheet import CsvSheet, Sheet
@@ -22,13 +23,15 @@ from generator.read.tables.csv_file import decode_csv, decode_table, read_csv
 from generator.read.tables.table_reader import TableReader
 
 
-def edited_table(stored: bytes, version: NextVersion, file: str, reader: TableReader) -> bytes:
+def edited_table(
+    stored: bytes, version: NextVersion, file: str, reader: TableReader, language: str = ""
+) -> bytes:
     """Return the bytes of ``file`` once it reads as ``version``. Raises EditError if that would lose text.
 
     The file keeps its format, encoding, headings, titles, notes and comments, and the cells that the reader
-    ignores. Its totals follow the rows.
+    ignores. Its totals follow the rows. An empty YAML list gets its keys in ``language``.
     """
-    sheet = sheet_of(stored, file, reader)
+    sheet = sheet_of(stored, file, reader, language)
     layout = None if sheet is None else read_layout(sheet, file, reader)
     if sheet is None or layout is None or not layout.lists:
         raise EditError(file, _("its rows cannot be read"))
@@ -47,6 +50,13 @@ def edited_table(stored: bytes, version: NextVersion, file: str, reader: TableRe
     return content
 
 
+def language_of_table(stored: bytes, file: str, reader: TableReader) -> str | None:
+    """Return the language of a table's headings; None if they cannot be read."""
+    sheet = sheet_of(stored, file, reader)
+    layout = None if sheet is None else read_layout(sheet, file, reader)
+    return layout.language if layout is not None and layout.lists else None
+
+
 def has_only_entries(stored: bytes, file: str, reader: TableReader) -> bool:
     """Return whether a file has nothing but its headings and the cells that are read from its entries."""
     sheet = sheet_of(stored, file, reader)
@@ -61,14 +71,15 @@ def has_only_entries(stored: bytes, file: str, reader: TableReader) -> bool:
     return all((row, column) in read for row in sheet.rows for column in row.cells if row.cell(column))
 
 
-def sheet_of(stored: bytes, file: str, reader: TableReader) -> Sheet | None:
+def sheet_of(stored: bytes, file: str, reader: TableReader, language: str = "") -> Sheet | None:
     """Return a stored table as a sheet that can be edited; None if it cannot be decoded."""
     text = decode_csv(stored, file)
     decoded = decode_table(stored, file, reader, None)
     if isinstance(text, Finding) or isinstance(decoded, Finding):
         return None
     if decoded.source is not None:
-        return YamlSheet(text, decoded.source, [field.name for field in reader.schema.columns_of(())])
+        columns = (field.name for field in reader.schema.columns_of(()))
+        return YamlSheet(text, decoded.source, names_in(language, reader.schema).columns(columns))
     try:
         return CsvSheet(text, committed_separator(text, reader.vocabulary))
     except csv.Error:

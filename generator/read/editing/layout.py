@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.core.values.finding import Finding
+from generator.core.values.names import language_of_headings
 from generator.core.values.table import Table
 from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.cells.amounts import is_money
@@ -85,6 +86,12 @@ class SheetLayout:
     def errors(self) -> list[Finding]:
         """Return the findings that are errors."""
         return [finding for finding in self.findings if finding.is_error]
+
+    @property
+    def language(self) -> str:
+        """Return the language of the headings. The layout must have a list."""
+        first = self.lists[0]
+        return language_of_headings({name: first.heading.cell(at) for name, at in first.columns.items()})
 
     @property
     def is_one_list(self) -> bool:

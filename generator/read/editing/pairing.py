@@ -8,6 +8,7 @@ from decimal import Decimal
 from difflib import SequenceMatcher
 
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.names import standard_choice
 from generator.read.formats.cells.own_notation import number_in
 
 Cells = Mapping[str, str]
@@ -16,10 +17,10 @@ _MOST_COMPARISONS = 40_000
 
 
 def meaning(field: Field, cell: str) -> str | Decimal:
-    """Return what a canonical cell says: 8 equals 8.00, and a default equals an empty cell."""
+    """Return what a canonical cell says: 8 equals 8.00, Taxes equals 税费, and a default an empty cell."""
     if field.is_numeric and (number := number_in(cell)) is not None:
         return number
-    return "" if cell == field.default else cell
+    return "" if cell == field.default else standard_choice(field, cell)
 
 
 def paired_rows(schema: TableSchema, old: Sequence[Cells], new: Sequence[Cells]) -> dict[int, int]:

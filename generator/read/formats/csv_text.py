@@ -53,20 +53,6 @@ def headed_rows(
     return None
 
 
-def named_cells(content: bytes, columns: Sequence[str]) -> list[tuple[int, list[str]]] | None:
-    """Return each filled row's number and its cells under ``columns``; None unless the file has them all."""
-    found = headed_rows(content, set(columns).issubset)
-    if found is None:
-        return None
-    rows, head = found
-    places = [rows[head].index(name) for name in columns]
-    return [
-        (line, [row[at].strip() if at < len(row) else "" for at in places])
-        for line, row in enumerate(rows[head + 1 :], head + 2)
-        if any(map(str.strip, row))
-    ]
-
-
 def read_csv_cells(text: str, *, is_tsv: bool = False) -> Iterator[Extracted]:
     """Yield the rows of the table in ``text``; a cell's line is its row, its column the heading above it."""
     table = split_table(text, is_tsv=is_tsv)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Mapping
+from dataclasses import replace
 from decimal import Decimal, InvalidOperation
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -12,7 +13,9 @@ from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.language import N_
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.values.finding import Finding, Place
+from generator.core.values.item import TableSchema
 from generator.core.values.list_commitment import ListCommitment
+from generator.core.values.names import names_in
 from generator.read.tables.csv_file import decode_csv
 from generator.read.tables.row_doubts import DOUBTS_OF_A_LIST
 
@@ -55,6 +58,39 @@ def read_commitment(
     return ListCommitment(int(rows), totals, root, content, standard, groups, rates, tuple(warnings))
 
 
+def with_schema_names(commitment: ListCommitment, schema: TableSchema) -> ListCommitment:
+    """Return a commitment as it was read, with its English columns and units replaced by the schema's own."""
+    keys = (*commitment.totals, *commitment.standard, *commitment.rates)
+    if not any(key and key.isascii() for key in keys):
+        return commitment
+    columns, units = _names_of(schema, ENGLISH)
+    return _renamed(commitment, _inverted(columns), _inverted(units))
+
+
+def _names_of(schema: TableSchema, language: str) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the names of a list's columns, and of its units, in ``language``."""
+    names = names_in(language, schema)
+    columns = {field.name: names.column(field.name) for field in schema.fields}
+    measure = schema.name_of("measure") or ""
+    units = schema.field_named(measure).constraints.get("enum", ()) if measure else ()
+    return columns, {unit: names.cell(measure, unit) for unit in units}
+
+
+def _inverted(names: Mapping[str, str]) -> dict[str, str]:
+    return {english: name for name, english in names.items()}
+
+
+def _renamed(
+    commitment: ListCommitment, columns: Mapping[str, str], units: Mapping[str, str]
+) -> ListCommitment:
+    return replace(
+        commitment,
+        totals={columns.get(name, name): total for name, total in commitment.totals.items()},
+        standard={units.get(unit, unit): rate for unit, rate in commitment.standard.items()},
+        rates={units.get(unit, unit): rates for unit, rates in commitment.rates.items()},
+    )
+
+
 def _sums(entry: object) -> dict[str, Decimal] | None:
     """Return a YAML mapping of names to amounts as decimals; {} if it is absent, None if it is malformed."""
     if not entry:
@@ -92,8 +128,12 @@ def commitment_bytes(commitment: ListCommitment) -> bytes:
     return commitment.written or commitment_text(commitment).encode()
 
 
-def commitment_text(commitment: ListCommitment, language: str = SOURCE) -> str:
-    """Return the text of a ``.sealed.yaml`` file in a county of ``language``."""
+def commitment_text(
+    commitment: ListCommitment, language: str = SOURCE, schema: TableSchema | None = None
+) -> str:
+    """Return the text of a ``.sealed.yaml`` file in a county of ``language``; ``schema`` is the list's."""
+    if schema is not None:
+        commitment = _renamed(commitment, *_names_of(schema, language))
     return "".join(
         (
             _ENGLISH_COMMENT if language == ENGLISH else _COMMENT,

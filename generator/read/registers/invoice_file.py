@@ -14,9 +14,9 @@ from generator.core.system.atomic_write import write_atomic
 from generator.core.values.receipt import SHA256
 from generator.core.values.table import ERASED
 from generator.read.folders.find_files import INVOICES
-from generator.read.formats.csv_text import format_csv, named_cells
 from generator.read.formats.invoices.invoice import FIELDS, Invoice
 from generator.read.formats.invoices.invoice_text import amount_in, day_in
+from generator.read.formats.side_files import language_of_file, named_cells, side_file
 from generator.read.registers.receipt_store import erased_receipts
 
 Invoices = Mapping[str, tuple[Invoice, ...]]
@@ -25,8 +25,8 @@ _HEADER = ("sha256", *FIELDS.values(), "doubts")
 _PREFIX = "No"
 
 
-def invoice_content(invoices: Invoices) -> bytes:
-    """Return the bytes of a file of invoices."""
+def invoice_content(invoices: Invoices, language: str = "") -> bytes:
+    """Return the bytes of a file of invoices that is headed in ``language``."""
     lines = (
         (
             digest,
@@ -41,7 +41,7 @@ def invoice_content(invoices: Invoices) -> bytes:
         for digest in sorted(invoices)
         for one in invoices[digest]
     )
-    return format_csv((_HEADER, *lines)).encode()
+    return side_file(_HEADER, lines, language)
 
 
 def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:
@@ -86,7 +86,11 @@ def with_invoices_noted(
     better = {
         d: one for d, one in new.items() if _fullness(one) >= _fullness(old.get(d, ())) and one != old.get(d)
     }
-    return {path: invoice_content(old | better)} if better else {}
+    if not better:
+        return {}
+    stored = path.read_bytes() if path.is_file() else None
+    language = language_of_file(stored, FIELDS["number"], config.settings.language)
+    return {path: invoice_content(old | better, language)}
 
 
 def erase_invoices(config: CountyConfig, digests: Collection[str]) -> list[Path]:

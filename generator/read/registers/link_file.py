@@ -13,9 +13,11 @@ from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
+from generator.core.values.names import names_in
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.date_parser import read_stored_day
 from generator.read.formats.csv_text import format_csv, headed_rows
+from generator.read.formats.side_files import known_headings
 
 HEADER = ("序号", "日期", "金额", "关联", "决议", "填写人", "填写日")
 
@@ -41,16 +43,23 @@ def link_findings(content: bytes, file: str) -> Iterator[Finding]:
 
 
 def with_line(
-    content: bytes, entry: LinkedEntry, cells: dict[str, str], *, by: str, day: date
+    content: bytes, entry: LinkedEntry, cells: dict[str, str], *, by: str, day: date, language: str = ""
 ) -> bytes | None:
-    """Return the file with one link appended; None if the existing content has no valid header."""
-    rows = _rows(content) if content.strip() else [list(HEADER)]
+    """Return the file with one link appended; None if the existing content has no valid header.
+
+    A new file is headed in ``language``.
+    """
+    rows = _rows(content) if content.strip() else [names_in(language).columns(HEADER)]
     line = (*entry, cells.get("link", ""), cells.get("meeting", ""), by, day)
     return format_csv([*rows, line]).encode() if rows else None
 
 
+def _is_heading(row: list[str]) -> bool:
+    return tuple(known_headings(row[: len(HEADER)], HEADER)) == HEADER
+
+
 def _rows(content: bytes) -> list[list[str]]:
-    found = headed_rows(content, lambda row: tuple(row[: len(HEADER)]) == HEADER)
+    found = headed_rows(content, _is_heading)
     return [[cell.strip() for cell in row] for row in found[0]] if found else []
 
 
@@ -59,7 +68,7 @@ def _lines(content: bytes) -> Iterator[tuple[int, LinkedEntry | None, list[str]]
     if content.strip() and not rows:
         yield 1, None, []
     for line, row in enumerate(rows, start=1):
-        if any(row) and row[0] != HEADER[0]:
+        if any(row) and known_headings(row[:1], HEADER) != [HEADER[0]]:
             cells = row + [""] * len(HEADER)
             yield line, _entry(*cells[:3]), cells
 

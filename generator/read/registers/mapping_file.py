@@ -12,9 +12,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator.core.config.config_reader import Section, load_section, section_of
-from generator.core.config.county_config import mask_digits
+from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_language import in_county_language
 from generator.core.config.permissions import MAPPINGS
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.values.column_mapping import (
     DECIMAL_COMMA,
     NEGATIVE_PAYMENTS,
@@ -22,9 +24,9 @@ from generator.core.values.column_mapping import (
     ColumnMapping,
     shared_answers,
 )
-from generator.core.values.english_names import english_name
 from generator.core.values.finding import Finding, Place, SetupError
-from generator.core.values.item import DisclosureItem
+from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.names import Names, names_in
 from generator.read.folders.find_files import LEDGER
 from generator.read.formats.bank.statement_names import COLUMN_NAMES, STATEMENT
 from generator.read.formats.cells.header_names import (
@@ -65,28 +67,67 @@ def load_confirmed(
     for name in section.names():
         if name not in items and name != STATEMENT:
             section.fail(_("There is no disclosure item “{item}”").format(item=name), name)
-        names = {column.name for version in items.get(name, ()) for column in version.schema.fields}
-        found[name] = _read(section.section(name), names or set(COLUMN_NAMES))
+        found[name] = _read(section.section(name), items.get(name, ()))
     section.close()
     return found
 
 
-def _read(section: Section, field_names: set[str]) -> ColumnMapping:
+def _read(section: Section, versions: Sequence[DisclosureItem]) -> ColumnMapping:
+    """Return the mapping of an item, or of bank statements if there are no ``versions``."""
     columns, values, constants = (section.section(key) for key in ("columns", "values", "constants"))
     section.close()
-    targets = {heading: columns.text(heading, "") for heading in columns.names()}
-    for heading, name in targets.items():
-        if name and name not in (*field_names, *HEADER[4:], SINGLE_AMOUNT):
-            columns.fail(_("There is no column “{key}”").format(key=name), heading)
+    fields = _fields_of(versions)
+    field_names = list(fields or COLUMN_NAMES)
+    targets = {}
+    for heading in columns.names():
+        written = columns.text(heading, "")
+        name = _column_called(written, [*field_names, *HEADER[4:], SINGLE_AMOUNT], versions)
+        if written and not name:
+            columns.fail(_("There is no column “{key}”").format(key=written), heading)
+        targets[heading] = name
+
+    def column_at(parent: Section, key: str) -> str:
+        name = _column_called(key, field_names, versions)
+        if not name:
+            parent.fail(_("There is no column “{key}”").format(key=key), key)
+        return name
+
+    def meant(name: str, key: str, word: str) -> str:
+        # A choice is in the language of its column's key.
+        return word if key == name or name not in fields else _choice_called(word, fields[name], versions)
+
     replacements: dict[tuple[str, str], str] = {}
-    for name, spellings in values.entries():
-        if name not in field_names:
-            values.fail(_("There is no column “{key}”").format(key=name), name)
-        replacements |= {(name, spelling): spellings.text(spelling) for spelling in spellings.names()}
-    for name in constants.names():
-        if name not in field_names:
-            constants.fail(_("There is no column “{key}”").format(key=name), name)
-    return ColumnMapping(targets, replacements, {name: constants.text(name) for name in constants.names()})
+    for key, spellings in values.entries():
+        name = column_at(values, key)
+        replacements |= {(name, text): meant(name, key, spellings.text(text)) for text in spellings.names()}
+    defaults = {}
+    for key in constants.names():
+        name = column_at(constants, key)
+        defaults[name] = meant(name, key, constants.text(key))
+    return ColumnMapping(targets, replacements, defaults)
+
+
+def _fields_of(versions: Sequence[DisclosureItem]) -> dict[str, Field]:
+    return {field.name: field for version in versions for field in version.schema.fields}
+
+
+def _names(language: str, versions: Sequence[DisclosureItem]) -> Names:
+    return names_in(language, versions[-1].schema if versions else None)
+
+
+def _column_called(written: str, columns: Sequence[str], versions: Sequence[DisclosureItem]) -> str:
+    """Return the one of ``columns`` that is called ``written`` in either language; else ""."""
+    if not written or written in columns:
+        return written
+    names = _names(ENGLISH, versions)
+    return next((column for column in columns if names.column(column) == written), "")
+
+
+def _choice_called(written: str, field: Field, versions: Sequence[DisclosureItem]) -> str:
+    """Return the choice that an English file stores as ``written``, or else ``written`` itself."""
+    names = _names(ENGLISH, versions)
+    choices = field.constraints.get("enum", ())
+    return next((word for word in choices if names.stored_cell(field, word) == written), written)
 
 
 def read_mappings(
@@ -188,8 +229,13 @@ def schema_name(name: str, vocabulary: Vocabulary) -> str:
     return SINGLE_AMOUNT if vocabulary.is_amount(name) else name
 
 
-def mappings_text(mappings: ItemMappings, items: Mapping[str, tuple[DisclosureItem, ...]]) -> str:
-    """Return the text of a village's mappings.yaml. English headings get English column names."""
+def mappings_text(
+    mappings: ItemMappings, items: Mapping[str, tuple[DisclosureItem, ...]], language: str = ""
+) -> str:
+    """Return the text of a village's mappings.yaml in a county of ``language``.
+
+    An English heading gets an English column name in every county.
+    """
     lines = []
     for item in sorted(mappings):
         vocabulary = Vocabulary(items[item][-1].schema)
@@ -200,9 +246,9 @@ def mappings_text(mappings: ItemMappings, items: Mapping[str, tuple[DisclosureIt
             columns = dict(mapping.columns)
             debit = None if DEBIT in mapping.headings else columns.pop(DEBIT, None)
             for heading, name in columns.items():
-                english = english_name(name) or name
-                is_english = heading.isascii() and schema_name(english, vocabulary) == name
-                lines.append(f"      {_quoted(heading)}: {_quoted(english if is_english else name)}")
+                named = names_in(ENGLISH if heading.isascii() else language).column(name)
+                is_read_back = schema_name(named, vocabulary) == name
+                lines.append(f"      {_quoted(heading)}: {_quoted(named if is_read_back else name)}")
             lines += (f"    debit: {side}" for side, field in vocabulary.sides.items() if field.name == debit)
             lines += (f"    {key}: {answer}" for key, answer in mapping.notation.items())
     return "\n".join(lines) + "\n"
@@ -228,18 +274,33 @@ def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
     )
 
 
-def confirmed_text(confirmed: Mapping[str, ColumnMapping]) -> str:
-    """Return the text of a mapping file; equal mappings give the same bytes."""
-    lines = [
-        _(
-            "# Choices confirmed when importing tables: which column a heading is, how spellings change, "
-            "what missing columns hold. Written by cunwu import, may be edited by hand."
-        )
-    ]
+def confirmed_text(confirmed: Mapping[str, ColumnMapping], config: CountyConfig) -> str:
+    """Return the text of a mapping file in the county's language; equal mappings give the same bytes."""
+    comment = _(
+        "# Choices confirmed when importing tables: which column a heading is, how spellings change, "
+        "what missing columns hold. Written by cunwu import, may be edited by hand."
+    )
+    lines = [in_county_language(config.root, comment)]
     for name in sorted(confirmed):
+        versions = config.catalogue.versions.get(name, ())
         lines.append(f"{name}:")
-        lines.extend(_section_lines(confirmed[name]))
+        lines.extend(_section_lines(_named(confirmed[name], versions, config.settings.language)))
     return "\n".join(lines) + "\n"
+
+
+def _named(mapping: ColumnMapping, versions: Sequence[DisclosureItem], language: str) -> ColumnMapping:
+    names = _names(language, versions)
+    fields = _fields_of(versions)
+
+    def cell(name: str, word: str) -> str:
+        is_named = name in fields and names.column(name) != name
+        return names.stored_cell(fields[name], word) if is_named else word
+
+    return ColumnMapping(
+        {heading: names.column(name) for heading, name in mapping.columns.items()},
+        {(names.column(name), text): cell(name, word) for (name, text), word in mapping.values.items()},
+        {names.column(name): cell(name, word) for name, word in mapping.constants.items()},
+    )
 
 
 def _section_lines(confirmed: ColumnMapping) -> Iterator[str]:

@@ -1,14 +1,16 @@
-"""Reads reconciled.csv, a village's public list of the months whose ledgers match the bank statement."""
+"""Reads and writes reconciled.csv, a village's public list of the months that match the bank statement."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 from typing import NamedTuple
 
+from generator.core.language.languages import ENGLISH
+from generator.core.values.book_kinds import UNNAMED_OWNER
 from generator.core.values.finding import Finding, Place
 from generator.read.formats.cells.date_parser import read_month, read_stored_day
-from generator.read.formats.csv_text import named_cells
+from generator.read.formats.side_files import language_of_file, named_cells, side_file
 
 HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账", "靠说明的")
 
@@ -29,7 +31,22 @@ class Mark(NamedTuple):
 
 
 def _rows(content: bytes) -> list[tuple[int, list[str]]] | None:
-    return named_cells(content, HEADER) or named_cells(content, HEADER[:-1])
+    rows = named_cells(content, HEADER) or named_cells(content, HEADER[:-1])
+    if rows and language_of_file(content, HEADER[0], "") == ENGLISH:
+        return [(line, [month, entity or UNNAMED_OWNER, *rest]) for line, (month, entity, *rest) in rows]
+    return rows
+
+
+def stored_owner(entity: str, language: str) -> str:
+    """Return an owner's cell. An English file leaves an unnamed owner's empty, as a ledger does."""
+    return "" if language == ENGLISH and entity == UNNAMED_OWNER else entity
+
+
+def marks_content(marks: Iterable[Mark], stored: bytes, county_language: str) -> bytes:
+    """Return the file of ``marks``, in the language of the ``stored`` one if there is one."""
+    language = language_of_file(stored, HEADER[0], county_language)
+    rows = (mark._replace(entity=stored_owner(mark.entity, language)) for mark in marks)
+    return side_file(HEADER, rows, language)
 
 
 def read_marks(content: bytes) -> dict[tuple[str, str], Mark]:

@@ -23,6 +23,7 @@ from generator.read.formats.cells.header_names import PARTY_COLUMNS
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
 from generator.read.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
 from generator.read.formats.csv_text import format_csv, headed_rows
+from generator.read.formats.side_files import known_headings, language_of_file, side_file
 
 HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
 # The columns for the former payee, handler and approver, whose names a later import replaced. They are
@@ -94,7 +95,7 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     if found is None:
         return None
     rows, top = found
-    headings = [without_brackets(cell)[0] for cell in rows[top]]
+    headings = _headings(rows[top])
     named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
     kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
@@ -105,7 +106,11 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
 
 
 def _is_heading(row: Sequence[str]) -> bool:
-    return {"日期", "金额"} <= {without_brackets(cell)[0] for cell in row} and any(map(party_headed, row))
+    return {"日期", "金额"} <= set(_headings(row)) and any(map(party_headed, row))
+
+
+def _headings(row: Sequence[str]) -> list[str]:
+    return known_headings([without_brackets(cell)[0] for cell in row], (*HEADER, *_FORMER))
 
 
 def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, year: int) -> PartyLine:
@@ -126,11 +131,12 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
     return PartyLine(key, Parties(payee or payer, handler, approver), line, former)
 
 
-def party_content(lines: Iterable[PartyLine]) -> bytes:
-    """Serialise ``lines`` as a .parties.csv file."""
+def party_content(lines: Iterable[PartyLine], stored: bytes, county_language: str) -> bytes:
+    """Serialise ``lines`` as a .parties.csv file, in the language of the ``stored`` one if there is one."""
     rows = [(*line.key, *line.parties, *line.former) for line in lines]
     header = (*HEADER, *_FORMER) if any(any(row[len(HEADER) :]) for row in rows) else HEADER
-    return format_csv([header, *(row[: len(header)] for row in rows)]).encode()
+    language = language_of_file(stored, "日期", county_language)
+    return side_file(header, (row[: len(header)] for row in rows), language)
 
 
 def former_lines(lines: Sequence[PartyLine]) -> list[PartyLine]:

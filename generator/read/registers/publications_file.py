@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
+import csv
+import io
 from collections.abc import Iterator, Mapping
+from functools import cache
 from typing import Any
 
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.language import N_, _, translate_message
+from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, Place
-from generator.core.values.item import DisclosureItem
+from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.values.names import names_in
 from generator.core.values.period import Period, read_stem
 from generator.core.values.receipt import ROLE
-from generator.core.values.resource import Publication
+from generator.core.values.resource import ONLINE, UNREGISTERED, Publication
 from generator.core.values.table import Table
-from generator.read.registers.english_register import canonical_marker, with_canonical_markers
+from generator.read.formats.csv_text import format_csv
 from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.row_doubts import PUNCTUATION
 from generator.read.tables.table_reader import TableReader
@@ -23,6 +28,8 @@ KIND = "类型"
 NOTE = "说明"
 # The columns that identify a row of publications.csv: item, period, attempt and kind.
 IDENTITY = ("项目", PERIOD, "次", KIND)
+# The texts with which cunwu itself fills a cell.
+_MARKERS = (UNREGISTERED, ONLINE)
 PERIOD_FORMS = N_(
     "Use a format such as 2026-03, 2026Q1, 2026H1, 2026 or 2026-03-15; "
     "you may add --name, with only lower-case letters, digits and hyphens"
@@ -45,7 +52,35 @@ def kept_register(content: bytes, catalogue: Catalogue) -> bytes:
 
     A file with encoding or layout errors is returned unchanged.
     """
-    return with_canonical_markers(canonical_csv(content, catalogue.register.schema))
+    canonical = canonical_csv(content, catalogue.register.schema)
+    if not any(english.encode() in canonical for english in _markers_by_english()):
+        return canonical
+    try:
+        rows = csv.reader(io.StringIO(canonical.decode("utf-8-sig"), newline=""))
+    except UnicodeDecodeError:
+        return canonical
+    return format_csv(map(canonical_marker, row) for row in rows if row).encode()
+
+
+def empty_register(schema: TableSchema, language: str) -> bytes:
+    """Return the register with which a village begins in a county of ``language``."""
+    columns = (column.name for column in schema.columns_of(()))
+    return format_csv([names_in(language, schema).columns(columns)]).encode()
+
+
+def named_marker(cell: str, language: str) -> str:
+    """Return a marker in ``language``, and any other cell as it is."""
+    return names_in(language).choice(cell) if cell in _MARKERS else cell
+
+
+def canonical_marker(cell: str) -> str:
+    """Return the marker that ``cell`` spells in English, or else ``cell``."""
+    return _markers_by_english().get(cell, cell) if cell and cell.isascii() else cell
+
+
+@cache
+def _markers_by_english() -> Mapping[str, str]:
+    return {named_marker(marker, ENGLISH): marker for marker in _MARKERS}
 
 
 def _publications(

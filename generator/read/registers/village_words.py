@@ -8,28 +8,23 @@ from generator.core.config.catalogue.chart import is_chart_category
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.values.english_names import choice_in_english, english_name
 from generator.core.values.finding import Finding, Place
+from generator.core.values.names import Names, names_in
 from generator.core.values.resource import WordLine
-from generator.read.formats.csv_text import format_csv, named_cells
+from generator.read.formats.side_files import language_of_file, named_cells, side_file
 from generator.read.grids.titles.title_answers import is_acceptance
 
 HEADER = ("项目", "列", "写法", "算作")
-ENGLISH_HEADER = ("item", "column", "word", "standard")
 
 
 def read_words(content: bytes | None) -> tuple[WordLine, ...]:
     """Return the rows of a words.csv, in order."""
-    rows = _rows(content) if content else None
+    rows = named_cells(content, HEADER) if content else None
     return tuple(WordLine(*cells) for _line, cells in rows or ())
 
 
 def resolved_words(content: bytes | None, catalogue: Catalogue) -> tuple[WordLine, ...]:
     """Return the rows of a words.csv, with English names of columns and standard terms resolved."""
     return tuple(_resolved(line, catalogue) for line in read_words(content))
-
-
-def _rows(content: bytes) -> list[tuple[int, list[str]]] | None:
-    rows = named_cells(content, HEADER)
-    return named_cells(content, ENGLISH_HEADER) if rows is None else rows
 
 
 def _resolved(line: WordLine, catalogue: Catalogue) -> WordLine:
@@ -59,7 +54,7 @@ def is_usable(line: WordLine, catalogue: Catalogue) -> bool:
 
 def word_findings(content: bytes, file: str, catalogue: Catalogue) -> Iterator[Finding]:
     """Yield a warning for each line that cannot be used, or one for the whole file."""
-    rows = _rows(content)
+    rows = named_cells(content, HEADER)
     mappings = [
         (line, WordLine(*cells)) for line, cells in rows or () if not is_acceptance(cells[1], cells[3])
     ]
@@ -68,11 +63,30 @@ def word_findings(content: bytes, file: str, catalogue: Catalogue) -> Iterator[F
         yield Finding.of("words-unread", Place(file, line), columns=",".join(HEADER))
 
 
-def with_words(content: bytes | None, lines: Iterable[WordLine]) -> bytes:
-    """Return words.csv with ``lines`` appended. Later rows override earlier ones."""
-    added = list(dict.fromkeys(reversed(list(lines))))[::-1]
+def with_words(
+    content: bytes | None,
+    lines: Iterable[WordLine],
+    county_language: str = "",
+    catalogue: Catalogue | None = None,
+) -> bytes:
+    """Return words.csv with ``lines`` appended. Later rows override earlier ones.
+
+    With a ``catalogue``, the lines' columns and standard terms are written in the language of the file.
+    """
+    language = language_of_file(content, HEADER[0], county_language)
+    named = [_named(line, names_in(language), catalogue) if catalogue else line for line in lines]
+    added = list(dict.fromkeys(reversed(named)))[::-1]
     kept = (line for line in read_words(content) if line not in added)
-    return format_csv([HEADER, *kept, *added]).encode()
+    return side_file(HEADER, [*kept, *added], language)
+
+
+def _named(line: WordLine, names: Names, catalogue: Catalogue) -> WordLine:
+    """Return a row with the names that read back as it. An account of the statutory chart has none."""
+    named = line._replace(column=names.column(line.column))
+    with_choice = named._replace(standard=names.choice(line.standard))
+    if with_choice == line or is_acceptance(with_choice.column, with_choice.standard):
+        return with_choice
+    return next((own for own in (with_choice, named) if _resolved(own, catalogue) == line), line)
 
 
 def added_words(before: bytes | None, after: bytes | None) -> tuple[WordLine, ...]:

@@ -40,7 +40,7 @@ from generator.read.mapping_versions import (
     mappings_of,
 )
 from generator.read.record_path import RecordPath
-from generator.read.registers.commitment_file import read_commitment
+from generator.read.registers.commitment_file import read_commitment, with_schema_names
 from generator.read.tables.canonical_form import looks_canonical
 from generator.read.tables.csv_file import decode_csv, saved_table
 
@@ -241,6 +241,8 @@ def tables_by_part(
         commitment = read_commitment(content, subject.path)
         if isinstance(commitment, Finding):
             return CompareProblem(commitment.message, commitment.place.line)
+        if subject.item is not None:
+            commitment = with_schema_names(commitment, subject.item.schema)
         return {"": _facts_table(_list_facts(commitment.rows, commitment.totals, commitment.root))}
     text = decode_csv(content, subject.path)
     if isinstance(text, Finding):

@@ -109,7 +109,12 @@ def state(village: str) -> Response:
             raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}
         content = with_line(
-            books.package.links, linked_entry(entry), before | cells, by=role, day=books.as_of
+            books.package.links,
+            linked_entry(entry),
+            before | cells,
+            by=role,
+            day=books.as_of,
+            language=books.config.settings.language,
         )
         if content is None:
             raise BadFormError(

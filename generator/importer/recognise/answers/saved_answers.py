@@ -13,11 +13,14 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from generator.core.config.config_reader import load_section
+from generator.core.config.config_reader import Section, load_section
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_language import in_county_language
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import SetupError
 from generator.core.values.village import Village
+from generator.importer.recognise.answers.answer_names import AnswerNames
 from generator.read.folders.find_files import ANSWERS
 
 # The answers of one item by topic and wording.
@@ -96,21 +99,27 @@ class SavedAnswers:
         learnt = {item: self._learnt.get((village.folder, item), {}) for item in items}
         if set(_flatten(learnt)) <= set(_flatten(before)):
             return None
-        return _to_yaml({entry[:3]: entry[3] for entry in (*_flatten(before), *_flatten(learnt))})
+        return _to_yaml(
+            {entry[:3]: entry[3] for entry in (*_flatten(before), *_flatten(learnt))}, self._config
+        )
 
     def _load(self, path: Path | None) -> Mapping[str, Topics]:
         if path is None or path.is_symlink():
             return {}
         if path not in self._loaded:
             items = load_section(path, self._config.root).entries() if path.is_file() else ()
-            self._loaded[path] = {
-                item: {
-                    topic: {wording: answers.text(wording, "") for wording in answers.names()}
-                    for topic, answers in topics.entries()
-                }
-                for item, topics in items
-            }
+            self._loaded[path] = {item: self._read_topics(item, topics) for item, topics in items}
         return self._loaded[path]
+
+    def _read_topics(self, item: str, section: Section) -> Topics:
+        language = ENGLISH if any(topic[:1].isascii() for topic in section.names()) else ""
+        names = AnswerNames(language, self._config.catalogue.versions.get(item, ()))
+        topics: Topics = {}
+        for written, answers in section.entries():
+            for wording in answers.names():
+                topic, answer = names.meant(written, answers.text(wording, ""))
+                topics.setdefault(topic, {})[wording] = answer
+        return topics
 
 
 def _flatten(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
@@ -122,17 +131,21 @@ def _flatten(items: Mapping[str, Topics]) -> list[tuple[str, str, str, str]]:
     ]
 
 
-def _to_yaml(answers: Mapping[tuple[str, str, str], str]) -> str:
-    """Return the text of a file of answers; equal answers give the same bytes."""
-    lines = [
-        _(
-            "# Answers given while importing sheets. They can hold names: "
-            "keep them out of the public repository. Written by cunwu import; may be edited by hand."
-        )
-    ]
+def _to_yaml(answers: Mapping[tuple[str, str, str], str], config: CountyConfig) -> str:
+    """Return the text of a file of answers in the county's language; equal answers give the same bytes."""
+    comment = _(
+        "# Answers given while importing sheets. They can hold names: "
+        "keep them out of the public repository. Written by cunwu import; may be edited by hand."
+    )
+    lines = [in_county_language(config.root, comment)]
+    items = {item for item, _topic, _wording in answers}
+    names = {
+        item: AnswerNames(config.settings.language, config.catalogue.versions.get(item, ())) for item in items
+    }
     last = ("", "")
     for (item, topic, wording), answer in sorted(answers.items()):
-        quoted = [json.dumps(text, ensure_ascii=False) for text in (topic, wording, answer)]
+        named_topic, named_answer = names[item].written(topic, answer)
+        quoted = [json.dumps(text, ensure_ascii=False) for text in (named_topic, wording, named_answer)]
         lines += [f"{item}:"] if item != last[0] else []
         lines += [f"  {quoted[0]}:"] if (item, topic) != last else []
         lines.append(f"    {quoted[1]}: {quoted[2]}")

@@ -141,7 +141,7 @@ class SavedMappings:
             after[item] = tuple(by_headings.values())
         if error or after == saved:
             return {}
-        text = mappings_text(after, self._config.catalogue.versions)
+        text = mappings_text(after, self._config.catalogue.versions, self._config.settings.language)
         return {mappings_path(self._config, village.folder): text.encode()}
 
     def _replacing(self, mapping: ColumnMapping, item: str) -> ColumnMapping:
@@ -166,7 +166,7 @@ class SavedMappings:
         """Return the village's words.csv by its path, if ``lines`` change it."""
         path = self._config.settings.content / village.folder / WORDS
         before = path.read_bytes() if lines and path.is_file() and not path.is_symlink() else None
-        after = with_words(before, lines)
+        after = with_words(before, lines, self._config.settings.language, self._config.catalogue)
         return {} if read_words(after) == read_words(before) else {path: after}
 
     def usual(self, village: Village | None, item: str) -> dict[str, str]:
@@ -209,7 +209,7 @@ class SavedMappings:
             )
             if applicable != ColumnMapping():
                 after[item] = merged(saved.get(item, ColumnMapping()), applicable)
-        return None if after == saved else confirmed_text(after)
+        return None if after == saved else confirmed_text(after, self._config)
 
     def _public_columns(self, village: Village, item: str) -> dict[str, str]:
         public = {}

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
-from generator.core.values.english_names import english_name
+from generator.core.values.english_names import choice_in_english, english_name
+from generator.core.values.item import Field, TableSchema
 from generator.read.formats.cells.grid import Cell, Grid, text_cell
 from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.normalise_label import folded
+from generator.read.formats.cells.normalise_label import folded, listed_word
 from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.table_reading import TableReading
 
@@ -41,13 +42,20 @@ def chinese_labels(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> dic
         return {}
     rows = (*table.title_rows, *table.rows)
     texts = {cell.text for row in rows for cell in grid.rows[row]}
-    words = {text: word for text in texts if (word := vocabulary.glossary.label(text)) != text}
+    words = {text: word for text in texts if (word := _chinese_label(text, vocabulary)) != text}
     return {
         (row, column): text_cell(words[cell.text])
         for row in rows
         for column, cell in enumerate(grid.rows[row])
         if cell.text in words
     }
+
+
+def _chinese_label(text: str, vocabulary: Vocabulary) -> str:
+    word = vocabulary.glossary.label(text)
+    if word != text:
+        return word
+    return choice_in_english(text, vocabulary.schema.rows.openings) or text
 
 
 def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tuple[int, int], Cell]) -> None:
@@ -60,4 +68,12 @@ def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tupl
             label = labels.get((record.row, column.index))
             field = column.field
             if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
-                record.cells[field.name] = written.rows[record.row][column.index].text.strip()
+                own = written.rows[record.row][column.index].text.strip()
+                record.cells[field.name] = _restored(own, label.text, field, reading.schema)
+
+
+def _restored(own: str, translation: str, field: Field, schema: TableSchema) -> str:
+    """Return the writer's ``own`` text, unless it names a fixed choice or labels a statement's total."""
+    if schema.rows.statement and field.role == "lead" and translation in schema.rows.kept_totals:
+        return translation
+    return own if field.takes_any_word else listed_word(own, field) or own

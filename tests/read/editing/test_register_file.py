@@ -7,8 +7,7 @@ import pytest
 from generator.admin.county.template_files import shipped_catalogue
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.read.editing.register_file import edited_register
-from generator.read.registers.english_register import empty_register
-from generator.read.registers.publications_file import kept_register, read_register
+from generator.read.registers.publications_file import empty_register, kept_register, read_register
 from generator.read.tables.table_reader import TableReader
 
 CHINESE_ROW = "财务收支,2026-09,1,公开,未登记,未登记,,2026-10-04,2026-10-18,仅网上公示,\n".encode()
