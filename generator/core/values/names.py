@@ -24,7 +24,7 @@ from generator.core.values.english_names import (
     english_names,
     offered_choice,
 )
-from generator.core.values.item import STATUTORY_POSTS, Field, TableSchema
+from generator.core.values.item import FALSE_TEXTS, STATUTORY_POSTS, TRUE_TEXTS, Field, TableSchema
 
 _PERSON = "name"
 
@@ -149,7 +149,7 @@ def _english_headings(schema: TableSchema) -> dict[str, str]:
 def _choices_of(field: Field) -> set[str]:
     words = {word for word in (*field.constraints.get("enum", ()), *field.words) if isinstance(word, str)}
     if field.type == "boolean":
-        words |= {"是", "否"}
+        words |= {TRUE_TEXTS[0], FALSE_TEXTS[0]}
     if field.role == "post":
         words.update(STATUTORY_POSTS)
     return words
