@@ -81,7 +81,7 @@ def test_the_change_of_one_later_month_is_reported_in_english(tmp_path: Path):
 
     printed = replace_january(root)
 
-    assert "opening 700.00 → 680.00, closing 750.00 → 730.00" in printed
+    assert "Opening balance 700.00 → 680.00, Closing balance 750.00 → 730.00" in printed
 
 
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])

@@ -128,6 +128,8 @@ class Walk:
         form = {"version": page.field("version")}
         if page.has_field("reason"):
             form["reason"] = f"原因{len(self.steps)}号"
+        if page.has_field("closings"):
+            form["closings"] = page.field("closings")
         if page.has_field("place") and self.random.random() < 0.4:
             form |= DAYS | {"place": "村部"}
         page = self.post(self.clerk, f"{work}/submit", form)
