@@ -267,3 +267,13 @@ def test_an_earlier_version_that_cannot_be_read_is_said_to_be_uncompared(county:
     county.write(ELECTION, TALLY)
 
     assert "原来的一版读不了" in propose(county)
+
+
+def test_a_later_month_whose_balances_are_computed_is_listed(county: Repo):
+    on_main(county, f"{VILLAGE}/finance/2026-02.csv", HEADER + "2026-02-03,订报纸,,720\n")
+    changed(county.root, JANUARY, ("18470", "13470"))
+
+    comment = propose(county)
+
+    assert "2026年2月" in comment
+    assert "没有直接改动，只是随前面的期间变动" in comment
