@@ -48,7 +48,11 @@ class UnpublishedItem(NamedTuple):
 
 
 class FlaggedCorrection(NamedTuple):
-    """A correction that needs an explanation, in words; ``flags`` name the rules that ask for it."""
+    """A correction that needs an explanation, in words; ``flags`` name the rules that ask for it.
+
+    ``money`` is its amount as a decimal number, and ``amount`` as text. ``quarter`` is when it was published.
+    ``page`` is its place on the public site, which begins with the site's address if the county has set one.
+    """
 
     title: str
     heading: str
@@ -57,6 +61,10 @@ class FlaggedCorrection(NamedTuple):
     commit: str
     flags: Sequence[str]
     source: str = ""
+    money: str = "0"
+    amount: str = ""
+    quarter: str = ""
+    page: str = ""
 
 
 class CorrectionNews(NamedTuple):

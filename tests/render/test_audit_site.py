@@ -10,6 +10,7 @@ from generator.check.calendar.obligations import ObligationStatus
 from generator.core.values.village import Township
 from generator.privacy.allowlist import AllowlistEntry
 from generator.render.renderer import Renderer
+from generator.render.village_summaries import FlaggedCorrection
 from tests.support.pages.drawing import draw_audit, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import packed, summary_of
@@ -124,3 +125,35 @@ def test_an_allowed_finding_is_listed_with_its_reason():
     assert Parsed(page.content).rows() == [
         ["content/**/notice/*", "", "有手机号码", "值班电话", "镇纪委", "2026年12月31日"]
     ]
+
+
+def corrected(title: str, money: str, page: str) -> dict[str, object]:
+    return FlaggedCorrection(
+        title, "", "", (), "", (), "", money, f"{money}元", "2026年第四季度", page
+    )._asdict()
+
+
+def test_the_page_of_corrections_has_the_largest_first_with_its_quarter_and_its_public_page():
+    link = "https://cunwu.example/b/finance/2026-08/#n002"
+    counts = {state.value: 0 for state in ObligationStatus}
+    summaries = [
+        packed(
+            slug="a",
+            name="甲村",
+            township="qingxi",
+            counts=counts,
+            flagged=[corrected("小", "72", "a/corrections/")],
+        ),
+        packed(
+            slug="b", name="乙村", township="qingxi", counts=counts, flagged=[corrected("大", "20000", link)]
+        ),
+    ]
+
+    site = draw_audit(TOWNSHIPS, summaries, AS_OF, Renderer(ROOT / "site_config" / "theme"), {})
+
+    page = Parsed(page_at(site, "corrections/").content)
+    assert [(row[1], row[3]) for row in page.rows()[:2]] == [
+        ("20000元", "2026年第四季度"),
+        ("72元", "2026年第四季度"),
+    ]
+    assert list(page.values("href")) == [link]

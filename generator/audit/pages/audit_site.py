@@ -9,7 +9,7 @@ from functools import partial
 
 from generator.audit.pages.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator.audit.pages.audit_townships import township_boards
-from generator.audit.pages.correction_flags import CORRECTIONS, corrections_board
+from generator.audit.pages.correction_flags import CORRECTIONS, corrections_board, largest_first
 from generator.core.language import _, pgettext, translate_message
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.values.site import File, NavEntry, Page, Site
@@ -142,7 +142,12 @@ def _county_pages(
     yield (
         CORRECTIONS,
         partial(
-            corrections_board, villages, names, renderer, AuditScope(CORRECTIONS, CORRECTIONS), site_changes
+            corrections_board,
+            largest_first(villages),
+            names,
+            renderer,
+            AuditScope(CORRECTIONS, CORRECTIONS),
+            site_changes,
         ),
     )
     yield HOUSEHOLDS, partial(households_board, villages, renderer)

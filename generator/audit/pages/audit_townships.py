@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 from heapq import nsmallest
-from typing import TypedDict
+from typing import TypedDict, TypeVar
 
 from generator.audit.pages.audit_boards import (
     BOARD,
@@ -21,6 +21,7 @@ from generator.audit.pages.correction_flags import (
     corrections_board,
     count_flags,
     flag_lines,
+    largest_first,
 )
 from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext
@@ -47,8 +48,9 @@ _MAX_PAGE_BYTES = 120_000
 _ROW_BYTES = 1_000
 _LATE_BYTES = 450
 _CELL_BYTES = 90
-_CORRECTION_BYTES = 900
+_CORRECTION_BYTES = 1_100
 _SUMS_BYTES = 450
+_Row = TypeVar("_Row")
 
 
 class TownshipSums(TypedDict):
@@ -159,9 +161,9 @@ def _township_pages(
     township_name = {folder: names[folder]}
 
     def boards(
-        base: str, weight: Callable[[VillageSummary], int]
-    ) -> Iterator[tuple[list[VillageSummary], AuditScope]]:
-        chunks = list(parts_of(((village, weight(village)) for village in villages), _MAX_PAGE_BYTES))
+        base: str, rows: Sequence[_Row], weight: Callable[[_Row], int]
+    ) -> Iterator[tuple[list[_Row], AuditScope]]:
+        chunks = list(parts_of(((row, weight(row)) for row in rows), _MAX_PAGE_BYTES)) or [[]]
         urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(chunks) + 1)]
         for chunk, url in zip(chunks, urls, strict=True):
             links = [*_related_links(folder, base)]
@@ -171,13 +173,13 @@ def _township_pages(
             yield chunk, AuditScope(url, section, title, tuple(links), f"{CORRECTIONS}{folder}/")
 
     for chunk, scope in boards(
-        TIMELINESS, lambda village: _ROW_BYTES + _LATE_BYTES * len(village.details.late)
+        TIMELINESS, villages, lambda village: _ROW_BYTES + _LATE_BYTES * len(village.details.late)
     ):
         yield scope.url, partial(timeliness_board, chunk, township_name, as_of, renderer, scope)
-    for chunk, scope in boards(BOARD, lambda village: _CELL_BYTES * (items + 1)):
+    for chunk, scope in boards(BOARD, villages, lambda village: _CELL_BYTES * (items + 1)):
         yield scope.url, partial(items_board, chunk, titles, renderer, scope)
-    for chunk, scope in boards(CORRECTIONS, lambda village: _CORRECTION_BYTES * len(village.details.flagged)):
-        yield scope.url, partial(corrections_board, chunk, township_name, renderer, scope)
+    for listed, scope in boards(CORRECTIONS, largest_first(villages), lambda _row: _CORRECTION_BYTES):
+        yield scope.url, partial(corrections_board, listed, township_name, renderer, scope)
 
 
 def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:

@@ -4,19 +4,27 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from decimal import Decimal
 
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator.audit.flags.corrections.correction_cases import correction_cases
 from generator.audit.pages.audit_boards import AuditScope
 from generator.compare.changes.rows.redaction import redact_text
+from generator.compare.corrections.amount_phrases import amount_text
 from generator.compare.corrections.correction_phrases import author_text
+from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.record_corrections import Correction
 from generator.compare.corrections.site_change_phrases import auditor_rows
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, pgettext, translate_message
+from generator.core.language.languages import SOURCE
+from generator.core.language.translate import current_language
+from generator.core.values.period import Period
 from generator.core.values.site import Page
 from generator.core.values.site_change import SiteChange
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.correction_reasons import ACCOUNT
+from generator.render.localised_sites import editions_of
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.correction_pages import correction_view
@@ -24,6 +32,7 @@ from generator.render.village_summaries import FlaggedCorrection, VillageSummary
 
 CORRECTIONS = "corrections/"
 _FIRST_ROWS = 3
+ListedCorrection = tuple[VillageSummary, FlaggedCorrection]
 
 
 def flag_rules() -> dict[str, tuple[str, str]]:
@@ -48,12 +57,34 @@ def correction_facts(village_data: VillageData, *, is_complete: bool = False) ->
             source = _("; ").join(
                 filter(None, (*_accounts(correction), view.source, _unpublished(correction)))
             )
+            money = moved_money(correction)
+            page = f"{view.url}{view.fragment}" if view.url else f"{village_data.url}{CORRECTIONS}"
             flagged.append(
                 FlaggedCorrection(
-                    view.title, view.heading, view.reason, view.rows + view.sums, view.commit, flags, source
+                    title=view.title,
+                    heading=view.heading,
+                    reason=view.reason,
+                    sums=view.rows + view.sums,
+                    commit=view.commit,
+                    flags=flags,
+                    source=source,
+                    money=str(money),
+                    amount=amount_text(correction, money),
+                    quarter=Period.holding(correction.since, "quarter").title,
+                    page=_public_address(page, village_data.config),
                 )
             )
     return flagged
+
+
+def _public_address(page: str, config: CountyConfig) -> str:
+    """Return the address of a public page, in the current language if the public site has that language."""
+    language = current_language()
+    code = language.code if language else SOURCE
+    prefixes = {edition.code: edition.prefix for edition in editions_of(config.languages)}
+    path = prefixes.get(code, "") + page
+    site_url = config.settings.site_url.rstrip("/")
+    return f"{site_url}/{path}" if site_url else path
 
 
 def _accounts(correction: Correction) -> Iterator[str]:
@@ -76,14 +107,20 @@ def _unpublished(correction: Correction) -> str:
     )
 
 
+def largest_first(villages: Sequence[VillageSummary]) -> list[ListedCorrection]:
+    """Return the villages' corrections by amount. Those of one amount keep the order of the villages."""
+    listed = [(village, entry) for village in villages for entry in village.details.translated().flagged]
+    return sorted(listed, key=lambda pair: -abs(Decimal(pair[1].money)))
+
+
 def corrections_board(
-    villages: Sequence[VillageSummary],
+    listed: Sequence[ListedCorrection],
     names: Mapping[str, str],
     renderer: Renderer,
     place: AuditScope,
     site_changes: Sequence[SiteChange] = (),
 ) -> Page:
-    """Return the audit page of corrections; villages are ordered by folder and never ranked.
+    """Return the audit page of the ``listed`` corrections.
 
     ``names`` are the townships' names by folder.
     """
@@ -95,10 +132,9 @@ def corrections_board(
             **entry._asdict(),
             "flags": [rules[flag][0] for flag in entry.flags],
         }
-        for village in villages
-        for entry in village.details.translated().flagged
+        for village, entry in listed
     ]
-    counts = flag_counts(villages)
+    counts = flag_lines(Counter(flag for _village, entry in listed for flag in entry.flags))
     content = renderer.content(
         "audit_corrections.html.j2",
         place.url,
@@ -109,11 +145,6 @@ def corrections_board(
     )
     title = pgettext("overview", "Corrections")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)
-
-
-def flag_counts(villages: Sequence[VillageSummary]) -> list[tuple[str, str, int]]:
-    """Return each flag's title, its rule, and how many corrections have it."""
-    return flag_lines(count_flags(villages))
 
 
 def count_flags(villages: Sequence[VillageSummary]) -> Counter[str]:

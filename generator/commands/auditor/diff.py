@@ -116,7 +116,7 @@ def _corrections_report(corrections: CountyCorrections, form: str, county_langua
 
 
 @click.command(context_settings={"ignore_unknown_options": False})
-@click.argument("names", nargs=-1, metavar=N_("[A [B] | A..B | A...B] [PATH…]"))
+@click.argument("names", nargs=-1, metavar=N_("[A [B] | A..B | A...B | PERIOD] [PATH…]"))
 @root_option
 @click.option(
     "--periods",

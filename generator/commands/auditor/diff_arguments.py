@@ -59,7 +59,11 @@ class SnapshotResolver:
         self._content_display_path = config.display_path(self._content)
 
     def two_versions(self, names: Sequence[str]) -> DiffArguments:
-        """Read ``names`` as two snapshots or a range, followed by paths; raises UsageError."""
+        """Read ``names`` as two snapshots, a range or a period, followed by paths; raises UsageError."""
+        if names and (period := self._period(names[0])):
+            ends = self._ends_of(period)
+            below = (self._path(name, ends) for name in names[1:])
+            return DiffArguments(ends, tuple(filter(None, below)))
         arguments = self.asked(_with_range_ends(names, self._config.root, self._content), 2)
         if len(arguments.states) < 2:
             raise click.UsageError(
@@ -90,6 +94,22 @@ class SnapshotResolver:
             snapshots = [self._with_all_periods(snapshots[0])]
         below = tuple(self._path(name, snapshots) for name in rest)
         return DiffArguments(tuple(snapshots), tuple(path for path in below if path))
+
+    def _period(self, name: str) -> Period | None:
+        """Return the period ``name``, unless that is also a day, a tag, a commit or a path."""
+        period = _parse_period(name)
+        if period is None or DAY.fullmatch(name) or Path(name).exists():
+            return None
+        return None if resolve_commit(self._content, name) else period
+
+    def _ends_of(self, period: Period) -> tuple[Snapshot, Snapshot]:
+        """Return the snapshots at the end of the day before a period, and of its last day."""
+        last = self._day(period.end.isoformat())
+        before = period.start - _ONE_DAY
+        if commit_on(self._content, before) is None and not is_shallow(self._content):
+            # The records began within the period, so all of them are new.
+            return Snapshot(before.isoformat(), {}, lambda _path: None), last
+        return self._day(before.isoformat()), last
 
     def _with_all_periods(self, snapshot: Snapshot) -> Snapshot:
         """Return the files among which two periods are looked for."""
@@ -205,7 +225,10 @@ def _mixed_paths() -> click.UsageError:
 
 
 def _unknown_argument(name: str) -> click.UsageError:
-    problem = _("“{name}” is not a commit, a tag, a date (2026-06-30), a folder, or the path of a record")
+    problem = _(
+        "“{name}” is not a commit, a tag, a date (2026-06-30), a period (2026Q3), "
+        "a folder, or the path of a record"
+    )
     return click.UsageError(problem.format(name=name))
 
 
@@ -222,14 +245,18 @@ def asked_span(names: Sequence[str], as_of: date) -> tuple[tuple[date, date], li
         if last < days[0]:
             raise click.UsageError(_("The first date must be before the second"))
         return (days[0] + _ONE_DAY, last), list(names[len(days) :])
-    try:
-        period = Period.parse(names[0]) if names else None
-    except ValueError:
-        period = None
+    period = _parse_period(names[0]) if names else None
     if period is not None:
         return (period.start, period.end), list(names[1:])
     before = Period.holding(Period.holding(as_of, "quarter").start - _ONE_DAY, "quarter")
     return (before.start, before.end), list(names)
+
+
+def _parse_period(name: str) -> Period | None:
+    try:
+        return Period.parse(name)
+    except ValueError:
+        return None
 
 
 def _parse_day(name: str) -> date:

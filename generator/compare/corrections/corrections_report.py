@@ -8,7 +8,6 @@ from functools import partial
 from itertools import pairwise
 
 from generator.check.reports.report_html import render_report
-from generator.compare.changes.decisions import Decision
 from generator.compare.corrections.correction_phrases import authors_text, reason_line
 from generator.compare.corrections.county_corrections import CountyCorrections, ReportPart
 from generator.compare.corrections.site_change_phrases import auditor_lines, auditor_rows, site_changes_title
@@ -37,7 +36,7 @@ def corrections_text(found: CountyCorrections) -> str:
         if number in headings:
             lines += ["", headings[number]]
         kind = _(" ({place})").format(place=entry.kind)
-        lines += ["", f"{number}. {_amount(entry)}  {entry.village} {entry.title}{kind}"]
+        lines += ["", f"{number}. {entry.amount}  {entry.village} {entry.title}{kind}"]
         details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
         lines += [f"   {line}" for line in details if line]
     if found.site_changes:
@@ -182,7 +181,7 @@ def corrections_html(found: CountyCorrections) -> str:
         "corrections.html.j2",
         _title(found),
         _summary(found),
-        entries=[(entry, _amount(entry), _timing_notes(entry), _origin_text(entry)) for entry in entries],
+        entries=[(entry, entry.amount, _timing_notes(entry), _origin_text(entry)) for entry in entries],
         headings=_headings(entries),
         site_changes=auditor_rows(found.site_changes),
         new=found.new,
@@ -286,26 +285,6 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
 
 def _new_heading(found: CountyCorrections) -> str:
     return pgettext("records", "{count} newly published").format(count=len(found.new))
-
-
-def _amount(entry: WordedCorrection) -> str:
-    """Return the amount that a correction changed as text, or what stands in its place."""
-    if entry.decision and not entry.money:
-        titles = {
-            Decision.ELECTION: _("Election result changed"),
-            Decision.TALLY: _("Election counts changed"),
-            Decision.RULE: _("Rule changed"),
-        }
-        return titles[entry.decision]
-    if entry.section == ReportPart.PROGRESS:
-        return _("Update")
-    if entry.is_unknown:
-        return _("amount unknown")
-    if entry.has_successor and entry.money:
-        return _("Formerly {amount} yuan").format(amount=f"{entry.money:,.2f}")
-    if entry.has_more:
-        return _("{amount} yuan, plus an unknown amount").format(amount=f"{entry.money:,.2f}")
-    return _("¥{amount}").format(amount=f"{entry.money:,.2f}") if entry.money else _("no money involved")
 
 
 def _origin_text(entry: WordedCorrection) -> str:

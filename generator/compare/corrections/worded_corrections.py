@@ -9,6 +9,7 @@ from decimal import Decimal
 from generator.compare.changes.decisions import Decision
 from generator.compare.changes.rows.file_diff import effects_in
 from generator.compare.changes.rows.redaction import redact_text, redacted
+from generator.compare.corrections.amount_phrases import amount_text, is_amount_unknown
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.correction_phrases import (
     author_text,
@@ -26,7 +27,6 @@ from generator.compare.corrections.masked_corrections import without_named_facts
 from generator.compare.corrections.moved_money import (
     has_uncounted,
     is_list_rewritten,
-    may_hide_money,
 )
 from generator.compare.corrections.row_sentences import row_sentences
 from generator.compare.diff.diff_phrases import column_lines, effect_text, refusal_text, renumbered_lines
@@ -48,6 +48,8 @@ class WordedCorrection:
     title: str
     kind: str
     money: Decimal
+    # The money in words, or what stands in its place.
+    amount: str
     is_unknown: bool
     day: str
     role: str
@@ -67,8 +69,6 @@ class WordedCorrection:
     decision: Decision | None = None
     # All commits that contributed; ``commit`` is the last.
     commits: tuple[str, ...] = ()
-    # With a successor, ``money`` is the rows' former amount, and not the difference from the successor.
-    has_successor: bool = False
 
 
 def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
@@ -125,6 +125,7 @@ def worded_entries(
             title=_title_of(located),
             kind=correction.kind_title,
             money=located.money,
+            amount=amount_text(located.correction, located.money),
             is_unknown=is_money_unknown(located),
             day=correction.since.isoformat(),
             role=role,
@@ -143,14 +144,12 @@ def worded_entries(
             section=located.section,
             decision=correction.decision,
             commits=tuple(commit[:7] for commit in correction.authored),
-            has_successor=correction.has_successor,
         )
 
 
 def is_money_unknown(located: CountyCorrection) -> bool:
     """Return whether a correction may have changed money although no amount can be computed."""
-    correction = located.correction
-    return correction.changes.refusal is not None or (not located.money and may_hide_money(correction))
+    return is_amount_unknown(located.correction, located.money)
 
 
 def has_more_money(located: CountyCorrection) -> bool:

@@ -253,6 +253,20 @@ def test_a_day_is_what_was_public_then_whatever_day_a_commit_claims(records: Rec
     assert LEDGER in run(records, "2026-02-28", "HEAD").stdout
 
 
+def test_a_period_is_compared_from_the_day_before_it_to_its_last_day(records: Records):
+    correct(records)
+
+    assert run(records, "2026-02", LEDGER).stdout == run(records, "2026-01-31", "2026-02-28", LEDGER).stdout
+    assert LEDGER in run(records, "2026-02").stdout
+    assert LEDGER not in run(records, "2026Q2").stdout
+
+
+def test_all_records_are_new_in_the_period_in_which_they_began(records: Records):
+    files = json.loads(run(records, "2026Q1", "--format", "json").stdout)["files"]
+
+    assert {file["kind"] for file in files} == {"added"}
+
+
 def test_ranges_mean_what_they_mean_to_git(records: Records):
     correct(records)
 

@@ -138,7 +138,7 @@ def test_the_links_of_an_older_release_stay_as_it_last_showed_them(ledger: Ledge
         "004": "2026-09/#n003",
     }
     # Links from before the deletion have the same numbers, so the rows offer the entries that those meant.
-    offers = re.findall(r'data-row="n(\w+)">.*?liuhe/(.*?)"', page)
+    offers = re.findall(r'data-row="n(\w+)" hidden>.*?liuhe/(.*?)"', page)
     assert offers == [("002", "corrections/"), ("003", "finance/2026-09/#n002")]
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from decimal import Decimal
 from pathlib import Path
 
 import pytest
@@ -215,6 +216,17 @@ def test_the_audit_site_lists_a_correction_that_needs_no_explanation_too(correct
     (listed,) = correction_facts(corrections.book(), is_complete=True)
 
     assert (listed.reason, listed.flags) == ("抄错", []) and listed.sums
+
+
+def test_the_audit_site_gives_the_amount_the_quarter_and_the_row_of_a_correction(corrections: Corrections):
+    corrections.put(*RIGHT)
+    corrections.records.commit("2026-10-12", "改\n\n更正原因: 抄错\n")
+
+    (listed,) = correction_facts(corrections.book(), is_complete=True)
+
+    assert (Decimal(listed.money), listed.quarter) == (72, "2026年第四季度")
+    assert "72.00" in listed.amount
+    assert listed.page == "https://cunwu.example/liuhe/finance/2026-09/#n002"
 
 
 def test_a_change_without_a_reason_and_one_made_twice_are_flagged(corrections: Corrections):

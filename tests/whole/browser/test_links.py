@@ -31,15 +31,17 @@ def pages(files: dict[str, bytes]) -> dict[str, Parsed]:
     return {path: Parsed(text) for path, text in pages_of(files).items()}
 
 
-def test_every_link_and_source_is_relative_and_leads_to_a_file(files, pages):
+def test_every_link_and_source_is_relative_and_leads_to_a_file(files, pages, sample: Path):
+    public = tree(sample / "site")
     broken = []
     for path, page in pages.items():
         for link in {*page.values("href"), *page.values("src")}:
             if link.startswith(("tel:", "#", *ASKING)) or link == FILING:
                 continue
-            # Only canonical addresses, and the page that is shown at any address, name the whole way.
+            # Only canonical addresses, the audit site's links to public pages, and the page that is shown
+            # at any address name the whole way.
             start = ADDRESS if link.startswith(ADDRESS) else "/a/b/" if path == "404.html" else ""
-            if start and target_of("index.html", link.removeprefix(start) or "./") in files:
+            if start and target_of("index.html", link.removeprefix(start) or "./") in public:
                 continue
             if urlsplit(link).scheme or link.startswith("/") or target_of(path, link) not in files:
                 broken.append((path, link))

@@ -17,9 +17,11 @@ from generator.render.parts.number_text import day
 from generator.render.renderer import relative_link_function
 
 # The styles show a notice while the address names it.
-_NOTICE = Markup('<p class="fix former-entry" role="status" id="{}">{} <a href="{}">{}</a></p>\n')
+_NOTICE = Markup('<p class="fix former-entry" role="status" id="{}" hidden>{} <a href="{}">{}</a></p>\n')
 # A row of the page has this notice's anchor, so cunwu.js moves the notice into that row.
-_ROW_NOTICE = Markup('<p class="fix former-entry" role="status" data-row="{}">{} <a href="{}">{}</a></p>\n')
+_ROW_NOTICE = Markup(
+    '<p class="fix former-entry" role="status" data-row="{}" hidden>{} <a href="{}">{}</a></p>\n'
+)
 _INQUIRY = Markup('<small class="inquiry" data-number="{}">{}</small>')
 
 
