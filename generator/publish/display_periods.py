@@ -18,7 +18,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.manifest import read_manifest
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Publication, postings_of
-from generator.core.values.site import TOTALS_HEADER, file_name
+from generator.core.values.site import ENGLISH_TOTALS_HEADER, TOTALS_HEADER, file_name
 from generator.core.values.village import Village
 from generator.publish.private_pages import is_list_file
 from generator.publish.serving_rules import LIST_ROBOTS
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 
 _PAGE = "index.html"
 _REGISTER = "publications.csv"
+_TOTALS = (TOTALS_HEADER, ENGLISH_TOTALS_HEADER)
 _UNTIL = b' data-until="'
 
 
@@ -143,6 +144,6 @@ def lists_on_display(
         if end >= as_of and page_paths[0] in expiring:
             data_name = re.compile(rf"{re.escape(file_name(item, file_stem))}(-[0-9]+)?\.(csv|yaml)")
             files = [path for path in list_paths if data_name.fullmatch(path.rpartition("/")[2])]
-            files = [path for path in files if not (tree.files / path).read_bytes().startswith(TOTALS_HEADER)]
+            files = [path for path in files if not (tree.files / path).read_bytes().startswith(_TOTALS)]
             displayed.append(DisplayedList(item, file_stem, end.isoformat(), (*page_paths, *files)))
     return tuple(displayed)

@@ -6,6 +6,7 @@ import hashlib
 import json
 import re
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
 
@@ -15,7 +16,7 @@ from generator.publish.storage.precompress import original_of
 from generator.publish.storage.release_folders import files_below
 
 Read = Callable[[str], bytes]
-_PACKAGE = "datapackage.json"
+_PACKAGES = ("data/datapackage.json", f"data/datapackage{ENGLISH_COPY}.json")
 _HOME = "index.html"
 
 
@@ -63,20 +64,20 @@ def differs_by_lists(path: str, lists: Collection[str], published: Read, anew: R
     A village's Data Package names the lists' files, its home page shows the package's digest, and search has
     the totals of lists on display. Everything else must be equal.
     """
-    slug, _slash, name = path.partition("/")
-    if name == f"data/{_PACKAGE}":
+    if path.partition("/")[2] in _PACKAGES:
         return bool(_without_lists(published(path), lists) == _without_lists(anew(path), lists))
     if path.endswith(f"/search/{ANSWERS}"):
         return _lacks_only_lists(published(path), anew(path), lists)
-    package = f"{slug}/data/{_PACKAGE}"
-    if name != _HOME:
+    if not path.endswith(f"/{_HOME}"):
         return False
-    try:
-        old_digest, new_digest = (hashlib.sha256(read(package)).hexdigest() for read in (published, anew))
-    except OSError:
-        # The portal and the county's pages have no datapackage.json.
-        return False
-    return with_digest(published(path), old_digest, new_digest) == anew(path)
+    slug = path.split("/")[-2]
+    home = published(path)
+    for package in _PACKAGES:
+        # Only a village has a Data Package, and only a site with English pages has the English one.
+        with suppress(OSError):
+            old, new = (hashlib.sha256(read(f"{slug}/{package}")).hexdigest() for read in (published, anew))
+            home = with_digest(home, old, new)
+    return home == anew(path)
 
 
 def with_digest(home: bytes, old: str, new: str) -> bytes:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from functools import cache, partial
 from typing import NamedTuple
 
 from generator.core.language import _
@@ -16,10 +15,11 @@ from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import (
     ResourceFiles,
     package_file,
+    publish_resource,
     word_files,
 )
 from generator.render.downloads.data_zip import zipped_package
-from generator.render.downloads.english_copies import downloads_of
+from generator.render.downloads.download_sets import DownloadSet, download_sets, linked_downloads
 from generator.render.feeds.atom_feeds import feed_files, feed_urls
 from generator.render.guides.whom_to_ask import whom_to_ask_url, whom_to_ask_view
 from generator.render.localised_sites import build_per_language
@@ -62,7 +62,7 @@ from generator.render.village.year.year_page import year_entry, year_pages
 
 
 class _Downloads(NamedTuple):
-    """A village's files for download, shared by all languages. ``published`` is keyed by path."""
+    """A village's files for download in one language. ``published`` is keyed by path."""
 
     published: Mapping[str, ResourceFiles]
     package: File
@@ -72,22 +72,44 @@ class _Downloads(NamedTuple):
     def digests(self) -> dict[str, str]:
         return {path: files.digest for path, files in self.published.items()}
 
+    @property
+    def files(self) -> list[File]:
+        records = self.published.values()
+        files = [file for record in records for file in record.files]
+        files += [record.copy for record in records if record.copy is not None]
+        return [*files, self.package, self.zipped]
 
-def _downloads(village_data: VillageData) -> _Downloads:
-    published = published_of(village_data)
-    return _Downloads(
-        published, package_file(village_data, published), zipped_package(village_data, published)
-    )
+
+_DownloadsBySet = Mapping[DownloadSet, _Downloads]
+
+
+def _all_downloads(village_data: VillageData) -> _DownloadsBySet:
+    """Return each set of a village's downloads, with its titles in the set's language."""
+    downloads = {}
+    for download_set in download_sets(village_data.config):
+        with download_set.worded(village_data.config):
+            downloads[download_set] = _downloads(village_data, download_set)
+    return downloads
+
+
+def _downloads(village_data: VillageData, download_set: DownloadSet) -> _Downloads:
+    published = {
+        resource.path: publish_resource(village_data, resource, download_set)
+        for resource in village_data.checked_village.package.resources
+    }
+    package = package_file(village_data, published, download_set)
+    return _Downloads(published, package, zipped_package(village_data, published, download_set))
 
 
 def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()) -> Site:
     """Return the whole site of one village; ``villages`` are listed on a township office's home page."""
-    return _main_site(village_data, renderer, villages, _downloads(village_data))
+    return _main_site(village_data, renderer, villages, _all_downloads(village_data))
 
 
 def _main_site(
-    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], by_set: _DownloadsBySet
 ) -> Site:
+    downloads = by_set[linked_downloads(village_data.config)]
     with own_terms(village_data):
         pages = _pages(village_data, renderer, villages, downloads)
         nav = _nav(village_data)
@@ -98,20 +120,16 @@ def _main_site(
             answers_file(village_data),
             titles_file(village_data, downloads.digests),
         )
-    records = downloads.published.values()
-    files = [file for record in records for file in record.files]
-    files += [record.copy for record in records if record.copy is not None]
-    files += [file for record in records for _part, file in record.english]
+    # A list's commitment belongs to every set.
+    files = {file.path: file for each_set in by_set.values() for file in each_set.files}
     return Site(
         site_name(village_data),
         village_data.url,
         nav,
         pages,
         (
-            *files,
+            *files.values(),
             *word_files(village_data),
-            downloads.package,
-            downloads.zipped,
             calendar_file(village_data),
             dates_file(village_data),
             *index,
@@ -126,7 +144,7 @@ def _main_site(
 
 def record_site(village_data: VillageData, renderer: Renderer, resource: Resource) -> Site:
     """Return a site with one record's page, which prints as it does in the whole site; feeds are empty."""
-    published = downloads_of(village_data, resource)
+    published = publish_resource(village_data, resource)
     with own_terms(village_data):
         page = period_page(village_data, renderer, resource, published)
         nav = _nav(village_data)
@@ -138,14 +156,14 @@ def village_sites(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()
 ) -> tuple[tuple[Language | None, Site], ...]:
     """Return the site of one village in each language of the county, the main one with the files first."""
-    # The main language is the first to ask for the downloads, so their titles are in that language.
-    downloads = cache(partial(_downloads, village_data))
+    by_set = _all_downloads(village_data)
 
     def make(prefix: str) -> Site:
         if not prefix:
-            return _main_site(village_data, renderer, villages, downloads())
+            return _main_site(village_data, renderer, villages, by_set)
+        downloads = by_set[linked_downloads(village_data.config)]
         return _translated_site(
-            replace(village_data, prefix=prefix), renderer.below(prefix), villages, downloads()
+            replace(village_data, prefix=prefix), renderer.below(prefix), villages, downloads
         )
 
     return build_per_language(village_data.config.languages, make)
@@ -164,21 +182,13 @@ def _translated_site(
     return Site(site_name(village_data), village_data.url, _nav(village_data), pages, files)
 
 
-def published_of(village_data: VillageData) -> dict[str, ResourceFiles]:
-    """Return what is published of each resource, by its path."""
-    return {
-        resource.path: downloads_of(village_data, resource)
-        for resource in village_data.checked_village.package.resources
-    }
-
-
 def _pages(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
 ) -> tuple[Page, ...]:
     resources = village_data.checked_village.package.resources
     published, package, zipped = downloads
     pages = (
-        home_page(village_data, renderer, digest=package.sha256, size=len(zipped.content), villages=villages),
+        home_page(village_data, renderer, package=package, zipped=zipped, villages=villages),
         calendar_page(village_data, renderer),
         entitlement_page(village_data, renderer),
         whom_to_ask_page(village_data, renderer),

@@ -47,15 +47,23 @@ def package(*names: str) -> bytes:
 
 
 def site(listed: bytes, said: str = "首页") -> dict[str, bytes]:
-    digest = hashlib.sha256(listed).hexdigest()
-    home = f'<p data-mark="{digest[:8]}">{said}</p><code>sha256 {digest}</code>'.encode()
-    return {"xi/data/datapackage.json": listed, "xi/index.html": home}
+    """Return a village's two Data Packages, and the home page that quotes each."""
+    files = {}
+    for folder, name, content in (("", "datapackage", listed), ("en/", "datapackage.en", listed + b"\n")):
+        digest = hashlib.sha256(content).hexdigest()
+        files[f"xi/data/{name}.json"] = content
+        files[f"{folder}xi/index.html"] = (
+            f'<p data-mark="{digest[:8]}">{said}</p><code>sha256 {digest}</code>'.encode()
+        )
+    return files
 
 
 FULL, LESS = package("finance-2026-01", "subsidy-2025q4-elderly"), package("finance-2026-01")
 
 
-@pytest.mark.parametrize("path", ["xi/data/datapackage.json", "xi/index.html"])
+@pytest.mark.parametrize(
+    "path", ["xi/data/datapackage.json", "xi/index.html", "xi/data/datapackage.en.json", "en/xi/index.html"]
+)
 def test_a_package_and_a_home_that_differ_by_a_list_alone_pass(path: str):
     published, anew = site(FULL), site(LESS)
 

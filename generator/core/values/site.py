@@ -11,7 +11,8 @@ TITLES = "titles.json"
 AFTER = ".after"
 # How the download of a list of persons begins: it holds totals and no rows.
 TOTALS_HEADER = "\ufeff内容,范围,数值\n".encode()
-# What the name of a download with English headings has before its suffix.
+ENGLISH_TOTALS_HEADER = "\ufeffmeasure,scope,value\n".encode()
+# What the name of a download's English copy has before its suffix.
 ENGLISH_COPY = ".en"
 
 

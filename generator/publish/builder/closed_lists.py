@@ -15,7 +15,7 @@ from generator.core.values.site import AFTER, File, Site
 from generator.render.answers.expired_list import until_notice
 from generator.render.data.community_terms import own_terms
 from generator.render.data.village_data import VillageData, after_display
-from generator.render.downloads.english_copies import downloads_of
+from generator.render.downloads.data_package import publish_resource
 from generator.render.localised_sites import with_language_prefix
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.renderer import Renderer
@@ -34,14 +34,14 @@ def closed_files(
     closings = []
     for resource in lists:
         closed = after_display(village_data, resource)
-        published = downloads_of(closed, resource)
-        closings.append((resource, closed, published))
-        _totals, *commitment = published.files
+        closings.append((resource, closed))
+        _totals, *commitment = publish_resource(closed, resource).files
         contents |= {file.path: file.content for file in commitment}
     for language, site in sites:
-        for resource, in_main_language, published in closings:
+        for resource, in_main_language in closings:
             closed = replace(in_main_language, prefix=site.top) if site.top else in_main_language
             with use_language(language):
+                published = publish_resource(closed, resource)
                 with nullcontext() if site.top else own_terms(closed):
                     page = period_page(closed, renderer.below(site.top), resource, published)
                 page = with_language_prefix(page, closed.url, site.top)

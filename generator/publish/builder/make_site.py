@@ -33,8 +33,9 @@ from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.public_receipts import receipt_file
 from generator.render.data.village_data import VillageData
-from generator.render.downloads.data_zip import NAME as ZIP
+from generator.render.downloads.data_zip import NAMES as ZIP_NAMES
 from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.moved_pages import has_moved_pages, moved_page
 from generator.render.renderer import Renderer
 from generator.render.templating.built_in_templates import TEMPLATES
 from generator.render.village.period.receipt_list import receipt_paths
@@ -152,14 +153,16 @@ class SiteMaker:
         sites = village_sites(village_data, self._renderer, links)
         files = print_sites(self._page_renderer, sites)
         files += closed_files(village_data, sites, self._renderer, self._page_renderer)
+        if has_moved_pages(village_data.config):
+            files += [moved_page(page.url) for page in sites[0][1].pages]
         if village_data.shown:
             files.append(File(f"{village_data.url}{SHOWN}", village_data.shown.content()))
         editions = [site for _language, site in sites]
         return VillageSite(compared, editions, files, receipt_paths(village_data))
 
     def _scan_pages(self, village: Village, site: VillageSite) -> Leaks | None:
-        # The ZIP is skipped because each of its members is also among the files.
-        files = (file for file in site.files if not file.path.endswith(ZIP))
+        # A ZIP is skipped because each of its members is also among the files.
+        files = (file for file in site.files if not file.path.endswith(ZIP_NAMES))
         receipts = receipt_files(self._context.config, site.receipts)
         # A JPEG without metadata, as the importer writes them, has no text to scan.
         receipts_with_text = (file for file in receipts if not is_bare_jpeg(file.content))

@@ -4,46 +4,32 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
-from functools import lru_cache
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass
 
 from generator.check.arithmetic.own_words import category_column
-from generator.core.language import _
-from generator.core.values.item import DisclosureItem, TableSchema
+from generator.core.language import _, translate_term
+from generator.core.language.languages import ENGLISH
+from generator.core.values.item import DisclosureItem
+from generator.core.values.names import names_in
 from generator.core.values.resource import WORDS, Resource
-from generator.core.values.site import TOTALS_HEADER, File, file_name
+from generator.core.values.site import File, file_name
 from generator.core.values.table import Table
 from generator.read.documents.document_yaml import document_text, field_name
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of
-from generator.read.formats.cells.damaged_text import harmless
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.commitment_file import commitment_bytes
 from generator.read.registers.village_words import is_usable, with_words
-from generator.read.tables.frictionless_adapter import table_schema_descriptor
-from generator.render.data.public_table import (
-    UTF8_BOM,
-    Totals,
-    csv_bytes,
-    csv_for_spreadsheets,
-    totals_of_closed,
-)
+from generator.render.data.public_table import UTF8_BOM, csv_bytes, csv_for_spreadsheets, totals_of_closed
 from generator.render.data.village_data import VillageData
+from generator.render.downloads.download_sets import DownloadSet, linked_downloads
+from generator.render.downloads.list_totals import totals_csv, totals_schema
+from generator.render.downloads.table_schemas import schema_of
+from generator.render.parts.place_names import county_title
 
-_TOTALS_COLUMNS = TOTALS_HEADER.decode("utf-8-sig").strip().split(",")
-ROW_COUNT = "条数"
-ALL_ROWS = "全部"
-GROUP_TOTAL = "分组合计"
-_TOTALS_FIELDS = {
-    "fields": [
-        {"name": name, "type": kind}
-        for name, kind in zip(_TOTALS_COLUMNS, ("string", "string", "number"), strict=True)
-    ]
-}
+PACKAGE = "datapackage.json"
 COPY_SUFFIX = "-excel.csv"
 _JSON = json.JSONEncoder(ensure_ascii=False)
-_TOTALS_SCHEMA = json.dumps(_TOTALS_FIELDS, ensure_ascii=False, separators=(",", ":"))
-_SCHEMA_JSON: dict[tuple[int, tuple[str, ...]], tuple[TableSchema, str]] = {}
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,8 +50,8 @@ class ResourceFiles:
     """The downloadable files of one resource.
 
     ``download`` is the path that its page links to, ``digest`` the SHA-256 of that file. ``copy`` is the same
-    CSV with a byte order mark, for spreadsheets; None if there is no such copy. ``english`` has the
-    copies with English headings, each with its entry's ``part``.
+    CSV with a byte order mark, for spreadsheets; None if there is no such copy. The files that ``entries``
+    describe come first, in the same order.
     """
 
     files: tuple[File, ...]
@@ -73,36 +59,63 @@ class ResourceFiles:
     download: str
     digest: str
     copy: File | None = None
-    english: tuple[tuple[str, File], ...] = ()
+    is_english: bool = False
 
 
-def publish_resource(village_data: VillageData, resource: Resource) -> ResourceFiles:
-    """Return a resource's downloads; none if it is held back.
+def publish_resource(
+    village_data: VillageData, resource: Resource, download_set: DownloadSet | None = None
+) -> ResourceFiles:
+    """Return a resource's downloads in ``download_set``; none if the resource is held back.
 
-    A list of persons gets only its totals and, once its names are hidden, its salted hash (commitment).
+    The default is the set that a page in the current language links to. A list of persons gets only its
+    totals and, once its names are hidden, its salted hash (commitment).
     """
+    download_set = download_set or linked_downloads(village_data.config)
     table = village_data.page_table(resource)
     folder = f"{village_data.url}data/"
     name = file_name(resource.item.name, resource.stem)
     if resource.item.is_private and not resource.is_held_back:
-        return _publish_list(resource, folder, name, village_data.closed.get(resource.path))
+        return _publish_list(village_data, resource, folder, name, download_set)
     if table is None:
         return ResourceFiles((), (), "", "")
     if resource.item.is_document:
-        return _publish_document(resource, folder, name)
-    content = resource.committed
-    if content is None:
-        content = csv_for_spreadsheets(csv_bytes(table))
-    elif table.is_completed or table.unstated or table.written is not None:
-        has_bom = content.startswith(UTF8_BOM)
-        content = csv_for_spreadsheets(csv_bytes(table)) if has_bom else csv_bytes(table)
-    elif format_of(resource.path) == "yaml":
-        content = csv_bytes(table)
-    file = file_with_digest(f"{folder}{name}.csv", content)
-    entry = _entry(resource.item, name, file, resource.title, table)
-    readable = csv_for_spreadsheets(content)
-    copy = file_with_digest(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != content else None
-    return ResourceFiles((file,), (entry,), file.path, file.sha256, copy)
+        return _publish_document(resource, folder, name, download_set)
+    content = _table_bytes(resource, table, download_set.language)
+    file = _csv_file(f"{folder}{name}", content, download_set)
+    entry = _entry(resource.item, name, file, resource.title, table, download_set.language)
+    readable = csv_for_spreadsheets(file.content)
+    copy = file_with_digest(f"{folder}{name}{COPY_SUFFIX}", readable) if readable != file.content else None
+    return ResourceFiles((file,), (entry,), file.path, file.sha256, copy, download_set.language == ENGLISH)
+
+
+def _table_bytes(resource: Resource, table: Table, language: str) -> bytes:
+    """Return a table's own file, or what is shown of the table if that differs from the file."""
+    committed = resource.committed
+    if committed is None:
+        return csv_for_spreadsheets(_csv_in(table, language))
+    is_rewritten = table.is_completed or table.unstated or table.written is not None
+    if not is_rewritten and format_of(resource.path) == "yaml":
+        return _csv_in(table, language)
+    if not is_rewritten and language != ENGLISH:
+        return committed
+    content = _csv_in(table, language)
+    return csv_for_spreadsheets(content) if committed.startswith(UTF8_BOM) else content
+
+
+def _csv_in(table: Table, language: str) -> bytes:
+    names = names_in(language, table.schema)
+    if not names.is_english:
+        return csv_bytes(table)
+    header = list(table.texts)
+    rows = (names.cells(header, row) for row in zip(*table.texts.values(), strict=True))
+    return format_csv([names.columns(header), *rows]).encode()
+
+
+def _csv_file(stem: str, content: bytes, download_set: DownloadSet) -> File:
+    """Return a CSV download. An English copy always has the byte order mark that spreadsheets need."""
+    if download_set.mark:
+        content = csv_for_spreadsheets(content)
+    return file_with_digest(download_set.name_of(f"{stem}.csv"), content)
 
 
 def download_link(
@@ -115,24 +128,45 @@ def download_link(
         return None
     if resource.item.is_private:
         return _("Download totals (CSV)"), published.download
-    document = (
-        _("Download the original file") if resource.table.written is None else _("Download the record (YAML)")
-    )
+    is_original = resource.table.written is None and not published.is_english
+    document = _("Download the original file") if is_original else _("Download the record (YAML)")
     return _("Download the table (CSV)") if is_rows else document, published.download
 
 
-def _publish_list(resource: Resource, folder: str, name: str, closed_totals: Totals | None) -> ResourceFiles:
-    file = file_with_digest(f"{folder}{name}.csv", _totals_csv(closed_totals or totals_of_closed(resource)))
-    entry = PackageEntry(
-        _resource_properties(name, file, resource.title), _TOTALS_SCHEMA, "schema-list-totals"
+def english_links(resource: Resource, published: ResourceFiles) -> Iterator[tuple[str, str]]:
+    """Yield the text and path of the link to each English CSV file of a document or a list of persons."""
+    if not published.is_english:
+        return
+    for entry, file in zip(published.entries, published.files, strict=False):
+        if resource.item.is_private:
+            yield _("Download totals (CSV)"), file.path
+        elif entry.part:
+            yield _("{name} (CSV)").format(name=names_in(ENGLISH).choice(entry.part)), file.path
+        elif resource.item.is_document:
+            yield _("Download the main details (CSV)"), file.path
+
+
+def _publish_list(
+    village_data: VillageData, resource: Resource, folder: str, name: str, download_set: DownloadSet
+) -> ResourceFiles:
+    closed_totals = village_data.closed.get(resource.path)
+    names = names_in(download_set.language, resource.item.schema)
+    content = totals_csv(closed_totals or totals_of_closed(resource), names)
+    files = [_csv_file(f"{folder}{name}", content, download_set)]
+    described = _resource_properties(name, files[0], resource.title)
+    entry = PackageEntry(described, totals_schema(names), "schema-list-totals")
+    if closed_totals is not None and resource.commitment is not None:
+        # The publication log has the hash of the commitment, so all sets share the same file.
+        commitment = commitment_bytes(resource.commitment)
+        files.append(file_with_digest(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment))
+    return ResourceFiles(
+        tuple(files), (entry,), files[-1].path, files[-1].sha256, is_english=names.is_english
     )
-    if closed_totals is None or resource.commitment is None:
-        return ResourceFiles((file,), (entry,), file.path, file.sha256)
-    commitment = file_with_digest(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment_bytes(resource.commitment))
-    return ResourceFiles((file, commitment), (entry,), commitment.path, commitment.sha256)
 
 
-def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFiles:
+def _publish_document(resource: Resource, folder: str, name: str, download_set: DownloadSet) -> ResourceFiles:
+    language = download_set.language
+    is_english = language == ENGLISH
     files = []
     entries = []
     tables = {"": resource.table, **resource.parts}
@@ -140,27 +174,29 @@ def _publish_document(resource: Resource, folder: str, name: str) -> ResourceFil
         if table.is_blank:
             continue
         part_name = f"{name}-{number}" if part else name
-        file = file_with_digest(f"{folder}{part_name}.csv", csv_bytes(table))
-        title = f"{resource.title} {table.schema.title or part}".strip()
+        file = _csv_file(f"{folder}{part_name}", _csv_in(table, language), download_set)
+        part_title = table.schema.title or part
+        title = f"{resource.title} {translate_term(part_title) if is_english else part_title}".strip()
         files.append(file)
-        entries.append(_entry(resource.item, part_name, file, title, table, number, part))
-    original = file_with_digest(f"{folder}{name}.yaml", _document_bytes(resource))
-    if original.content:
-        files.append(original)
-    return ResourceFiles(
-        tuple(files), tuple(entries), original.path if original.content else "", original.sha256
+        entries.append(_entry(resource.item, part_name, file, title, table, language, number, part))
+    whole = file_with_digest(
+        download_set.name_of(f"{folder}{name}.yaml"), _document_bytes(resource, language)
     )
+    if whole.content:
+        files.append(whole)
+    download = whole.path if whole.content else ""
+    return ResourceFiles(tuple(files), tuple(entries), download, whole.sha256, is_english=is_english)
 
 
-def _document_bytes(resource: Resource) -> bytes:
-    """Return a document's own file, or what is shown of it if that has other keys or is no YAML."""
-    if resource.table.written is None:
+def _document_bytes(resource: Resource, language: str) -> bytes:
+    """Return a document's own file, or what is shown of it if that has other keys or is not YAML."""
+    if resource.table.written is None and not (language == ENGLISH and resource.committed):
         return resource.committed or b""
     fields = {name: cells[0] for name, cells in resource.table.texts.items()}
     for part, table in resource.parts.items():
         for name, cells in table.texts.items():
             fields |= {field_name(part, row, name): cell for row, cell in enumerate(cells)}
-    return document_text(resource.item, fields).content
+    return document_text(resource.item, fields, language=language).content
 
 
 def word_files(village_data: VillageData) -> list[File]:
@@ -182,7 +218,10 @@ def word_files(village_data: VillageData) -> list[File]:
     }
     catalogue = village_data.config.catalogue
     lines = [line for line in package.words if line[:3] in shown and is_usable(line, catalogue)]
-    return [file_with_digest(f"{village_data.url}data/{WORDS}", with_words(None, lines))] if lines else []
+    if not lines:
+        return []
+    content = with_words(None, lines, linked_downloads(village_data.config).language, catalogue)
+    return [file_with_digest(f"{village_data.url}data/{WORDS}", content)]
 
 
 def file_with_digest(path: str, content: bytes) -> File:
@@ -205,31 +244,28 @@ def _schema_name(item: DisclosureItem, table: Table, number: int) -> str:
 
 
 def _entry(
-    item: DisclosureItem, name: str, file: File, title: str, table: Table, number: int = 0, part: str = ""
+    item: DisclosureItem,
+    name: str,
+    file: File,
+    title: str,
+    table: Table,
+    language: str,
+    number: int = 0,
+    part: str = "",
 ) -> PackageEntry:
-    schema_json = _schema_of(table.schema, tuple(table.texts))
     schema_name = _schema_name(item, table, number)
-    if unknown := table.unknown_columns:
-        schema_json = _with_optional(schema_json, (*unknown, *table.schema.short.may_lack))
+    if table.unknown_columns:
         schema_name += "-partial"
-    return PackageEntry(_resource_properties(name, file, title), schema_json, schema_name, part)
-
-
-@lru_cache(maxsize=256)
-def _with_optional(schema_json: str, names: tuple[str, ...]) -> str:
-    """Return a Table Schema in which the columns ``names`` are not required."""
-    descriptor = json.loads(schema_json)
-    for field in descriptor["fields"]:
-        if field["name"] in names:
-            field.get("constraints", {}).pop("required", None)
-    return schema_text(descriptor)
+    return PackageEntry(
+        _resource_properties(name, file, title), schema_of(table, language), schema_name, part
+    )
 
 
 def _resource_properties(name: str, file: File, title: str) -> dict[str, object]:
     return {
         "name": name,
         "title": title,
-        "path": f"{name}.csv",
+        "path": file.path.rpartition("/")[2],
         "format": "csv",
         "mediatype": "text/csv",
         "encoding": "utf-8",  # the standard asks for IANA's name, which covers a byte order mark
@@ -250,37 +286,12 @@ def package_text(described: Mapping[str, object], lines: Iterable[str]) -> str:
     return f'{_JSON.encode(described)[:-1]}, "resources": [\n{joined}\n]}}\n'
 
 
-def schema_text(schema: object) -> str:
-    """Return a Table Schema as compact JSON."""
-    return json.dumps(schema, ensure_ascii=False, separators=(",", ":"))
-
-
-def _schema_of(schema: TableSchema, header: tuple[str, ...]) -> str:
-    """Return the Table Schema of a file with the columns ``header`` as JSON."""
-    # Keyed by identity, with the schema kept alive beside it: schemas live as long as the process.
-    cached = _SCHEMA_JSON.get((id(schema), header))
-    if cached is None or cached[0] is not schema:
-        descriptor = table_schema_descriptor(replace(schema, fields=schema.columns_of(header)))
-        cached = _SCHEMA_JSON[id(schema), header] = (schema, schema_text(descriptor))
-    return cached[1]
-
-
-def item_descriptor(item: DisclosureItem) -> dict[str, object]:
-    """Return the schema of a whole item, its parts included, for the data dictionary."""
-    descriptor: dict[str, object] = {
-        "name": item.name,
-        "title": item.title,
-        **table_schema_descriptor(item.schema),
-    }
-    if item.parts:
-        descriptor["parts"] = {
-            name: table_schema_descriptor(part_schema) for name, part_schema in item.parts.items()
-        }
-    return descriptor
-
-
 def package_file(
-    village_data: VillageData, published: Mapping[str, ResourceFiles], *, has_schema_files: bool = False
+    village_data: VillageData,
+    published: Mapping[str, ResourceFiles],
+    download_set: DownloadSet,
+    *,
+    has_schema_files: bool = False,
 ) -> File:
     """Return the village's datapackage.json; its resources are in order of name.
 
@@ -289,30 +300,24 @@ def package_file(
     names a schema file instead.
     """
     village = village_data.village
+    settings = village_data.config.settings
+    title = settings.title
+    if download_set.language == ENGLISH:
+        title = county_title(title, settings.county_name)
     entries = entries_of(published.values())
     package = {
         "name": village.slug,
-        "title": f"{village.name} {village_data.config.settings.title}",
+        "title": f"{village.name} {title}",
         "profile": "tabular-data-package",
         "id": village.code,
     }
     schemas = (f'"{entry.schema_name}.json"' if has_schema_files else entry.schema for entry in entries)
     lines = (entry_line(entry.described, schema) for entry, schema in zip(entries, schemas, strict=True))
     text = package_text(package, lines)
-    return file_with_digest(f"{village_data.url}data/datapackage.json", text.encode("utf-8"))
+    return file_with_digest(f"{village_data.url}data/{download_set.name_of(PACKAGE)}", text.encode("utf-8"))
 
 
 def entries_of(published: Iterable[ResourceFiles]) -> list[PackageEntry]:
     """Return the resources of a package in order of name."""
     entries = (entry for downloads in published for entry in downloads.entries)
     return sorted(entries, key=lambda entry: str(entry.described["name"]))
-
-
-def _totals_csv(totals: Totals) -> bytes:
-    """Return the number of rows, the sum of each column, and each group's total that may be published.
-
-    A list of persons is offered only as these totals, because a downloaded file cannot expire.
-    """
-    sums = ((harmless(name), ALL_ROWS, f"{total:f}") for name, total in totals.sums.items())
-    groups = ((GROUP_TOTAL, harmless(group), f"{total:f}") for group, total in totals.groups.items())
-    return TOTALS_HEADER + format_csv([(ROW_COUNT, ALL_ROWS, totals.rows), *sums, *groups]).encode()

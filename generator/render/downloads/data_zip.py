@@ -9,16 +9,20 @@ from zipfile import ZipFile, ZipInfo
 from generator.core.values.resource import without_lists
 from generator.core.values.site import File
 from generator.render.data.village_data import VillageData
-from generator.render.downloads.data_package import ResourceFiles, entries_of, package_file
+from generator.render.downloads.data_package import PACKAGE, ResourceFiles, entries_of, package_file
+from generator.render.downloads.download_sets import ENGLISH_COPIES, DownloadSet
 
 NAME = "datapackage.zip"
+NAMES = (NAME, ENGLISH_COPIES.name_of(NAME))
 # Every member has the same date, system and mode, so that the bytes do not depend on the build.
 _DATE = (1980, 1, 1, 0, 0, 0)
 _UNIX = 3
 _FILE_MODE = 0o100644 << 16
 
 
-def zipped_package(village_data: VillageData, published: Mapping[str, ResourceFiles]) -> File:
+def zipped_package(
+    village_data: VillageData, published: Mapping[str, ResourceFiles], download_set: DownloadSet
+) -> File:
     """Return one ZIP of a village's published data, without the lists of persons.
 
     Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
@@ -31,11 +35,12 @@ def zipped_package(village_data: VillageData, published: Mapping[str, ResourceFi
     schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
     files = [file for downloads in public.values() for file in downloads.files]
     files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
-    files.append(package_file(village_data, public, has_schema_files=True))
+    package = package_file(village_data, public, download_set, has_schema_files=True)
+    # Tools look for the standard name inside a ZIP, whatever its language.
+    files.append(File(f"{folder}{PACKAGE}", package.content))
     files.sort(key=lambda file: file.path)
-    return File(
-        f"{folder}{NAME}", uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)
-    )
+    content = uncompressed_zip((file.path.removeprefix(folder), file.content) for file in files)
+    return File(f"{folder}{download_set.name_of(NAME)}", content)
 
 
 def uncompressed_zip(files: Iterable[tuple[str, bytes]]) -> bytes:

@@ -68,7 +68,9 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
         for place, part, line, kind, cell in changes or [_NO_CELLS]:
             number = next(numbers)
             listed.setdefault(place, {})[number] = cell
-            what = (part, line, kind, cell.column, cell.before, cell.after)
+            names = tables.get((subject.name, part), tables[subject.name, ""]).names
+            values = (names.cell(cell.column, text) for text in (cell.before, cell.after))
+            what = (names.column(part), line, kind, names.column(cell.column), *values)
             yield CORRECTIONS, (*record, number, *details, *what, int(not correction.is_waiting))
         if changes:
             # Rows are traced by all their cells, but their versions get only the cells in ``listed``.
@@ -172,11 +174,16 @@ def _versions(
             numeric.discard(cell.column)
     is_original = bool(edits) and edits[0][0].kind != "added"
     if is_original:
-        yield from (
-            (1, None, "original", name, old, int(name in numeric), None) for name, old in values.items()
-        )
+        for name, old in values.items():
+            yield 1, None, "original", *_named_cell(table, name, old), int(name in numeric), None
     for version, (edit, cells) in enumerate(edits, 2 if is_original else 1):
         causes = {cell.column: number for number, cell in cells.items()}
         values |= {cell.column: cell.after for cell in cells.values() if cell.column in values}
         for name, value in values.items():
-            yield version, edit.made.since, edit.kind, name, value, int(name in numeric), causes.get(name)
+            named = _named_cell(table, name, value)
+            yield version, edit.made.since, edit.kind, *named, int(name in numeric), causes.get(name)
+
+
+def _named_cell(table: ExportTable, column: str, text: str) -> tuple[str, str]:
+    """Return a cell's column and text in the export's language."""
+    return table.names.column(column), table.names.cell(column, text)

@@ -11,6 +11,7 @@ from io import TextIOWrapper
 from pathlib import Path
 from typing import Any
 
+from generator.core.language import translate_term
 from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.render.exports.export_tables import Cell, ExportColumn, ExportTable, Row
 
@@ -94,7 +95,7 @@ class PackageWriter(CsvWriter):
 
 
 def _descriptor(column: ExportColumn) -> dict[str, str]:
-    extras = {"unit": column.unit, "description": column.note}
+    extras = {"unit": translate_term(column.unit), "description": column.note}
     return {"name": column.name, "type": column.kind} | {name: text for name, text in extras.items() if text}
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
@@ -15,23 +15,28 @@ from generator.check.registry import require_valid_checks
 from generator.compare.corrections.published_corrections import with_log
 from generator.compare.versions.history_index import read_timeline
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.translations import load_language, with_usual_title
 from generator.core.git.queries import NO_VERSIONS
-from generator.core.language import _
+from generator.core.language import _, translate_term, use_language
+from generator.core.language.languages import ENGLISH, Language
+from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.publication_log import read_log
+from generator.core.values.publication_log import LogEntry, read_log
 from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
+from generator.render.data.village_data import VillageData
 from generator.render.exports.csv_export import CsvWriter, PackageWriter
 from generator.render.exports.datasette_metadata import write_metadata
 from generator.render.exports.export_rows import log_rows, village_data_rows, village_rows
 from generator.render.exports.export_tables import TABLES, ExportTable, Row, fixed_tables, item_tables
 from generator.render.exports.parquet_export import ParquetWriter
 from generator.render.exports.sqlite_export import SqliteWriter
+from generator.render.parts.place_names import county_title
 
 
 class TableWriter(Protocol):
@@ -70,8 +75,6 @@ class SeveralWriters:
 
 
 FORMATS = ("sqlite", "datapackage", "csv", "parquet")
-# What the county's page of downloads offers: a database, and a Data Package beside it.
-BOTH = "both"
 _QUERIES = Path(__file__).with_name("queries")
 _QUERIED_ITEMS = ("finance", "projects", "courtyard_project", "purchase")
 
@@ -106,9 +109,10 @@ def export_county(
     progress: Callable[[int, int], None] = lambda done, total: None,
     query_lines: QueryLines | None = None,
 ) -> ExportResult:
-    """Write all that a county discloses into the new folder ``target``, in one of FORMATS or BOTH.
+    """Write all that a county discloses into the new folder ``target``, in one of FORMATS.
 
-    One village is in memory at a time. Raises SetupError; then ``target`` is left as it was.
+    The export is in the county's language. One village is in memory at a time. Raises SetupError; then
+    ``target`` is left as it was.
     With ``query_lines`` the auditors' queries are written beside a SQLite database.
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
@@ -119,12 +123,12 @@ def export_county(
     temp_folder = target.with_name(f".{target.name}.part-{os.getpid()}")
     temp_folder.mkdir(parents=True)
     try:
-        open_tables = _OpenTables(_writer(form, temp_folder, config), config)
+        open_tables = _OpenTables(temp_folder, [form], config, config.settings.language)
         if form == "sqlite" and query_lines:
             _add_queries(temp_folder, open_tables, config, query_lines)
-        done = _export_villages(config, open_tables, as_of, progress)
+        done = _export_villages(config, [open_tables], as_of, progress)
         if form == "sqlite":
-            write_metadata(temp_folder, config.settings.title, open_tables.begun.values())
+            write_metadata(temp_folder, open_tables.title, open_tables.begun.values())
         if target.exists():
             target.rmdir()
         temp_folder.rename(target)
@@ -133,10 +137,23 @@ def export_county(
     return done
 
 
+def export_downloads(config: CountyConfig, folders: Mapping[str, Path], as_of: date) -> ExportResult:
+    """Write a database and a Data Package into each of ``folders``, whose keys are languages.
+
+    The records are read once for all languages.
+    """
+    exports = []
+    for language, folder in folders.items():
+        folder.mkdir(parents=True)
+        exports.append(_OpenTables(folder, ["sqlite", "datapackage"], config, language))
+    return _export_villages(config, exports, as_of, lambda done, total: None)
+
+
 def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, lines: QueryLines) -> None:
     """Write the auditors' queries with their red flags' lines, and create every table that they use."""
     line = config.settings.thresholds.get("large_expense", lines.large_expense)
-    for query in sorted(_QUERIES.glob("*.sql")):
+    queries = _QUERIES / ENGLISH if config.settings.language == ENGLISH else _QUERIES
+    for query in sorted(queries.glob("*.sql")):
         text = query.read_text(encoding="utf-8").replace("@line@", str(int(line * 100)))
         text = text.replace("@least@", str(int(lines.round_sum * 100)))
         (folder / query.name).write_bytes(text.encode())
@@ -144,8 +161,7 @@ def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, l
         open_tables.begin_item(name)
 
 
-def _writer(form: str, folder: Path, config: CountyConfig) -> TableWriter:
-    settings = config.settings
+def _writer(form: str, folder: Path, name: str, title: str) -> TableWriter:
     match form:
         case "sqlite":
             return SqliteWriter(folder)
@@ -153,40 +169,63 @@ def _writer(form: str, folder: Path, config: CountyConfig) -> TableWriter:
             return ParquetWriter(folder)
         case "csv":
             return CsvWriter(folder)
-    package = PackageWriter(folder, f"county-{settings.county_code}", settings.title)
-    return SeveralWriters((SqliteWriter(folder), package)) if form == BOTH else package
+    return PackageWriter(folder, name, title)
+
+
+def _wording(config: CountyConfig, language: str) -> Language | None:
+    """Return the language of titles and notes. Like the names, they are English or simplified Chinese."""
+    if language != ENGLISH:
+        return None
+    return with_usual_title(load_language(config.root, ENGLISH), config.settings.county_name)
 
 
 class _OpenTables:
-    """Hands rows to a writer; an item's table is begun with its first row."""
+    """Writes the tables of an export in one language; an item's table is begun with its first row."""
 
-    def __init__(self, writer: TableWriter, config: CountyConfig) -> None:
-        self._writer = writer
-        self.items = item_tables(config.catalogue)
-        self._by_name = {table.name: table for table in self.items.values()}
+    def __init__(self, folder: Path, forms: Sequence[str], config: CountyConfig, language: str) -> None:
+        settings = config.settings
+        self._language = language
+        self._wording = _wording(config, language)
+        with use_language(self._wording):
+            self.title = county_title(settings.title, settings.county_name)
+            self._items = item_tables(config.catalogue, language)
+            fixed = fixed_tables(language)
+        name = f"county-{settings.county_code}"
+        self._writer = SeveralWriters([_writer(form, folder, name, self.title) for form in forms])
+        self._by_name = {table.name: table for table in self._items.values()}
         self.begun: dict[str, ExportTable] = {}
         self._notes = {name: versions[-1].description for name, versions in config.catalogue.versions.items()}
         self.rows = 0
-        for table in fixed_tables():
+        for table in fixed:
             self._begin(table)
 
-    def put(self, name: str, row: Row) -> None:
-        if name not in self.begun:
-            self._begin(self._by_name[name])
-        self._writer.add(name, row)
-        self.rows += 1
+    def add_village(self, village_data: VillageData) -> None:
+        """Add all rows of a village."""
+        with use_language(self._wording):
+            self._put(village_rows(village_data.village))
+            self._put(village_data_rows(village_data, self._items, self._language))
 
     def begin_item(self, name: str) -> None:
         """Begin an item's table even if it has no rows, provided that the county has the item."""
         if name in self._by_name and name not in self.begun:
             self._begin(self._by_name[name])
 
-    def finish(self) -> None:
-        """Write the table that describes all tables, and close the writer."""
-        for table in sorted(self.begun.values(), key=lambda table: table.name):
-            note = self._notes.get(table.item, "")
-            self._writer.add(TABLES, (table.name, table.title, table.item, table.part, note))
-        self._writer.close()
+    def finish(self, log: Iterable[LogEntry]) -> None:
+        """Write the publication log and the table that describes all tables, and close the writer."""
+        with use_language(self._wording):
+            self._put(log_rows(log))
+            for table in sorted(self.begun.values(), key=lambda table: table.name):
+                note = translate_term(self._notes.get(table.item, ""))
+                part = table.names.column(table.part)
+                self._writer.add(TABLES, (table.name, table.title, table.item, part, note))
+            self._writer.close()
+
+    def _put(self, rows: Iterable[tuple[str, Row]]) -> None:
+        for name, row in rows:
+            if name not in self.begun:
+                self._begin(self._by_name[name])
+            self._writer.add(name, row)
+            self.rows += 1
 
     def _begin(self, table: ExportTable) -> None:
         self.begun[table.name] = table
@@ -194,7 +233,7 @@ class _OpenTables:
 
 
 def _export_villages(
-    config: CountyConfig, open_tables: _OpenTables, as_of: date, progress: Callable[[int, int], None]
+    config: CountyConfig, exports: Sequence[_OpenTables], as_of: date, progress: Callable[[int, int], None]
 ) -> ExportResult:
     result = ExportResult()
     county = walk_county(config)
@@ -209,19 +248,18 @@ def _export_villages(
         if any(leak.is_error for leak in privacy_gate.leaks_of_records(village)):
             result.withheld.append(village.name)
             continue
-        records = read_with_receipts(package_reader, village, config)
-        village_data = load_village(records, config, as_of, (NO_VERSIONS, timelines[village.folder]))
-        for name, row in village_rows(village):
-            open_tables.put(name, row)
-        for name, row in village_data_rows(village_data, open_tables.items):
-            open_tables.put(name, row)
+        with lazy_messages():
+            records = read_with_receipts(package_reader, village, config)
+            village_data = load_village(records, config, as_of, (NO_VERSIONS, timelines[village.folder]))
+        for open_tables in exports:
+            open_tables.add_village(village_data)
         result.held += sum(
             resource.is_held_back for resource in village_data.checked_village.package.resources
         )
         result.villages += 1
     log = config.root / LOG
-    for name, row in log_rows(read_log(log.read_bytes())[0] if log.is_file() else ()):
-        open_tables.put(name, row)
-    open_tables.finish()
-    result.rows = open_tables.rows
+    entries = read_log(log.read_bytes())[0] if log.is_file() else ()
+    for open_tables in exports:
+        open_tables.finish(entries)
+    result.rows = exports[0].rows
     return result

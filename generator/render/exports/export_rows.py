@@ -7,9 +7,10 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from generator.core.language import _
+from generator.core.language import _, translate_message
+from generator.core.values.names import Names, names_in
 from generator.core.values.publication_log import LogEntry
-from generator.core.values.resource import Resource
+from generator.core.values.resource import ONLINE, UNREGISTERED, UNSTATED, Publication, Resource
 from generator.core.values.table import Table
 from generator.core.values.village import Village
 from generator.read.folders.stored_files import canonical_path
@@ -24,6 +25,7 @@ from generator.render.exports.export_tables import (
     STRING,
     VILLAGES,
     Cell,
+    ExportColumn,
     ExportTable,
     ItemTables,
     Row,
@@ -36,25 +38,28 @@ from generator.render.portal.dictionary_pages import KIND_TITLES
 
 def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
     """Yield the line of the village itself, with the name of its table."""
+    kind = translate_message(KIND_TITLES[village.kind])
     yield (
         VILLAGES,
         (
-            *(village.slug, village.code, village.name, KIND_TITLES[village.kind], village.township),
+            *(village.slug, village.code, village.name, kind, village.township),
             *(" ".join(village.former_codes), village.valid_from, village.valid_to),
             " ".join(village.successors),
         ),
     )
 
 
-def village_data_rows(village_data: VillageData, tables: ItemTables) -> Iterator[tuple[str, Row]]:
-    """Yield every row of a checked village, each with the name of its table.
+def village_data_rows(
+    village_data: VillageData, tables: ItemTables, language: str = ""
+) -> Iterator[tuple[str, Row]]:
+    """Yield every row of a checked village with the name of its table. Choices are in ``language``.
 
     A held-back table appears among the periods but has no rows; lists of persons appear in neither.
     A ledger in a currency of its own has no rows either, since the county's columns are added up as yuan.
     """
     village_cells = _village_cells(village_data.village)
     for resource in village_data.checked_village.package.resources:
-        yield from summable_rows(resource)
+        yield from summable_rows(resource, language)
         if (resource.item.name, "") not in tables:
             continue
         yield PERIODS, (*village_cells, *_period(village_data, resource))
@@ -64,17 +69,12 @@ def village_data_rows(village_data: VillageData, tables: ItemTables) -> Iterator
         for part, rows in parts.items():
             table = tables[resource.item.name, part]
             before = (*village_cells, resource.period.text, resource.slug)
-            for row in _record_rows(rows, table, numbered=resource.item.is_document):
+            names = names_in(language, rows.schema)
+            for row in _record_rows(rows, table, names, numbered=resource.item.is_document):
                 yield table.name, (*before, *row)
+    own_names = names_in(language)
     for line in village_data.checked_village.package.publications:
-        yield (
-            PUBLICATIONS,
-            (
-                *(*village_cells, line.item, *period_and_slug(line.stem), line.line, line.attempt, line.kind),
-                *(line.prepared_by, line.reviewed_by, line.reviewed_on, line.posted_from, line.posted_to),
-                *(line.location, line.note),
-            ),
-        )
+        yield PUBLICATIONS, (*village_cells, *_publication(line, own_names))
     yield from correction_rows(village_data, tables)
 
 
@@ -103,18 +103,31 @@ def _period(village_data: VillageData, resource: Resource) -> Row:
     )
 
 
-def _record_rows(rows: Table, table: ExportTable, *, numbered: bool) -> Iterator[Row]:
+def _publication(line: Publication, names: Names) -> Row:
+    def marker(text: str) -> str:
+        """Return the name of a text that cunwu wrote into the register. Typed text is unchanged."""
+        return names.choice(text) if text in (UNREGISTERED, UNSTATED, ONLINE) else text
+
+    return (
+        *(line.item, *period_and_slug(line.stem), line.line, line.attempt, names.choice(line.kind)),
+        *(marker(line.prepared_by), marker(line.reviewed_by)),
+        *(line.reviewed_on, line.posted_from, line.posted_to, marker(line.location), line.note),
+    )
+
+
+def _record_rows(rows: Table, table: ExportTable, names: Names, *, numbered: bool) -> Iterator[Row]:
     """Yield the line, cells and position of each row. If ``numbered``, the position serves as the line."""
-    columns = columns_by_field(table)
-    names = [(name, column.kind) for name, column in columns.items()]
-    cells = [rows.written_words(name) if name in rows.values else [None] * len(rows) for name, _kind in names]
+    columns = [_cells(rows, column, names) for column in columns_by_field(table).values()]
     for index in range(len(rows)):
         line = index + 1 if numbered else rows.lines[index]
-        yield (
-            line,
-            *(_cell(column[index], kind) for column, (_name, kind) in zip(cells, names, strict=True)),
-            index + 1,
-        )
+        yield line, *(cells[index] for cells in columns), index + 1
+
+
+def _cells(rows: Table, column: ExportColumn, names: Names) -> list[Cell]:
+    if column.original not in rows.values:
+        return [None] * len(rows)
+    cells = (_cell(value, column.kind) for value in rows.written_words(column.original))
+    return [names.cell(column.original, cell) if isinstance(cell, str) else cell for cell in cells]
 
 
 def _cell(value: Any, kind: str) -> Cell:

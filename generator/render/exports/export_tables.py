@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
 from generator.core.config.catalogue.schemas import Catalogue
-from generator.core.language import N_, _
+from generator.core.language import N_, _, translate_message, translate_term
 from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.values.names import Names, names_in
 from generator.core.values.period import read_stem
 from generator.read.formats.cells.amounts import MOST_DECIMALS
 
@@ -36,11 +37,15 @@ SUBSIDIES = "subsidy_totals"
 _SLUG = "村标识"
 # The suffix for a record's column that has the same name as a column that the export adds.
 _CLASH_SUFFIX = "（表内）"
+_ENGLISH_CLASH_SUFFIX = "_in_table"
 
 
 @dataclass(frozen=True, slots=True)
 class ExportColumn:
-    """One column: its type (string, integer, number, date); ``places`` are a number's decimals."""
+    """One column: its type (string, integer, number, date); ``places`` are a number's decimals.
+
+    ``name`` is the heading in the export's language. ``original`` is the name here or in the schema.
+    """
 
     name: str
     kind: str = STRING
@@ -48,11 +53,15 @@ class ExportColumn:
     places: int | None = None
     note: str = ""
     role: str = ""
+    original: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class ExportTable:
-    """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column)."""
+    """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column).
+
+    ``names`` are those of the item's columns and choices in the export's language.
+    """
 
     name: str
     title: str
@@ -61,6 +70,7 @@ class ExportTable:
     refers: tuple[tuple[str, str, str], ...] = ()
     item: str = ""
     part: str = ""
+    names: Names = field(default_factory=Names, compare=False)
 
 
 # The table of each item and part. The part of a file's own rows is "".
@@ -90,8 +100,27 @@ POSITION = ExportColumn(
 )
 
 
-def fixed_tables() -> tuple[ExportTable, ...]:
-    """Return the tables that every export has, whatever a county discloses."""
+def fixed_tables(language: str = "") -> tuple[ExportTable, ...]:
+    """Return the tables that every export has, whatever a county discloses, with headings in ``language``."""
+    names = names_in(language)
+    return tuple(_named(table, names) for table in _fixed_tables())
+
+
+def _named(table: ExportTable, names: Names) -> ExportTable:
+    """Return a table that has only the export's own columns, with ``names`` for its headings and keys."""
+    columns = tuple(
+        replace(
+            column, name=names.column(column.name), note=translate_message(column.note), original=column.name
+        )
+        for column in table.columns
+    )
+    refers = tuple(
+        (names.column(column), other, names.column(target)) for column, other, target in table.refers
+    )
+    return replace(table, columns=columns, key=tuple(names.columns(table.key)), refers=refers, names=names)
+
+
+def _fixed_tables() -> tuple[ExportTable, ...]:
     of_period = (*_OF_VILLAGE, ExportColumn("项目"), ExportColumn("期间"), ExportColumn("分表"))
     return (
         ExportTable(
@@ -117,7 +146,7 @@ def fixed_tables() -> tuple[ExportTable, ...]:
                 *of_period,
                 ExportColumn("名称"),
                 *(ExportColumn(name, DATE) for name in ("起", "止")),
-                ExportColumn("状态", note=_("Content of tables awaiting correction is not exported")),
+                ExportColumn("状态", note=N_("Content of tables awaiting correction is not exported")),
                 ExportColumn("行数", INTEGER),
                 *(ExportColumn(name) for name in ("文件", "校验值", "网页")),
             ),
@@ -222,12 +251,12 @@ def period_and_slug(file_stem: str) -> tuple[str, str]:
     return period.text, slug
 
 
-def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
+def item_tables(catalogue: Catalogue, language: str = "") -> dict[tuple[str, str], ExportTable]:
     """Return by item and part ("" for the file's own rows) one table for all versions of the item.
 
     Items that list persons have none.
     """
-    taken = {table.name for table in fixed_tables()}
+    taken = {table.name for table in _fixed_tables()}
     tables: dict[tuple[str, str], ExportTable] = {}
     for name, versions in catalogue.versions.items():
         if any(item.is_private for item in versions):
@@ -236,7 +265,7 @@ def item_tables(catalogue: Catalogue) -> dict[tuple[str, str], ExportTable]:
         newest_first = versions[::-1]
         for number, part in enumerate(("", *_parts_of(newest_first))):
             schemas = [item.parts.get(part) if part else item.schema for item in newest_first]
-            table = _table(newest_first[0], part, [schema for schema in schemas if schema is not None])
+            table = _table(newest_first[0], part, list(filter(None, schemas)), language)
             own_name = _free_name(f"{table_name}_{number}", taken) if part else table_name
             taken.add(own_name)
             tables[name, part] = replace(table, name=own_name)
@@ -255,47 +284,72 @@ def _parts_of(versions: Sequence[DisclosureItem]) -> Iterable[str]:
     return dict.fromkeys(part for item in versions for part in item.parts)
 
 
-def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema]) -> ExportTable:
+def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema], language: str) -> ExportTable:
+    title = translate_term(item.title)
+    if part:
+        title = f"{title} {translate_term(schemas[0].title or part)}".strip()
+    key = (_SLUG, "期间", "分表", POSITION.name)
+    without_fields = ExportTable(item.name, title, (*_OF_RECORD, POSITION), key, _TO_VILLAGE, item.name, part)
+    table = _named(without_fields, names_in(language))
+    names = names_in(language, _with_all_fields(schemas))
+    *place, position = table.columns
+    columns = _with_free_names(_merged_columns(schemas), table.columns, names)
+    return replace(table, columns=(*place, *columns, position), names=names)
+
+
+def _with_all_fields(schemas: Sequence[TableSchema]) -> TableSchema:
+    """Return a schema with the newest definition of each field of ``schemas``, whose first is the newest."""
+    newest: dict[str, Field] = {}
+    for schema in schemas:
+        for definition in schema.fields:
+            newest.setdefault(definition.name, definition)
+    return TableSchema(tuple(newest.values()))
+
+
+def _merged_columns(schemas: Sequence[TableSchema]) -> Iterable[ExportColumn]:
     columns: dict[str, ExportColumn] = {}
     for schema in schemas:
-        for field in schema.fields:
-            column = _column(field)
-            newest = columns.setdefault(field.name, column)
+        for column in map(_column, schema.fields):
+            newest = columns.setdefault(column.name, column)
             if (newest.kind, newest.unit) != (column.kind, column.unit):
                 # The type or unit differs between versions: export text, so that it is not summed.
-                columns[field.name] = replace(newest, kind=STRING, unit="", places=None)
+                columns[column.name] = replace(newest, kind=STRING, unit="", places=None)
             elif newest.places != column.places:
-                columns[field.name] = replace(newest, places=None)
-    return ExportTable(
-        item.name,
-        f"{item.title} {schemas[0].title or part}".strip() if part else item.title,
-        (*_OF_RECORD, *columns.values(), POSITION),
-        (_SLUG, "期间", "分表", POSITION.name),
-        _TO_VILLAGE,
-        item=item.name,
-        part=part,
-    )
+                columns[column.name] = replace(newest, places=None)
+    return columns.values()
 
 
-def _column(field: Field) -> ExportColumn:
-    kind = field.type if field.type in _KINDS else STRING
-    if field.has_foreign_numbers:
+def _with_free_names(
+    columns: Iterable[ExportColumn], others: Iterable[ExportColumn], names: Names
+) -> Iterator[ExportColumn]:
+    """Yield a record's columns under their ``names``, with a suffix if a name is taken."""
+    suffix = _ENGLISH_CLASH_SUFFIX if names.is_english else _CLASH_SUFFIX
+    # SQLite ignores the case of names.
+    taken = {column.name.lower() for column in others}
+    for column in columns:
+        name = names.column(column.original)
+        while name.lower() in taken:
+            name += suffix
+        taken.add(name.lower())
+        yield replace(column, name=name)
+
+
+def _column(definition: Field) -> ExportColumn:
+    kind = definition.type if definition.type in _KINDS else STRING
+    if definition.has_foreign_numbers:
         kind = NUMBER
     decimals = None
-    if kind == NUMBER and field.step is not None:
-        decimals = MOST_DECIMALS if field.may_be_finer else max(0, -int(field.step.as_tuple().exponent))
+    if kind == NUMBER and definition.step is not None:
+        decimals = max(0, -int(definition.step.as_tuple().exponent))
+        if definition.may_be_finer:
+            decimals = MOST_DECIMALS
+    note = translate_term(definition.description)
     return ExportColumn(
-        export_column_name(field.name), kind, field.unit, decimals, field.description, field.role
+        definition.name, kind, definition.unit, decimals, note, definition.role, original=definition.name
     )
-
-
-def export_column_name(name: str) -> str:
-    """Return a record column's name in the export, with a suffix if the name is taken."""
-    taken = {column.name for column in (*_OF_RECORD, POSITION)}
-    return f"{name}{_CLASH_SUFFIX}" if name in taken else name
 
 
 def columns_by_field(table: ExportTable) -> Mapping[str, ExportColumn]:
     """Return the columns of a record's table that come from its schema, by their name there."""
     own = table.columns[len(_OF_RECORD) : -1]
-    return {column.name.removesuffix(_CLASH_SUFFIX): column for column in own}
+    return {column.original: column for column in own}

@@ -15,13 +15,14 @@ from pathlib import Path
 
 from generator.core.system.disk_errors import raise_if_database_is_full
 from generator.read.formats.cells.amounts import MOST_DECIMALS
-from generator.render.exports.english_views import quoted, view_statements
 from generator.render.exports.export_tables import INTEGER, NUMBER, Cell, ExportColumn, ExportTable, Row
+from generator.render.exports.sqlite_views import quoted, view_statements
 
 NAME = "county.sqlite"
 _BATCH = 500
 _YUAN = "元"
 _FEN = "_分"
+_ENGLISH_FEN = "_fen"
 _MONEY_PLACES = 2
 _INTEGER_LIMIT = 2**63
 
@@ -47,8 +48,11 @@ class SqliteWriter:
             f"{' NOT NULL' if c.name in table.key else ''}"
             for c in table.columns
         ]
-        taken = {column.name for column in table.columns}
-        lines += [_in_fen(c) for c in table.columns if _is_money(c) and c.name + _FEN not in taken]
+        taken = {column.name.lower() for column in table.columns}
+        suffix = _ENGLISH_FEN if table.names.is_english else _FEN
+        for money in filter(_is_money, table.columns):
+            if money.name.lower() + suffix not in taken:
+                lines.append(_in_fen(money, suffix))
         lines.append(f"PRIMARY KEY ({', '.join(map(quoted, table.key))})")
         for column, other, target in table.refers:
             lines.append(f"FOREIGN KEY ({quoted(column)}) REFERENCES {quoted(other)} ({quoted(target)})")
@@ -101,13 +105,13 @@ def _is_money(column: ExportColumn) -> bool:
     return column.kind == NUMBER and column.unit == _YUAN and is_exact
 
 
-def _in_fen(column: ExportColumn) -> str:
+def _in_fen(column: ExportColumn, suffix: str) -> str:
     # The intermediate float keeps two decimals exactly for any amount below 90 billion 元.
     amount = f"CAST(round(CAST({quoted(column.name)} AS REAL) * 100) AS INTEGER)"
     empty = f"CASE WHEN {quoted(column.name)} IS NULL THEN NULL ELSE {amount} END"
     if column.places == MOST_DECIMALS:  # a rate that is finer than a fen is no number of them
         empty = f"CASE WHEN {quoted(column.name)} GLOB '*.??*[1-9]*' THEN NULL ELSE {amount} END"
-    return f"{quoted(column.name + _FEN)} INTEGER GENERATED ALWAYS AS ({empty}) VIRTUAL"
+    return f"{quoted(column.name + suffix)} INTEGER GENERATED ALWAYS AS ({empty}) VIRTUAL"
 
 
 def _stored(cell: Cell) -> str | int | None:

@@ -13,7 +13,8 @@ from generator.core.config.county_config import CountyConfig, written_rules
 from generator.core.language import N_, _, pgettext, translate_message, translate_term
 from generator.core.values.item import CADENCES, DisclosureItem, TableSchema
 from generator.core.values.site import File, Page
-from generator.render.downloads.data_package import item_descriptor
+from generator.render.downloads.download_sets import download_sets, linked_downloads
+from generator.render.downloads.table_schemas import item_descriptor
 from generator.render.portal.guide_page import guide_url
 from generator.render.portal.required_disclosures_page import codes_link
 from generator.render.portal.shown_columns import shown_aliases, shown_example, shown_name
@@ -81,10 +82,13 @@ def dictionary_pages(config: CountyConfig, renderer: Renderer, used: Container[s
 
 
 def dictionary_files(config: CountyConfig, used: Container[str] = ()) -> Iterator[File]:
-    """Yield the schema of each item, and of the register, as a JSON descriptor."""
-    for item in (*config.described_items(used), config.catalogue.register):
-        descriptor = json.dumps(item_descriptor(item), ensure_ascii=False, indent=1)
-        yield File(f"{DICTIONARY}{item.name}.json", f"{descriptor}\n".encode())
+    """Yield the schema of each item, and of the register, as a JSON descriptor in each set of downloads."""
+    for download_set in download_sets(config):
+        for item in (*config.described_items(used), config.catalogue.register):
+            with download_set.worded(config):
+                descriptor = item_descriptor(item, download_set.language)
+            text = json.dumps(descriptor, ensure_ascii=False, indent=1)
+            yield File(DICTIONARY + download_set.name_of(f"{item.name}.json"), f"{text}\n".encode())
 
 
 def _index_page(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
@@ -112,6 +116,7 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
     ]
     view = {
         "name": item.name,
+        "schema_url": DICTIONARY + linked_downloads(config).name_of(f"{item.name}.json"),
         "title": translate_term(item.title),
         "question": translate_term(item.question),
         "description": translate_term(item.description),

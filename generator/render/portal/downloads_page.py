@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 from generator.core.language import _, ngettext
 from generator.core.values.site import Page
+from generator.render.downloads.download_sets import DownloadSet
 from generator.render.parts.number_text import size_text
 from generator.render.renderer import Renderer
 
@@ -36,8 +37,8 @@ class Downloads:
 NO_DOWNLOADS = Downloads()
 
 
-def downloads_page(downloads: Downloads, renderer: Renderer) -> Page:
-    """Return the page that leads to the files, each with its size and what it is for."""
+def downloads_page(downloads: Downloads, offered: DownloadSet, renderer: Renderer) -> Page:
+    """Return the page that leads to the ``offered`` files, each with its size and what it is for."""
     words = {
         SQLITE: (
             _("One database (SQLite)"),
@@ -48,10 +49,11 @@ def downloads_page(downloads: Downloads, renderer: Renderer) -> Page:
         ),
         TABLES: (_("All tables (ZIP)"), _("One CSV per table, with notes on the columns (Data Package)")),
     }
-    rows = [
-        (*words[file.name], f"{DOWNLOADS}{file.name}", size_text(file.size), file.sha256)
-        for file in downloads.files
-    ]
+    files = {file.name: file for file in downloads.files}
+    rows = []
+    for name, (title, note) in words.items():
+        file = files[offered.name_of(name)]
+        rows.append((title, note, f"{DOWNLOADS}{file.name}", size_text(file.size), file.sha256))
     content = renderer.content("downloads.html.j2", DOWNLOADS, rows=rows, left_out=_left_out(downloads))
     return Page(
         DOWNLOADS,

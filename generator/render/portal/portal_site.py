@@ -25,6 +25,7 @@ from generator.render.cached_parts import (
     made_of,
     without_cache,
 )
+from generator.render.downloads.download_sets import linked_downloads
 from generator.render.feeds.atom_feeds import (
     NEWEST_OF_COUNTY,
     Posted,
@@ -178,7 +179,7 @@ def portal_plan(
         )
     if downloads.files:
         page_groups.append(
-            CachedPageGroup(DOWNLOADS, (nav, downloads), partial(_downloads, downloads, renderer))
+            CachedPageGroup(DOWNLOADS, (nav, downloads), partial(_downloads, config, downloads, renderer))
         )
     site = Site(county_title(config.settings.title, config.settings.county_name), "", nav, ())
     if main is not None:
@@ -292,8 +293,8 @@ def _households(
         yield comparison_script()
 
 
-def _downloads(downloads: Downloads, renderer: Renderer) -> Iterator[LazyPage]:
-    return made_of([downloads_page(downloads, renderer)])
+def _downloads(config: CountyConfig, downloads: Downloads, renderer: Renderer) -> Iterator[LazyPage]:
+    return made_of([downloads_page(downloads, linked_downloads(config), renderer)])
 
 
 def _static_files(config: CountyConfig, used: Sequence[str]) -> tuple[File, ...]:

@@ -7,10 +7,9 @@ from dataclasses import replace
 from itertools import islice
 
 from generator.core.language import _, ngettext, translate_message
-from generator.core.values.site import Page
+from generator.core.values.site import File, Page
 from generator.render.answers.project_funding import current_projects
 from generator.render.data.village_data import VillageData
-from generator.render.downloads.data_zip import NAME as ZIP
 from generator.render.guides.whom_to_ask import first_contact, reply_note
 from generator.render.parts.links import ListLink, MenuEntry, township_figures_url
 from generator.render.parts.number_text import (
@@ -61,11 +60,16 @@ _MOST_LINES = 4
 
 
 def home_page(
-    village_data: VillageData, renderer: Renderer, *, digest: str, size: int, villages: tuple[ListLink, ...]
+    village_data: VillageData,
+    renderer: Renderer,
+    *,
+    package: File,
+    zipped: File,
+    villages: tuple[ListLink, ...],
 ) -> Page:
     """Return the home page; ``villages`` are those of a township's office.
 
-    ``digest`` is that of datapackage.json, and ``size`` that of the ZIP in bytes.
+    ``package`` is the datapackage.json that the page links to, and ``zipped`` is its ZIP.
     """
     village = village_data.village
     url = village_data.url
@@ -109,10 +113,10 @@ def home_page(
         reply=village_data.once(reply_note),
         averages=averages,
         comparison_url=comparison_url(village),
-        digest=digest,
-        package_url=f"{url}data/datapackage.json",
-        zip_url=f"{url}data/{ZIP}",
-        zip_size=size_text(size),
+        digest=package.sha256,
+        package_url=package.path,
+        zip_url=zipped.path,
+        zip_size=size_text(len(zipped.content)),
         view={"mine": my_household(village_data)},
     )
     title = site_name(village_data)

@@ -9,8 +9,10 @@ from pathlib import Path
 
 import pytest
 
+from generator.core.language.languages import SOURCE
 from generator.render.downloads.data_package import publish_resource
 from generator.render.downloads.data_zip import zipped_package
+from generator.render.downloads.download_sets import DownloadSet
 from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger, page_at
 from tests.support.pages.posted_list import LIST, NAMES, POSTED
 
@@ -59,14 +61,17 @@ def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
     published = {
         r.path: publish_resource(village_data, r) for r in village_data.checked_village.package.resources
     }
-    content = zipped_package(village_data, published).content
+    content = zipped_package(village_data, published, DownloadSet(SOURCE)).content
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         entries = archive.infolist()
 
     assert {entry.date_time for entry in entries} == {(1980, 1, 1, 0, 0, 0)}
     assert {entry.compress_type for entry in entries} == {zipfile.ZIP_STORED}
     assert [entry.filename for entry in entries] == sorted(entry.filename for entry in entries)
-    assert zipped_package(village_data, dict(reversed(published.items()))).content == content
+    assert (
+        zipped_package(village_data, dict(reversed(published.items())), DownloadSet(SOURCE)).content
+        == content
+    )
 
 
 def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):

@@ -9,7 +9,8 @@ from datetime import date
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
-from generator.render.exports.export_county import BOTH, export_county
+from generator.render.downloads.download_sets import download_sets
+from generator.render.exports.export_county import export_downloads
 from generator.render.portal.downloads_page import DOWNLOADS, SQLITE, TABLES, Download, Downloads
 
 # Fixed date and permissions keep the ZIP the same from build to build.
@@ -26,19 +27,26 @@ def write_downloads(config: CountyConfig, site: Path, work: Path, as_of: date) -
     county, which is why downloads must be switched on in the settings.
     """
     shutil.rmtree(work, ignore_errors=True)
-    exported = export_county(config.root, work / "draft", BOTH, as_of=as_of)
-    _pack(work / "draft", work / TABLES)
-    (work / "draft" / SQLITE).replace(work / SQLITE)
+    sets = download_sets(config)
+    # A site whose main language is English needs no second copy.
+    languages = {download_set.language: download_set for download_set in reversed(sets)}
+    exported = export_downloads(config, {language: work / language for language in languages}, as_of)
     destination = site / DOWNLOADS
     destination.mkdir(parents=True, exist_ok=True)
     files = []
-    for name in (SQLITE, TABLES):
-        with (work / name).open("rb") as content:
-            digest = hashlib.file_digest(content, "sha256").hexdigest()
-        files.append(Download(name, (work / name).stat().st_size, digest))
-        shutil.move(work / name, destination / name)
+    for language, download_set in languages.items():
+        _pack(work / language, work / TABLES)
+        (work / language / SQLITE).replace(work / SQLITE)
+        files += [_place(work / name, destination / download_set.name_of(name)) for name in (SQLITE, TABLES)]
     shutil.rmtree(work)
     return Downloads(tuple(files), exported.held, tuple(exported.withheld))
+
+
+def _place(source: Path, target: Path) -> Download:
+    with source.open("rb") as content:
+        digest = hashlib.file_digest(content, "sha256").hexdigest()
+    shutil.move(source, target)
+    return Download(target.name, target.stat().st_size, digest)
 
 
 def _pack(folder: Path, target: Path) -> None:

@@ -18,11 +18,12 @@ from generator.publish.builder.portal.page_groups import LazyFile, PageGroup
 from generator.publish.builder.portal.portal_context import PortalContext
 from generator.render.audit_editions import AuditEdition, audit_editions
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember
-from generator.render.localised_sites import prefixed_group
+from generator.render.localised_sites import UNTRANSLATED_PAGES, prefixed_group
 from generator.render.mkdocs.assets import language_files, linked_files, public_files, theme_files
 from generator.render.mkdocs.manual import reading_pages
 from generator.render.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.moved_pages import MOVED_SCRIPT, has_moved_pages, moved_page
 from generator.render.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
 from generator.render.portal.portal_site import portal_plans
 from generator.render.renderer import Renderer
@@ -119,7 +120,11 @@ class PortalRenderer:
     def _group(self, page_group: CachedPageGroup, site: Site, language: Language | None) -> PageGroup:
         def make() -> list[LazyFile]:
             with use_language(language):
-                return [self._lazy_file(entry, site, language) for entry in page_group.make()]
+                entries = list(page_group.make())
+            if site.is_public and not site.top and has_moved_pages(self._config):
+                urls = [entry[0] for entry in entries if not isinstance(entry, File)]
+                entries += [moved_page(url) for url in urls if url not in UNTRANSLATED_PAGES]
+            return [self._lazy_file(entry, site, language) for entry in entries]
 
         key = digest_of_villages(self._context.setup, repr(page_group.inputs), page_group.villages)
         return PageGroup(page_group.name, key, make)
@@ -148,6 +153,8 @@ class PortalRenderer:
         names = (*own.linked, *own.of_domain, *([NOTES_STYLE] if own.pages else []))
         linked = linked_files(self._page_renderer.config.theme, names)
         ours = public_files(self._page_renderer, self._assets, self._config.languages)
+        if has_moved_pages(self._config):
+            ours += (MOVED_SCRIPT,)
         return tuple({file.path: file for file in (*linked, *self._assets, *ours)}.values())
 
     def _own_pages(self, site: Site) -> CachedPageGroup:

@@ -10,8 +10,7 @@ from generator.core.language import _
 from generator.core.values.resource import Resource
 from generator.read.folders.stored_files import canonical_path
 from generator.render.data.village_data import VillageData
-from generator.render.downloads.data_package import ResourceFiles, download_link
-from generator.render.downloads.english_copies import english_links
+from generator.render.downloads.data_package import ResourceFiles, download_link, english_links
 from generator.render.parts.number_text import (
     day,
 )
@@ -56,7 +55,7 @@ def source_part(
         proof=_source_reference(village_data, resource, published.digest),
         download=download_link(village_data, resource, published, is_rows=is_rows),
         spreadsheet=published.copy.path if published.copy is not None else "",
-        english_downloads=tuple(english_links(published)),
+        english_downloads=tuple(english_links(resource, published)),
         is_table_download=is_rows and not resource.item.is_private,
     )
 

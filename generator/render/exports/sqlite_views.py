@@ -10,7 +10,6 @@ from generator.render.exports.export_tables import (
     LEDGER,
     LIST_TOTALS,
     NUMBER,
-    POSITION,
     ROW_KINDS,
     ROW_VERSIONS,
     SUBSIDIES,
@@ -57,20 +56,19 @@ _VIEWS = (
     ),
 )
 _PLACE = {"village": "村标识", "village_name": "村名", "period": "期间", "slug": "分表", "line": "行号"}
-_SAME_ROW = f"(x.village, x.period, x.slug, x.position) = (t.村标识, t.期间, t.分表, t.{POSITION.name})"
 # The table names in these statements are constants, or are quoted.
 _SUBSIDY_LISTS = f"""
 SELECT village, period, slug, title, recipients, CAST(amount AS NUMERIC) AS amount, scheme, kind
 FROM {LIST_TOTALS}
 """  # noqa: S608
-_CHANGES = f"""
-SELECT v.village, c.项目 AS item, v.period, v.slug, v.row_id, v.version, v.since AS date, v.change, v.field,
-  c.原来 AS old, c.现在 AS new,
-  CAST(CASE WHEN v.is_numeric THEN nullif(c.原来, '') END AS NUMERIC) AS old_number,
-  CAST(CASE WHEN v.is_numeric THEN nullif(c.现在, '') END AS NUMERIC) AS new_number,
-  c.原因 AS reason
-FROM {ROW_VERSIONS} AS v JOIN {CORRECTIONS} AS c ON (c.村标识, c.序号) = (v.village, v.correction)
-"""  # noqa: S608
+_CHANGES = """
+SELECT v.village, c.{项目} AS item, v.period, v.slug, v.row_id, v.version, v.since AS date, v.change, v.field,
+  c.{原来} AS old, c.{现在} AS new,
+  CAST(CASE WHEN v.is_numeric THEN nullif(c.{原来}, '') END AS NUMERIC) AS old_number,
+  CAST(CASE WHEN v.is_numeric THEN nullif(c.{现在}, '') END AS NUMERIC) AS new_number,
+  c.{原因} AS reason
+FROM row_versions AS v JOIN corrections AS c ON (c.{村标识}, c.{序号}) = (v.village, v.correction)
+"""
 
 
 def quoted(name: str) -> str:
@@ -83,7 +81,9 @@ def view_statements(tables: Sequence[ExportTable]) -> Iterator[str]:
     yield f'CREATE INDEX "current rows" ON {ROW_VERSIONS} (village, source, period, slug, position)'
     by_part = {(table.item, table.part): table for table in tables}
     queries = {view.name: _query(view, by_part.get((view.item, view.part))) for view in _VIEWS}
-    queries |= {"subsidy_lists": _SUBSIDY_LISTS, "changes": _CHANGES}
+    corrections = next(table for table in tables if table.name == CORRECTIONS)
+    headings = {column.original: column.name for column in corrections.columns}
+    queries |= {"subsidy_lists": _SUBSIDY_LISTS, "changes": _CHANGES.format_map(headings)}
     taken = {table.name for table in tables}
     for name, query in queries.items():
         free_name = f"{name} view" if name in taken else name
@@ -96,7 +96,8 @@ def _query(view: _View, table: ExportTable | None) -> str:
     if table is None:
         names = (*_PLACE, *view.columns, *kinds, "row_id")
         return "SELECT " + ", ".join(f"NULL AS {quoted(name)}" for name in names) + " WHERE 0"
-    same_row = f"x.source = '{table.name}' AND {_SAME_ROW}"
+    key = ", ".join(f"t.{name}" for name in table.key)
+    same_row = f"x.source = '{table.name}' AND (x.village, x.period, x.slug, x.position) = ({key})"
     cells = {name: _cell(table, wanted) for name, wanted in {**_PLACE, **view.columns}.items()}
     cells |= {name: f"x.{name}" for name in kinds}
     cells["row_id"] = f"(SELECT x.row_id FROM {ROW_VERSIONS} AS x WHERE {same_row})"  # noqa: S608
@@ -109,7 +110,7 @@ def _query(view: _View, table: ExportTable | None) -> str:
 
 def _cell(table: ExportTable, wanted: str) -> str:
     """Return the expression for the column with the role or name ``wanted``; NULL if there is none."""
-    column = next((one for one in table.columns if wanted in (one.role, one.name)), None)
+    column = next((column for column in table.columns if wanted in (column.role, column.original)), None)
     if column is None:
         return "NULL"
     cell = f"t.{quoted(column.name)}"

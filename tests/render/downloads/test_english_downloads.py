@@ -1,0 +1,128 @@
+"""Downloads follow the site's main language, and English pages link to English ones."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import json
+import re
+import zipfile
+from pathlib import Path
+
+import frictionless
+import pytest
+
+from generator.core.config.county_config import load_config
+from generator.core.language.translate import lazy_messages
+from generator.core.values.site import Site
+from generator.render.renderer import Renderer
+from generator.render.village_site import village_sites
+from tests.support.cli import chinese_in
+from tests.support.english_county import county_with_records
+from tests.support.languages import speak
+from tests.support.pages.drawing import open_village
+
+pytestmark = pytest.mark.slow
+
+DATA = "qingshi/data/"
+Editions = dict[tuple[str, ...], list[Site]]
+CHINESE = ("zh-Hans",)
+BOTH = ("zh-Hans", "en")
+ENGLISH = ("en",)
+
+
+@pytest.fixture(scope="module")
+def editions(tmp_path_factory: pytest.TempPathFactory) -> Editions:
+    """Return the same village's sites for three settings of ``languages``."""
+    root = county_with_records(tmp_path_factory.mktemp("downloads")).root
+    sites = {}
+    for languages in (CHINESE, BOTH, ENGLISH):
+        speak(root, *languages)
+        with lazy_messages():
+            village = open_village(load_config(root), "qingshi")
+        renderer = Renderer(root / "site_config/theme")
+        sites[languages] = [site for _language, site in village_sites(village, renderer)]
+    return sites
+
+
+def downloads(sites: list[Site]) -> dict[str, bytes]:
+    return {
+        file.path.removeprefix(DATA): file.content for file in sites[0].files if file.path.startswith(DATA)
+    }
+
+
+def linked(site: Site) -> set[str]:
+    return {name for page in site.pages for name in re.findall(f'href="[./]*{DATA}([^"]+)"', page.content)}
+
+
+def validated(descriptor: Path) -> list[str]:
+    report = frictionless.validate(str(descriptor))
+    assert report.valid, report.flatten(["rowNumber", "fieldName", "message"])
+    return [task.name for task in report.tasks]
+
+
+def test_english_pages_leave_the_chinese_downloads_as_they_are(editions: Editions):
+    without_copies = {
+        name: content for name, content in downloads(editions[BOTH]).items() if ".en." not in name
+    }
+
+    assert without_copies == downloads(editions[CHINESE])
+    assert without_copies["finance-2026-10.csv"].decode("utf-8-sig").startswith("序号,日期,凭证号,摘要,")
+
+
+def test_each_edition_links_to_the_downloads_in_its_language(editions: Editions):
+    chinese, english = map(linked, editions[BOTH])
+
+    assert {"datapackage.en.json", "datapackage.en.zip", "election-2026-09-20.en.yaml"} <= english
+    assert english <= downloads(editions[BOTH]).keys()
+    assert [name for name in english if ".en." not in name and not name.endswith(".sealed.yaml")] == []
+    assert chinese == linked(editions[CHINESE][0])
+
+
+def test_an_english_page_quotes_the_digest_of_the_file_that_it_links_to(editions: Editions):
+    files = downloads(editions[BOTH])
+    pages = {page.url: page.content for page in editions[BOTH][1].pages}
+
+    assert hashlib.sha256(files["finance-2026-10.en.csv"]).hexdigest() in pages["en/qingshi/finance/2026-10/"]
+    assert hashlib.sha256(files["datapackage.en.json"]).hexdigest() in pages["en/qingshi/"]
+
+
+def test_no_download_of_an_english_site_has_chinese(editions: Editions):
+    files = downloads(editions[ENGLISH])
+    texts = {
+        name: content.decode("utf-8", "ignore") for name, content in files.items() if name[-4:] != ".zip"
+    }
+
+    assert {name: chinese_in(text) for name, text in texts.items() if chinese_in(text)} == {}
+    assert ",Fish pond rent," in texts["finance-2026-10.csv"]
+    assert ",Rental income,8000.00,,60000.00," in texts["finance-2026-10.csv"]
+
+
+def test_every_download_keeps_its_address_when_english_becomes_the_main_language(editions: Editions):
+    assert downloads(editions[ENGLISH]).keys() == downloads(editions[BOTH]).keys()
+
+
+@pytest.mark.parametrize(
+    ("languages", "name"), [(ENGLISH, "datapackage.json"), (BOTH, "datapackage.en.json")]
+)
+def test_stock_frictionless_accepts_the_english_package(
+    editions: Editions, tmp_path: Path, languages: tuple[str, ...], name: str
+):
+    for path, content in downloads(editions[languages]).items():
+        (tmp_path / path).write_bytes(content)
+
+    assert {"finance-2026-10", "election-2026-09-20-3", "subsidy-2026q3-farmland"} <= set(
+        validated(tmp_path / name)
+    )
+
+
+def test_the_english_zip_is_a_valid_package_without_lists(editions: Editions, tmp_path: Path):
+    with zipfile.ZipFile(io.BytesIO(downloads(editions[BOTH])["datapackage.en.zip"])) as archive:
+        archive.extractall(tmp_path)
+    descriptor = tmp_path / "datapackage.json"
+
+    assert "subsidy-2026q3-farmland" not in validated(descriptor)
+    assert "finance-2026-10.en.csv" in [
+        entry["path"] for entry in json.loads(descriptor.read_bytes())["resources"]
+    ]
+    assert [path.name for path in tmp_path.iterdir() if chinese_in(path.read_text("utf-8"))] == []
