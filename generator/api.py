@@ -13,7 +13,7 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 from importlib import import_module
@@ -30,16 +30,17 @@ from generator.check.reports.county_check import (
     check_county,
     checked_records,
 )
+from generator.check.reports.county_wording import CountyWording
 from generator.check.reports.finding_store import FindingDicts
 from generator.core.config.county_config import CountyConfig, load_config, mask_digits
-from generator.core.language import _
-from generator.core.values.english_names import english_columns
+from generator.core.language import _, for_user, translate_term, use_language
+from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County, walk_county
-from generator.read.tables.english_row import aliased_parts, aliased_rows
+from generator.read.tables.named_rows import named_columns, named_parts, named_rows
 
 if TYPE_CHECKING:
     from generator.audit.flags.flag_report import FlagDict
@@ -70,9 +71,12 @@ class PeriodError(ValueError, LookupError):
 def open_county(root: str | Path) -> CountyRecords:
     """Return the county whose repository is ``root``; raises SetupError when it is not set up.
 
-    A plain clone will do: it has every record but the lists of persons.
+    A plain clone will do: it has every record but the lists of persons. Names and messages are English
+    if the county's ``language`` is, and otherwise Chinese.
     """
-    return CountyRecords(load_config(Path(root).resolve()))
+    folder = Path(root).resolve()
+    with CountyWording.of(folder).applied():
+        return CountyRecords(load_config(folder))
 
 
 class FlagList(list["FlagDict"]):
@@ -101,12 +105,14 @@ class CountyRecords:
 
     def __init__(self, config: CountyConfig) -> None:
         self._config = config
+        self._wording = CountyWording.of(config.root)
         self._records: dict[str, VillageRecords] = {}
 
     @property
     def items(self) -> dict[str, str]:
-        """The Chinese title of every item that can be disclosed, by its name."""
-        return {item.name: item.title for item in self._config.catalogue.latest()}
+        """The title of every item that can be disclosed, by its name."""
+        with use_language(self._wording.english):
+            return {item.name: translate_term(item.title) for item in self._config.catalogue.latest()}
 
     @cached_property
     def villages(self) -> Mapping[str, Village]:
@@ -127,19 +133,20 @@ class CountyRecords:
         """Return one table, held back or not; raises LookupError when it is not there, or is several."""
         found = list(self._select(item, village, period))
         if len(found) != 1:
-            raise LookupError(
-                _("{village} has {count} {item} tables for {period}").format(
-                    village=village, period=period, item=item, count=len(found)
-                )
-            )
+            with self._wording.applied():
+                message = _("{village} has {count} {item} tables for {period}")
+                raise LookupError(message.format(village=village, period=period, item=item, count=len(found)))
         found[0]._warn_if_rows_missing(stacklevel=3)
         return found[0]
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
         self._reopen()
-        result = check_county(self._config.root, as_of=as_of, workers=workers)
-        return CheckResult(FindingDicts(result.findings), result.villages, result.rows)
+        with self._wording.applied():
+            result = check_county(self._config.root, as_of=as_of, workers=workers)
+        return CheckResult(
+            FindingDicts(result.findings, self._wording.finding_dict), result.villages, result.rows
+        )
 
     def flags(
         self, as_of: date | None = None, *, village: str = "", period: str = "", workers: int = 1
@@ -155,18 +162,19 @@ class CountyRecords:
 
         self._reopen()
         config, county = self._config, self._county
-        require_valid_checks(config.catalogue)
-        slugs = [self._slug_of(village)] if village else None
-        if period:
-            self._require_period("", period)
-        day = effective_date(as_of, config.settings.check_as_of)
-        cache = copied_histories(config.root)
-        found = read_flags(config, county, day, slugs=slugs, workers=workers, cache=cache)
-        report = FlagReport(found, (Period.parse(period),) if period else ())
-        for warning in report.warnings():
-            _warn(warning, stacklevel=2)
-        listed = FlagList(report.dicts())
-        listed.notes = tuple(report.notes())
+        with self._wording.applied():
+            require_valid_checks(config.catalogue)
+            slugs = [self._slug_of(village)] if village else None
+            if period:
+                self._require_period("", period)
+            day = effective_date(as_of, config.settings.check_as_of)
+            cache = copied_histories(config.root)
+            county_flags = read_flags(config, county, day, slugs=slugs, workers=workers, cache=cache)
+            report = FlagReport(county_flags, (Period.parse(period),) if period else ())
+            for warning in report.warnings():
+                _warn(warning, stacklevel=2)
+            listed = FlagList(report.dicts())
+            listed.notes = tuple(map(for_user, report.notes()))
         return listed
 
     def log(self, *names: str) -> RowLog:
@@ -174,10 +182,18 @@ class CountyRecords:
 
         Raises LookupError for a village or a row that never was.
         """
-        from generator.compare.row_history.row_log import asked_row_log
+        from generator.compare.row_history.row_log import RowLog, asked_row_log
+        from generator.compare.row_history.row_log_json import log_as_dict
         from generator.publish.builder.config_cache import copied_histories
 
-        return asked_row_log(" ".join(names), self._config, self._county, copied_histories(self._config.root))
+        config = self._config
+        with self._wording.applied():
+            log = asked_row_log(" ".join(names), config, self._county, copied_histories(config.root))
+            values = log_as_dict(log, config)
+        named = RowLog(values["rows"])
+        named.changes = tuple(values["changes"])
+        named.notes = tuple(values["notes"])
+        return named
 
     def build(self, as_of: date, *, workers: int = 1) -> BuildReportOfDicts:
         """Write the sites into ``site/`` below the county's root, as ``cunwu build`` does."""
@@ -188,20 +204,25 @@ class CountyRecords:
 
         self._reopen()
         root = self._config.root
-        return BuildReportOfDicts.of(
-            run_build(root, BuildPaths.below(root), as_of=as_of, audit_step=AUDIT_STEP, workers=workers)
-        )
+        with self._wording.applied():
+            report = run_build(
+                root, BuildPaths.below(root), as_of=as_of, audit_step=AUDIT_STEP, workers=workers
+            )
+        return BuildReportOfDicts.of(report, self._wording.finding_dict)
 
     def _reopen(self) -> None:
         """Forget what was read, so that no table contradicts the run that follows."""
-        self._config = load_config(self._config.root)
+        self._wording = CountyWording.of(self._config.root)
+        with self._wording.applied():
+            self._config = load_config(self._config.root)
         self._records.clear()
         for name in ("villages", "_county", "_checker"):
             vars(self).pop(name, None)
 
     @cached_property
     def _county(self) -> County:
-        return walk_county(self._config)
+        with self._wording.applied():
+            return walk_county(self._config)
 
     @cached_property
     def _checker(self) -> tuple[CheckJob, CheckWorker]:
@@ -214,35 +235,40 @@ class CountyRecords:
 
     def _select(self, item: str, village: str, period: str) -> Iterator[RecordTable]:
         """Yield the matching tables, and warn of what may match but cannot be read."""
-        named = {word: name for name, title in self.items.items() for word in (name, title)}
-        name = named[item] if item else ""
-        if period:
-            self._require_period(name, period)
-        if (
-            name
-            and self._config.settings.lacks_lists
-            and self._config.catalogue.versions[name][-1].is_private
-        ):
-            # No table must not be read as no payment.
-            _warn(
-                _("The private repository is not available, so {item} cannot be read").format(
-                    item=self.items[name]
-                ),
-                stacklevel=3,
-            )
-        if not village:
-            # A village whose village.yaml has an error is read all the same, by an earlier version of it.
-            read = {*self._county.stand_ins, *(file.rpartition("/")[0] for file in self._county.stand_ins)}
-            errors = (one for one in self._county.findings if one.is_error and one.place.file not in read)
-            self._warn_of_unread(errors, name)
-        for slug in [self._slug_of(village)] if village else self.villages:
-            if slug not in self._records:
-                self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
-            self._warn_of_unread(self._records[slug].unread, name)
-            resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
+        name = self._item_named(item) if item else ""
+        with self._wording.applied():
             if period:
-                _warn_of_shorter(resources, Period.parse(period))
-            yield from (RecordTable(one) for one in resources if period in ("", one.period.text))
+                self._require_period(name, period)
+            config = self._config
+            if name and config.settings.lacks_lists and config.catalogue.versions[name][-1].is_private:
+                # No table must not be read as no payment.
+                message = _("The private repository is not available, so {item} cannot be read")
+                _warn(message.format(item=self.items[name]), stacklevel=3)
+            if not village:
+                # A village whose village.yaml has an error is read all the same, by an earlier version of it.
+                county = self._county
+                read = {*county.stand_ins, *(file.rpartition("/")[0] for file in county.stand_ins)}
+                errors = (one for one in county.findings if one.is_error and one.place.file not in read)
+                self._warn_of_unread(errors, name)
+        for slug in [self._slug_of(village)] if village else self.villages:
+            # The block ends before a table is yielded, or the wording would apply to the caller's code too.
+            with self._wording.applied():
+                if slug not in self._records:
+                    self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
+                self._warn_of_unread(self._records[slug].unread, name)
+                resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
+                if period:
+                    _warn_of_shorter(resources, Period.parse(period))
+            yield from (
+                RecordTable(one, self._wording) for one in resources if period in ("", one.period.text)
+            )
+
+    def _item_named(self, word: str) -> str:
+        """Return the name of the item that has the name or title ``word``; raises KeyError."""
+        names = {title: name for name, title in self.items.items()}
+        for item in self._config.catalogue.latest():
+            names |= {item.name: item.name, item.title: item.name}
+        return names[word]
 
     def _slug_of(self, village: str) -> str:
         named = self._county.village_named(village)
@@ -290,7 +316,7 @@ def _warn_of_shorter(resources: Iterable[Resource], span: Period) -> None:
 
 
 def _warn(message: str, *, stacklevel: int) -> None:
-    warnings.warn(message, RecordsWarning, stacklevel=stacklevel + 1)
+    warnings.warn(for_user(message), RecordsWarning, stacklevel=stacklevel + 1)
 
 
 @dataclass(frozen=True, slots=True)
@@ -298,11 +324,12 @@ class RecordTable:
     """One table of one village: its rows are mappings from column to typed cell.
 
     Money is ``Decimal``, a day is ``date``, and an empty cell is None. A cell that cannot be read is None
-    too, and one of ``findings`` reports it. A row's keys are the schema's column names, but English names
-    look up the same cells: ``row["expense"]`` is ``row["支出"]``.
+    too, and one of ``findings`` reports it. A row's keys and choices are in the county's language,
+    and the names in both languages look up the same cells: ``row["expense"]`` is ``row["支出"]``.
     """
 
     resource: Resource
+    _wording: CountyWording = field(default_factory=CountyWording)
 
     def __repr__(self) -> str:
         """Return the path and the number of rows, and no cell: a list holds names."""
@@ -326,7 +353,8 @@ class RecordTable:
     @property
     def title(self) -> str:
         """What a villager calls it."""
-        return self.resource.title
+        with use_language(self._wording.english):
+            return self.resource.title
 
     @property
     def path(self) -> str:
@@ -336,7 +364,7 @@ class RecordTable:
     @property
     def findings(self) -> tuple[Finding, ...]:
         """The errors and warnings that ``cunwu check`` reports for its file."""
-        return self.resource.findings
+        return tuple(map(self._wording.finding, self.resource.findings))
 
     @property
     def is_held_back(self) -> bool:
@@ -346,11 +374,11 @@ class RecordTable:
     @property
     def parts(self) -> Mapping[str, list[dict[str, Any]]]:
         """The lists of a document, such as an election's candidates, by their names; a table has none."""
-        return aliased_parts(self.resource.parts)
+        return named_parts(self.resource.parts, self._wording.language)
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
         """Yield the rows from top to bottom."""
-        return aliased_rows(self.resource.table)
+        return named_rows(self.resource.table, self._wording.language)
 
     def __len__(self) -> int:
         """Return how many rows there are."""
@@ -364,37 +392,32 @@ class RecordTable:
     def to_pandas(self, *, english: bool = False) -> Any:
         """Return the rows as a pandas DataFrame; money stays ``Decimal``, so that sums are exact.
 
-        With ``english``, the columns have English names.
+        With ``english``, the columns have English names in a Chinese county too.
         """
         self._warn_if_unreliable()
         return import_module("pandas").DataFrame(self._columns(english=english))
 
     def to_polars(self, *, english: bool = False) -> Any:
-        """Return the rows as a polars DataFrame. With ``english``, the columns have English names."""
+        """Return the rows as a polars DataFrame; ``english`` is as for ``to_pandas``."""
         self._warn_if_unreliable()
         return import_module("polars").DataFrame(self._columns(english=english), strict=False)
 
     def _columns(self, *, english: bool) -> dict[str, list[Any]]:
-        table = self.resource.table
-        renamed = english_columns(table.schema) if english else {}
-        return {renamed.get(name, name): list(table.written_words(name)) for name in table.values}
+        language = self._wording.language
+        return named_columns(self.resource.table, ENGLISH if english else language, language)
 
     def _warn_if_unreliable(self) -> None:
         if self.is_held_back:
-            _warn(
-                _(
+            with self._wording.applied():
+                message = _(
                     "{file} has an error, so the site does not show this table, "
                     "and rows that could not be read are missing from it; see findings"
-                ).format(file=self.path),
-                stacklevel=3,
-            )
+                )
+                _warn(message.format(file=self.path), stacklevel=3)
         self._warn_if_rows_missing(stacklevel=4)
 
     def _warn_if_rows_missing(self, *, stacklevel: int) -> None:
         if self.resource.is_forgotten:
-            _warn(
-                _("{file}: the list was deleted or is not on this machine, so it has no rows").format(
-                    file=self.path
-                ),
-                stacklevel=stacklevel,
-            )
+            with self._wording.applied():
+                message = _("{file}: the list was deleted or is not on this machine, so it has no rows")
+                _warn(message.format(file=self.path), stacklevel=stacklevel)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pickle
 import zlib
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Any
 
 from generator.check.reports.finding_json import FindingDict, finding_as_dict, finding_from_dict
@@ -57,9 +57,12 @@ class FindingStore(Collection[Finding]):
 
 
 class FindingDicts(Collection[FindingDict]):
-    """A store as ``generator.api`` returns it: its findings are dicts."""
+    """A store as ``generator.api`` returns it: its findings are the dicts that ``as_dict`` makes."""
 
-    def __init__(self, store: FindingStore | None = None) -> None:
+    def __init__(
+        self, store: FindingStore | None = None, as_dict: Callable[[Finding], FindingDict] = finding_as_dict
+    ) -> None:
+        self._as_dict = as_dict
         self._store = FindingStore() if store is None else store
 
     @property
@@ -73,10 +76,10 @@ class FindingDicts(Collection[FindingDict]):
 
     def by_file(self) -> Iterator[tuple[str, list[FindingDict]]]:
         """Yield each file with its findings."""
-        return ((file, list(map(finding_as_dict, found))) for file, found in self._store.by_file())
+        return ((file, list(map(self._as_dict, found))) for file, found in self._store.by_file())
 
     def __iter__(self) -> Iterator[FindingDict]:
-        return map(finding_as_dict, self._store)
+        return map(self._as_dict, self._store)
 
     def __len__(self) -> int:
         return len(self._store)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from generator.compare.row_history.row_log import RowDict, RowLog, VersionDict
 from generator.core.config.county_config import CountyConfig
 from generator.core.language.json_wording import worded_json
@@ -9,7 +11,7 @@ from generator.core.values.names import Names, names_in
 from generator.read.record_path import parse_record_path
 
 
-def log_as_dict(log: RowLog, config: CountyConfig) -> dict[str, object]:
+def log_as_dict(log: RowLog, config: CountyConfig) -> dict[str, Any]:
     """Return what ``cunwu log --format json`` prints, with columns and choices as the county names them."""
 
     def values() -> dict[str, object]:

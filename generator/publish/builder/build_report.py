@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from dataclasses import dataclass, field, fields, replace
 from typing import Any
 
-from generator.check.reports.finding_json import finding_as_dict
+from generator.check.reports.finding_json import FindingDict
 from generator.core.values.finding import Finding
 from generator.publish.builder.jobs import BlockedByPrivacy, BuildFailure, Result
 
@@ -62,14 +63,14 @@ class BuildReportOfDicts(BuildReport):
     reminders: list[Any] = field(default_factory=list)
 
     @classmethod
-    def of(cls, report: BuildReport) -> BuildReportOfDicts:
-        """Return a copy of ``report`` with its findings converted."""
+    def of(cls, report: BuildReport, as_dict: Callable[[Finding], FindingDict]) -> BuildReportOfDicts:
+        """Return a copy of ``report`` with its findings converted by ``as_dict``."""
+
+        def dicts(findings: list[Finding]) -> list[Any]:
+            return list(map(as_dict, findings))
+
         copy = cls(**{member.name: getattr(report, member.name) for member in fields(report)})
-        copy.errors = _dicts(report.errors)
-        copy.reminders = _dicts(report.reminders)
-        copy.withheld = [replace(village, errors=_dicts(village.errors)) for village in report.withheld]
+        copy.errors = dicts(report.errors)
+        copy.reminders = dicts(report.reminders)
+        copy.withheld = [replace(village, errors=dicts(village.errors)) for village in report.withheld]
         return copy
-
-
-def _dicts(findings: list[Finding]) -> list[Any]:
-    return list(map(finding_as_dict, findings))

@@ -16,7 +16,7 @@ from generator.read.documents.document_file import read_document
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.village_words import resolved_words, word_findings
 from generator.read.tables.csv_file import read_csv
-from generator.read.tables.english_row import aliased_rows
+from generator.read.tables.named_rows import named_rows
 from generator.read.tables.table_reader import TableReader
 from tests.support.counties import sample_config
 from tests.support.sample import ROOT
@@ -98,7 +98,7 @@ def test_english_names_look_up_a_row_s_cells_without_being_its_keys():
     ledger = b"date,description,income,expense\n2026-10-20,Canal repair,,3200\n"
     table, _findings = read_csv(ledger, "2026-10.csv", TableReader(CATALOGUE.versions["finance"][-1].schema))
 
-    (row,) = aliased_rows(table)
+    (row,) = named_rows(table)
 
     assert row["expense"] == row.get("expense") == row.copy()["expense"] == Decimal(3200)
     assert pickle.loads(pickle.dumps(row))["description"] == "Canal repair"
