@@ -8,6 +8,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
+from contextvars import ContextVar
 from itertools import takewhile
 from pathlib import Path
 
@@ -31,6 +32,7 @@ ENGLISH_HINT = "For English, add --lang en or set CUNWU_LANG=en."
 _STARTED_BY_GIT = "GIT_EXEC_PATH"
 # The options that cunwu answers without running a command.
 _OWN_OPTIONS = frozenset({"-h", "--help", "--version"})
+_typed: ContextVar[str] = ContextVar("typed_language", default="")
 
 
 @contextmanager
@@ -39,13 +41,15 @@ def command_language(words: list[str]) -> Iterator[None]:
 
     Child processes, such as git's hooks, inherit a stated language.
     """
-    asked = _take_option(words, "--lang") or os.environ.get(ASKED, "")
+    typed = _take_option(words, "--lang")
+    asked = typed or os.environ.get(ASKED, "")
     arguments = words[1:]
     county = _county_of(arguments)
     choice = _choose(county, arguments, asked)
     if not choice.stated and choice.default == SOURCE and _needs_hint(arguments):
         warn(ENGLISH_HINT)
     with ExitStack() as stack:
+        stack.callback(_typed.reset, _typed.set(typed))
         stack.enter_context(_exported(NESTED, choice.default))
         stack.enter_context(_exported(ASKED, choice.stated))
         if not choice.stated and choice.default == ENGLISH and _OWN_OPTIONS.issuperset(arguments):
@@ -54,6 +58,11 @@ def command_language(words: list[str]) -> Iterator[None]:
         else:
             stack.enter_context(choice.applied(county or Path()))
         yield
+
+
+def typed_language() -> str:
+    """Return the value of --lang on this command line, or "". The environment and the county do not count."""
+    return _typed.get()
 
 
 def _take_option(words: list[str], option: str) -> str:

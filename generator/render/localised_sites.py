@@ -35,6 +35,11 @@ def language_argument(language: Language) -> Language | None:
     return None if language.code == SOURCE else language
 
 
+def main_language(languages: Sequence[Language]) -> Language | None:
+    """Return the argument of ``use_language`` for the main one of a site's ``languages``."""
+    return language_argument(languages[0]) if languages else None
+
+
 def build_per_language(
     languages: Sequence[Language], make: Callable[[str], Site]
 ) -> tuple[tuple[Language | None, Site], ...]:

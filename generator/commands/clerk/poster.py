@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 
+from generator.commands.command_language import typed_language
 from generator.commands.common_options import (
     CLOCK,
     as_of_option,
@@ -67,6 +68,8 @@ def poster(
     settings = load_settings(root)
     clear_expired_posters(root, CLOCK, TERMINAL)
     posters = open_posters(root, village, effective_date(as_of, settings.as_of), effective_date(None, None))
+    if code := typed_language():
+        posters = posters.in_language(code)
     if posters.leaks:
         warn(
             _(

@@ -22,7 +22,7 @@ from flask import (
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.language import _
+from generator.core.language import _, use_language
 from generator.core.language.embedded_messages import file_with_chinese_messages
 from generator.core.language.translate import ngettext
 from generator.desk.accounts.rights import Action
@@ -58,6 +58,8 @@ from generator.desk.web.form_input import (
 )
 from generator.desk.web.reader_language import flash
 from generator.read.record_path import parse_record_path
+from generator.render.localised_sites import main_language
+from generator.render.mkdocs.theme_folder import messages_in, words_script
 from generator.render.templating.own_assets import PACKAGE_THEME
 
 done = Blueprint("done", __name__)
@@ -109,11 +111,16 @@ def show_submission(name: str) -> str | AnyResponse:
 
 @done.get("/done/theme/<script>")
 def theme_script(script: str) -> Response:
-    """Return one of the public pages' scripts that draw the picture for the group."""
+    """Return one of the public pages' scripts that draw the group's picture, in the site's main language."""
     if script not in ("qr.js", "picture.js"):
         raise NotFound
     source = (PACKAGE_THEME / "assets" / script).read_bytes()
-    return Response(file_with_chinese_messages(source, ".js"), mimetype="text/javascript")
+    content = file_with_chinese_messages(source, ".js")
+    language = main_language(current_context().whole_county().config.languages)
+    if language is not None and script == "picture.js":
+        with use_language(language):
+            content = words_script(messages_in([content])) + content
+    return Response(content, mimetype="text/javascript")
 
 
 @done.get("/done/<name>/poster/<int:number>")

@@ -17,7 +17,7 @@ from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village, read_history
 from generator.render.data.public_receipts import receipt_file
-from generator.render.localised_sites import language_argument
+from generator.render.localised_sites import main_language
 from generator.render.renderer import Renderer
 from generator.render.village.period.receipt_list import receipt_paths
 from generator.render.village.related_villages import VillageRelations
@@ -48,8 +48,7 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
             records, config, as_of, read_history(chosen, config), today=today or date.min
         )
     village_data = replace(village_data, superiors=VillageRelations(county).superiors_of(chosen))
-    main_language = language_argument(config.languages[0]) if config.languages else None
-    with use_language(main_language):
+    with use_language(main_language(config.languages)):
         site = village_site(village_data, Renderer(root / "site_config" / "theme"))
     receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(village_data).items()]
     return replace(site, files=(*site.files, *receipts))

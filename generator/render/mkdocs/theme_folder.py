@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -141,7 +142,12 @@ def source_of(theme: Theme, name: str) -> Path | None:
 
 def script_messages(theme: Theme) -> tuple[str, ...]:
     """Return every message of the scripts."""
-    texts = (content_of(theme, name).decode() for name in SPEAKING_SCRIPTS)
+    return messages_in(content_of(theme, name) for name in SPEAKING_SCRIPTS)
+
+
+def messages_in(scripts: Iterable[bytes]) -> tuple[str, ...]:
+    """Return the messages of ``scripts``, which have the Chinese text of each."""
+    texts = (script.decode() for script in scripts)
     return tuple(
         dict.fromkeys(json.loads(f'"{literal}"') for text in texts for literal in _MESSAGE.findall(text))
     )
@@ -149,10 +155,13 @@ def script_messages(theme: Theme) -> tuple[str, ...]:
 
 def words_file(theme: Theme, code: str) -> File:
     """Return the script with the translated messages of the current language, whose tag is ``code``."""
-    translations = {
-        message: translation
-        for message in script_messages(theme)
-        if (translation := translate_message(message)) != message
-    }
-    content = f"self.cunwuWords = {json.dumps(translations, ensure_ascii=False, indent=0)};\n".encode()
+    content = words_script(script_messages(theme))
     return File(with_digest(f"assets/words.{code}.js", content), content)
+
+
+def words_script(messages: Iterable[str]) -> bytes:
+    """Return the statement that gives the scripts their ``messages`` in the current language."""
+    translations = {
+        message: translation for message in messages if (translation := translate_message(message)) != message
+    }
+    return f"self.cunwuWords = {json.dumps(translations, ensure_ascii=False, indent=0)};\n".encode()

@@ -12,7 +12,9 @@ from generator.check.arithmetic.number_rules import OfWhich
 from generator.check.arithmetic.stray_totals import entry_rows
 from generator.check.arithmetic.totals import Total, total_row
 from generator.check.calendar.obligations import Obligation
-from generator.core.language import _
+from generator.core.language import _, translate_term
+from generator.core.language.languages import SOURCE
+from generator.core.language.translate import current_language
 from generator.core.values.period import Period
 from generator.core.values.resource import UNREGISTERED, Publication, Resource
 from generator.core.values.spoken_references import reference_of
@@ -22,7 +24,10 @@ from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import publish_resource
 from generator.render.parts.html_tables import TableLayout, lists_html, row_fragments, rows_html
 from generator.render.parts.number_text import day, exact_amount
+from generator.render.parts.page_language import page_names
+from generator.render.parts.place_names import place_name
 from generator.render.parts.qr_code import qr_svg
+from generator.render.parts.roles import role_text
 from generator.render.renderer import Renderer
 from generator.render.village.home_page import site_name
 from generator.render.village.period.period_view import PeriodView, period_view
@@ -125,6 +130,10 @@ def poster_view(
     layout = TableLayout.of_filled(listed) if listed is not None and fits else None
     settings = village_data.config.settings
     site = f"{settings.site_url.rstrip('/')}/" if settings.site_url else ""
+    language = current_language()
+    code = language.code if language else SOURCE
+    if site and code in settings.languages[1:]:
+        site += f"{code}/"
     address = f"{site}{village_data.resource_url(resource)}" if site else ""
     contacts = village_data.village.contacts or settings.contacts
     is_short_ledger = bool(page.equations) and rows <= _MAX_SHORT_ROWS
@@ -139,7 +148,7 @@ def poster_view(
             document=replace(page.document, blocks=page.blocks if fits else ()),
         ),
         heading=site_name(village_data),
-        foot=f"{village_data.village.name} {page.title}",
+        foot=f"{place_name(village_data.village)} {page.title}",
         is_demo=settings.is_demo,
         is_wide=layout is not None and len(layout.fields) > most_columns,
         totals=tuple(_totals(resource, listed)) if listed is not None else (),
@@ -151,14 +160,14 @@ def poster_view(
         explained=f"{site}about-qr/" if site else "",
         code=qr_svg(address, _("QR code of this page's address")) if address else Markup(""),
         reference=reference_of(resource),
-        contacts=tuple((c.title, c.phone, c.hours) for c in contacts[:1]),
+        contacts=tuple((translate_term(c.title), c.phone, translate_term(c.hours)) for c in contacts[:1]),
         log_head=_grouped(log_head[:_HEAD_DIGITS]),
     )
 
 
 def poster_html(view: PosterView, renderer: Renderer, paper: str) -> str:
     """Return the sheet as a document of its own, for the printer of ``paper`` (one of PAPERS)."""
-    return renderer.content("poster.html.j2", "", neutral_view=view, paper=paper)
+    return renderer.content("poster.html.j2", "", neutral_view=view, paper=paper, language=current_language())
 
 
 def _row_count(resource: Resource) -> int:
@@ -168,7 +177,13 @@ def _row_count(resource: Resource) -> int:
 
 
 def _table_html(resource: Resource, table: Table, layout: TableLayout) -> Markup:
-    total = total_row(resource.item)
+    label, word = total_row(resource.item)
+    names = page_names(table.schema)
+    if names.is_english and word in table.texts.get(label, ()):
+        # The reader labels a statement's totals itself, in Chinese.
+        table = table.with_words({label: [names.cell(label, text) for text in table.texts[label]]})
+        word = names.cell(label, word)
+    total = (label, word)
     if lists := row_lists(resource, table):
         return lists_html(row_fragments(table, layout, {}, total=total), layout, lists)
     return rows_html(table, layout, total=total)
@@ -199,7 +214,9 @@ def _totals(resource: Resource, table: Table) -> Iterator[str]:
             column = table.column(field.name)
             if amounts := [column[row] for row in rows if column[row] is not None]:
                 yield _("{name} total {total} {unit}").format(
-                    name=field.name, total=exact_amount(sum(amounts, ZERO)), unit=field.unit or _("yuan")
+                    name=translate_term(field.name),
+                    total=exact_amount(sum(amounts, ZERO)),
+                    unit=translate_term(field.unit) or _("yuan"),
                 )
 
 
@@ -212,14 +229,18 @@ def _latest_publication(obligation: Obligation | None) -> Publication | None:
 
 def _signatures(obligation: Obligation | None) -> Iterator[Signature]:
     line = _latest_publication(obligation)
-    prepared = line.prepared_by if line else ""
-    reviewed = f"{line.reviewed_by} {day(line.reviewed_on)}".strip() if line else ""
+    prepared = _role(line.prepared_by) if line else ""
+    reviewed = f"{_role(line.reviewed_by)} {day(line.reviewed_on)}".strip() if line else ""
     start = day(line.first_day) if line else ""
     end = day(line.last_day) if line else ""
-    yield Signature(_("Prepared by"), prepared.removeprefix(UNREGISTERED), _("Signature"))
-    yield Signature(_("Review"), reviewed.removeprefix(UNREGISTERED), _("Signature"))
+    yield Signature(_("Prepared by"), prepared, _("Signature"))
+    yield Signature(_("Review"), reviewed, _("Signature"))
     yield Signature(_("Posted from"), start, _("Posted by (signature)"))
     yield Signature(_("Posted until"), end, _("Taken down by (signature)"))
+
+
+def _role(registered: str) -> str:
+    return role_text(registered.removeprefix(UNREGISTERED))
 
 
 def _display_notice(village_data: VillageData, resource: Resource) -> str:

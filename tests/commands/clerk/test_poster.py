@@ -56,6 +56,27 @@ def test_a_cut_off_photograph_is_still_refused_after_a_poster_was_printed():
         cleaned(photograph()[:-300])
 
 
+@pytest.mark.parametrize(
+    ("options", "suffix", "words"), [(("--lang", "en"), ".en.pdf", "Official seal"), ((), ".pdf", "财务收支")]
+)
+def test_only_a_typed_language_changes_the_poster(
+    addressed: Path,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    options: tuple[str, ...],
+    suffix: str,
+    words: str,
+):
+    monkeypatch.setenv("CUNWU_LANG", "en")
+
+    done = cunwu(
+        "poster", "qingshi", "2026-09", "--item", "finance", "--out", tmp_path, "--root", addressed, *options
+    )
+
+    assert "Income and expenses, September 2026: " in done.stdout
+    assert words in "".join(texts_of(tmp_path / f"qingshi-finance-2026-09-a4{suffix}"))
+
+
 def test_a_ledger_on_paper_has_every_figure_of_the_record(addressed: Path, ledger: list[str]):
     text = "\n".join(ledger)
     committed = (addressed / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes()

@@ -22,6 +22,7 @@ from tests.support.desk.clerks import (
     ledger,
     waiting,
 )
+from tests.support.languages import speak
 
 pytestmark = pytest.mark.slow
 
@@ -97,6 +98,17 @@ def test_lists_of_persons_are_not_handed_out(desk: Desk, county: Path):
 
 
 @in_county(lean_git_county)
+@pytest.mark.parametrize(("languages", "is_english"), [(("en",), True), (("zh-Hans", "en"), False)])
+def test_the_picture_s_words_follow_the_site_s_main_language(
+    county: Path, tmp_path: Path, languages, is_english
+):
+    speak(county, *languages)
+
+    script = Desk(county, tmp_path / "home").person("clerk").get("/done/theme/picture.js").content
+
+    assert (b': "Scan for the whole page"' in script) is is_english
+
+
 def test_an_account_gets_only_its_own_villages(desk: Desk):
     clerk = desk.person("clerk", ZHUYUAN)
 

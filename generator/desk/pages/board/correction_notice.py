@@ -15,7 +15,7 @@ from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.corrections.cell_values import value_text
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.correction_phrases import reason_text
-from generator.core.language import _, ngettext, pgettext
+from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.header_names import SERIAL
@@ -143,7 +143,7 @@ class _ChangedTable:
     def _heading(self, cell: CellChange) -> str:
         """Return a column's name. A ledger's entry may be a loan, so it is only called money in or out."""
         sides = {"income": _("Money in"), "expense": _("Money out")} if self._is_ledger else {}
-        return sides.get(self._fields[cell.column].role, cell.column)
+        return sides.get(self._fields[cell.column].role) or translate_term(cell.column)
 
     def _value(self, cell: CellChange, text: str) -> str:
         return value_text(text, cell.column, self._fields, self._offices)

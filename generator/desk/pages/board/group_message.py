@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import _
+from generator.core.language import _, use_language
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import spelt_name
 from generator.desk.pages.board.correction_notice import correction_notice
@@ -19,7 +19,9 @@ from generator.render.answers.named_persons import has_private_lines, names_some
 from generator.render.data.community_terms import own_terms
 from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import publish_resource
+from generator.render.localised_sites import main_language
 from generator.render.parts.number_text import day, exact_figure, rounded_amount
+from generator.render.parts.place_names import place_name
 from generator.render.village.home_days import home_days
 from generator.render.village.period.period_view import PeriodView, period_view
 from generator.render.village.year.month_bill import MonthBill
@@ -52,13 +54,18 @@ def group_messages(context: AppContext, tables: Sequence[PublishedTable]) -> Ite
 
 
 def group_message(data: VillageData, resource: Resource, address: str) -> GroupMessage:
-    """Return the message for the group chat.
+    """Return the message for the group chat, in the site's main language whoever asks for it.
 
     points.js makes the same message on the page of ``resource``, but does not announce a correction.
     """
+    with use_language(main_language(data.config.languages)):
+        return _message(data, resource, address)
+
+
+def _message(data: VillageData, resource: Resource, address: str) -> GroupMessage:
     with own_terms(data):
         view = period_view(data, resource, publish_resource(data, resource))
-        place = data.village.name
+        place = place_name(data.village)
     title = view.title if place in view.title else f"{place} {view.title}"
     notice = correction_notice(data, resource)
     if notice:

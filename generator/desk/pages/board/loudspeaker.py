@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from decimal import ROUND_HALF_UP, Decimal
 
 from generator.core.language import _, pgettext, translate_term
+from generator.core.language.translate import current_language
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.numerals import chinese_digits, chinese_number
 from generator.render.answers.time_spans import part_span
@@ -14,6 +15,7 @@ from generator.render.answers.village_answers import resource_answers
 from generator.render.data.ledger_summary import with_idle_books
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import YUAN, in_unit, plain_amount
+from generator.render.parts.place_names import place_name
 from generator.render.village.year.ledger_charts import in_yuan
 from generator.render.village.year.month_bill import MonthBill
 
@@ -24,8 +26,9 @@ _SCALES = {"": 1, "万": 10**4, "亿": 10**8}
 _BLANK = re.compile(r"(?<=[^\x00-\x7f]) +| +(?=[^\x00-\x7f])")
 _SHORTER = (("^一十", "十"), ("^二$|^二(?=[万亿])|二(?=千)", "两"), ("〇", "零"))
 
-# What is read in a minute, slowly.
-_LETTERS = 240
+# What is read in a minute, slowly: in Chinese characters, and in the letters of an alphabet.
+_CHARACTERS = 240
+_LETTERS = 720
 
 
 def loudspeaker_text(
@@ -45,7 +48,9 @@ def loudspeaker_text(
     )
     opening = [
         _("Attention, please: {village}, {item}, {span}. ").format(
-            village=village_data.village.name, span=bill.answer.span, item=translate_term(resource.item.title)
+            village=place_name(village_data.village),
+            span=bill.answer.span,
+            item=translate_term(resource.item.title),
         ),
         flows.format(income=_about(bill.sums.total("income")), expense=_about(bill.sums.total("expense"))),
         left,
@@ -69,17 +74,22 @@ def loudspeaker_text(
         reminders[0] = _("From today on, remember: ") + reminders[0]
     again = [_("Once more: ") + left] if left else []
     counts = [0, 0, 0]
+    language = current_language()
+    is_chinese = language is None or language.code.partition("-")[0] == "zh"
 
     def text() -> str:
         chosen = (
             part for parts, n in zip((payments, reminders, again), counts, strict=True) for part in parts[:n]
         )
-        return spoken_figures("".join((*opening, *chosen, closing)))
+        sentences = (*opening, *chosen, closing)
+        if is_chinese:
+            return spoken_figures("".join(sentences))
+        return " ".join(sentence.strip() for sentence in sentences if sentence)
 
     # By turns, so that a month of long labels still has its first payment and its first day.
     for kind in (0, 1, 0, 1, 0, 1, 1, 2):
         counts[kind] += 1
-        if len(text()) > _LETTERS:
+        if len(text()) > (_CHARACTERS if is_chinese else _LETTERS):
             counts[kind] -= 1
     return text()
 

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
 from generator.check.registry import require_valid_checks
 from generator.core.config.county_config import load_config
-from generator.core.language import _
+from generator.core.config.translations import load_language
+from generator.core.language import _, use_language
+from generator.core.language.languages import SOURCE, SOURCE_CODES, Language
+from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
@@ -19,11 +22,14 @@ from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
+from generator.render.data.community_terms import own_terms
 from generator.render.data.load_village import load_village, read_history
 from generator.render.data.public_table import is_on_display
 from generator.render.data.village_data import VillageData
+from generator.render.localised_sites import main_language
 from generator.render.mkdocs.poster_pdf import pdf_of
 from generator.render.renderer import Renderer
+from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.poster_page import (
     MOST_ROWS,
     PosterView,
@@ -55,13 +61,25 @@ class Poster:
 
 @dataclass(frozen=True, slots=True)
 class Posters:
-    """Renders a village's posters. None may be printed if the privacy scan found ``leaks``."""
+    """Renders a village's posters. None may be printed if the privacy scan found ``leaks``.
+
+    ``language`` is that of the sheets; None is simplified Chinese.
+    """
 
     village_data: VillageData
     leaks: tuple[Finding, ...]
     renderer: Renderer
     guard: PrivacyGate
     log_head: str = ""
+    language: Language | None = None
+
+    def in_language(self, code: str) -> Posters:
+        """Return these posters in another language. The site need not have pages in that language."""
+        if code in SOURCE_CODES:
+            return replace(self, language=None)
+        config = self.village_data.config
+        of_site = {language.code: language for language in config.languages}
+        return replace(self, language=of_site.get(code) or load_language(config.root, code))
 
     def print(
         self, file_stem: str, items: Sequence[str] = (), *, paper: str = "a4", most_rows: int = MOST_ROWS
@@ -71,7 +89,7 @@ class Posters:
             view = self._view(resource, most_rows)
             pdf = pdf_of(self._scanned_html(resource, view, paper))
             yield Poster(
-                title=view.page.title,
+                title=self._title(resource),
                 file=File(f"{self._file_stem(resource, paper)}.pdf", pdf.content),
                 pages=pdf.pages,
                 is_held_back=resource.is_held_back,
@@ -88,10 +106,17 @@ class Posters:
         return self._scanned_html(resource, self._view(resource, MOST_ROWS), "a4")
 
     def _view(self, resource: Resource, most_rows: int) -> PosterView:
-        return poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
+        with use_language(self.language):
+            return poster_view(self.village_data, resource, most_rows=most_rows, log_head=self.log_head)
+
+    def _title(self, resource: Resource) -> str:
+        """Return a poster's title for a message to the user, whose language may differ from the sheet's."""
+        with own_terms(self.village_data):
+            return resource_title(resource)
 
     def _scanned_html(self, resource: Resource, view: PosterView, paper: str) -> str:
-        html = poster_html(view, self.renderer, paper)
+        with use_language(self.language):
+            html = poster_html(view, self.renderer, paper)
         # Remove the hashes before the scan: printed in groups of four, they can look like phone or card
         # numbers.
         scanned = html.replace(view.log_head, "").replace(view.proof.short if view.proof else "", "")
@@ -100,12 +125,17 @@ class Posters:
             raise SetupError(
                 _(
                     "{title} contains personal information that must not be disclosed and was not printed"
-                ).format(title=view.page.title)
+                ).format(title=self._title(resource))
             )
         return html
 
     def _file_stem(self, resource: Resource, paper: str) -> str:
-        return f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
+        stem = f"{self.village_data.village.slug}-{resource.item.name}-{resource.stem}-{paper}"
+        if self.language == main_language(self.village_data.config.languages):
+            return stem
+        # Expired posters are recognised by the name before the last hyphen, so the tag must have none.
+        code = self.language.code if self.language else SOURCE
+        return f"{stem}.{code.replace('-', '_')}"
 
 
 def open_posters(root: Path, village: str, as_of: date, today: date | None = None) -> Posters:
@@ -120,20 +150,22 @@ def open_posters(root: Path, village: str, as_of: date, today: date | None = Non
     chosen = county.village_named(village)
     if chosen is None:
         raise SetupError(_("Village “{village}” not found").format(village=village))
-    records = read_with_receipts(PackageReader(config), chosen, config)
-    village_data = load_village(
-        records, config, as_of, read_history(chosen, config), today=max(as_of, today or as_of)
-    )
+    with lazy_messages():
+        records = read_with_receipts(PackageReader(config), chosen, config)
+        village_data = load_village(
+            records, config, as_of, read_history(chosen, config), today=max(as_of, today or as_of)
+        )
     return next(posters_of([village_data], root, PrivacyGate(config, county.townships, as_of)))
 
 
 def posters_of(villages: Iterable[VillageData], root: Path, guard: PrivacyGate) -> Iterator[Posters]:
-    """Yield the posters of each loaded village of the county at ``root``."""
+    """Yield the posters of each loaded village of the county at ``root``, in the site's main language."""
     renderer = Renderer(root / "site_config" / "theme")
     log_head = _log_head(root)
     for village_data in villages:
         leaks = [leak for leak in guard.leaks_of_records(village_data.village) if leak.is_error]
-        yield Posters(village_data, tuple(map(finding_of, leaks)), renderer, guard, log_head)
+        language = main_language(village_data.config.languages)
+        yield Posters(village_data, tuple(map(finding_of, leaks)), renderer, guard, log_head, language)
 
 
 def try_poster_templates(root: Path, as_of: date) -> None:
