@@ -13,6 +13,7 @@ from tests.support.publish.shown_county import AUGUST, LEDGER, LINE, REGISTER, S
 pytestmark = pytest.mark.slow
 
 SETTINGS = "site_config/county.yaml"
+SCHEMA = "schemas/finance.yaml"
 TEMPLATE = "site_config/theme/items/finance.html.j2"
 EXTENDS = '{% extends "layouts/ledger.html.j2" %}\n'
 MONTH = "2026年8月 财务收支"
@@ -77,6 +78,22 @@ def test_a_template_that_adds_a_sentence_is_only_a_change_of_the_site(county: Sh
 
     assert county.told() == []
     assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
+
+
+def test_a_new_empty_column_is_only_a_change_of_the_site(county: ShownCounty):
+    county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string}\nprimaryKey:")
+    county.publish()
+
+    assert county.told() == []
+    assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
+
+
+def test_a_new_unit_stays_a_correction_beside_a_harmless_template(county: ShownCounty):
+    county.edit(SCHEMA, "role: voucher\n", "role: voucher\n    unit: 号\n")
+    county.write(TEMPLATE, EXTENDS + "{% block body %}<p>请核对</p>{{ super() }}{% endblock %}\n")
+    county.publish()
+
+    assert [correction["file"] for correction in county.corrections()] == [AUGUST, OTHER_AUGUST]
 
 
 def test_a_template_that_changes_a_balance_is_listed_for_the_county_and_the_auditor(county: ShownCounty):

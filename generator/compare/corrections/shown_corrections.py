@@ -41,7 +41,11 @@ from generator.compare.corrections.correction_kinds import (
 from generator.compare.corrections.followers import line_of
 from generator.compare.corrections.page_transition import PageTransition
 from generator.compare.corrections.register_aspects import declared_in, lost_declarations
-from generator.compare.corrections.site_or_record import SetupTransition, split_site_changes
+from generator.compare.corrections.site_or_record import (
+    SetupTransition,
+    altering_templates,
+    split_site_changes,
+)
 from generator.compare.stored.counted_copies import stops_counting_templates
 from generator.compare.versions.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator.compare.versions.public_versions import VILLAGE_FILE, PublicVersion, record_name, record_of
@@ -115,7 +119,9 @@ def with_shown(
         }
     rereads = {(one.path, line_of(one)): one for one in history.rereads}
     explained = (_with_reread(one, rereads.get((one.path, line_of(one)))) for one in corrections.entries)
-    of_records, site_changes = split_site_changes(explained, corrections.transitions)
+    altering = altering_templates(lines)
+    transitions = (replace(transition, altering=altering) for transition in corrections.transitions)
+    of_records, site_changes = split_site_changes(explained, transitions, history.rereads)
     # Within one date, unpublished changes come first, and then later log entries before earlier ones.
     entries = sorted(of_records, key=lambda entry: (entry.since, line_of(entry)), reverse=True)
     with_rows = _with_withheld_rows(entries, history.withheld)

@@ -79,8 +79,8 @@ def public_lines(change: SiteChange) -> Iterator[str]:
         yield _("{name} changed").format(name=_("Site appearance"))
     if change.pages:
         yield ngettext(
-            "The headings, notes or layout of {count} record's page changed",
-            "The headings, notes or layout of {count} records' pages changed",
+            "It affects the page of {count} record",
+            "It affects the pages of {count} records",
             change.pages,
         ).format(count=change.pages)
     if change.corrected:

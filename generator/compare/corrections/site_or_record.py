@@ -6,13 +6,15 @@ stays the record's correction. "Aspects" are the logged properties of a page (se
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from generator.check.elections.ballots import Ballots
+from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.corrections.aspect_changes import OF_REGISTER, Aspects, kind_of
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
+from generator.compare.corrections.followers import line_of
 from generator.compare.corrections.site_changes import (
     DIGESTS,
     PROGRAM,
@@ -35,6 +37,7 @@ from generator.core.values.shown_records import (
     VALUES,
     WHOLE,
     ShownState,
+    read_aspects,
 )
 from generator.core.values.site_change import SiteChange
 
@@ -52,12 +55,16 @@ _DERIVING_CHECKS = ("total", "running_balance", "ballots")
 
 @dataclass(frozen=True)
 class SetupTransition:
-    """A village's own aspects before (``old``) and after (``new``) the log entry ``line``."""
+    """A village's own aspects before (``old``) and after (``new``) the log entry ``line``.
+
+    ``altering`` is the result of ``altering_templates`` for the village.
+    """
 
     line: LoggedLine
     old: Aspects
     new: Aspects
     config: CountyConfig = field(repr=False)
+    altering: Container[tuple[str, str]] = frozenset()
 
     @property
     def changes_site(self) -> bool:
@@ -86,17 +93,26 @@ class SetupTransition:
         )
 
     def leaves_record(self, correction: Correction, shown: ShownChange) -> bool:
-        """Return whether the aspects that the county changed leave a record's content as it was."""
+        """Return whether the log shows that a record's content is as it was."""
         item = correction.subject.item
-        if item is None or correction.changes or correction.meanings or shown.money:
+        if item is None or shown.money:
             return False
         if not (_OF_SITE | _OF_VILLAGE).issuperset(shown.names):
             return False
-        if "look" in shown.names and (_is_altered(shown.before) or _is_altered(shown.after)):
+        if "look" in shown.names and any(
+            self._is_altered(item, aspects) for aspects in (shown.before, shown.after)
+        ):
             return False
         if "cells" in shown.names and self._may_change_cells(item, shown):
             return False
         return "rules" not in shown.names or not self._may_change_values(correction, shown)
+
+    def _is_altered(self, item: DisclosureItem, aspects: Aspects) -> bool:
+        """Return whether a custom template hides or changes some of a record's content."""
+        if aspects.get("state") == ShownState.CUT or ALTERED in aspects:
+            return True
+        # An entry of version 0.7 or earlier cannot say so itself, but a later one has the same templates.
+        return VALUES not in self.new and (item.name, aspects.get("look")) in self.altering
 
     def _may_change_cells(self, item: DisclosureItem, shown: ShownChange) -> bool:
         """Return whether the digest of the cells may have changed by more than warnings and lateness."""
@@ -159,19 +175,44 @@ class SetupTransition:
 def _derivation(item: DisclosureItem) -> str:
     """Return what a schema says on derived figures and on names, which a comparison of rows cannot see."""
     checks = [item.written_checks.get(name) for name in _DERIVING_CHECKS]
-    masks = [(column.name, column.privacy) for column in item.all_fields if column.privacy]
-    return repr((checks, masks, item.names_during, item.names_after))
+    # The rows of a list of persons are not public, so they are never compared.
+    fields = item.all_fields if item.is_private else ()
+    columns = [(column.name, column.role, column.unit, column.privacy) for column in fields]
+    return repr((checks, columns, item.names_during, item.names_after))
 
 
-def _is_altered(aspects: Aspects) -> bool:
-    """Return whether a custom template hides or changes some of a record's content."""
-    return aspects.get("state") == ShownState.CUT or ALTERED in aspects
+def altering_templates(lines: Iterable[LoggedLine]) -> set[tuple[str, str]]:
+    """Return each item with each digest of the templates that were found to alter one of its figures."""
+    return {
+        (record.partition("/")[0], read_aspects(aspects).get("look", ""))
+        for line in lines
+        for record, aspects in line.shown.items()
+        if f"{ALTERED}=" in aspects
+    }
+
+
+def _has_other_rows(reread: Correction) -> bool:
+    if reread.meanings or reread.changes.refusal:
+        return True
+    return not all(map(_only_gains_empty_columns, reread.changes.tables))
+
+
+def _only_gains_empty_columns(table: TableChange) -> bool:
+    difference = table.difference
+    if difference.added or difference.removed or difference.changed or difference.columns.removed:
+        return False
+    added = [index for index, name in enumerate(difference.columns.after) if name in difference.columns.added]
+    return bool(added) and not any(row[index] for row in table.after.rows() for index in added)
 
 
 def split_site_changes(
-    entries: Iterable[Correction], transitions: Iterable[SetupTransition]
+    entries: Iterable[Correction], transitions: Iterable[SetupTransition], rereads: Iterable[Correction] = ()
 ) -> tuple[list[Correction], list[SiteChange]]:
-    """Return a village's real corrections among ``entries``, and its part of each change of the site."""
+    """Return a village's real corrections among ``entries``, and its part of each change of the site.
+
+    ``rereads`` compare the rows of unchanged files under the former and the new schemas.
+    """
+    differing = {(reread.path, line_of(reread)) for reread in rereads if _has_other_rows(reread)}
     by_line = {transition.line.number: transition for transition in transitions if transition.changes_site}
     files: dict[int, list[str]] = {number: [] for number in by_line}
     corrected = dict.fromkeys(by_line, 0)
@@ -181,7 +222,7 @@ def split_site_changes(
         transition = by_line.get(entry.after.line) if entry.after is not None else None
         if shown is None or transition is None or _OF_SITE.isdisjoint(shown.names):
             corrections.append(entry)
-        elif transition.leaves_record(entry, shown):
+        elif (entry.path, line_of(entry)) not in differing and transition.leaves_record(entry, shown):
             files[transition.line.number].append(entry.path)
             if not _OF_SITE.issuperset(shown.names):
                 corrections.append(_without_site_aspects(entry, shown, transition.line))

@@ -10,7 +10,11 @@ import pytest
 
 from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
-from generator.compare.corrections.site_or_record import SetupTransition, split_site_changes
+from generator.compare.corrections.site_or_record import (
+    SetupTransition,
+    altering_templates,
+    split_site_changes,
+)
 from generator.compare.versions.logged_lines import LoggedLine
 from generator.compare.versions.public_versions import PublicVersion
 from generator.core.config.county_config import CountyConfig, load_config
@@ -93,6 +97,15 @@ def test_a_page_whose_record_may_read_differently_stays_a_correction(
 
     assert corrections == [page]
     assert (change.files, change.corrected) == ((), 1)
+
+
+def test_an_older_entry_stays_a_correction_once_its_template_is_found_to_alter_a_figure(config):
+    page = changed_page(config, LEDGER, "look", "", "look=abc")
+    later = LoggedLine(3, DAY, DAY, shown={LEDGER: "look=abc,altered=yes"})
+    older = SetupTransition(LoggedLine(2, DAY, DAY), {"setup": "a"}, {"setup": "b"}, config)
+
+    assert split_site_changes([page], [older])[0] == []
+    assert split_site_changes([page], [replace(older, altering=altering_templates([later]))])[0] == [page]
 
 
 def test_a_change_with_an_amount_stays_a_correction(config):

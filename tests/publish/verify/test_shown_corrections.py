@@ -350,7 +350,7 @@ def test_another_layout_is_one_entry_of_the_printed_report(county: ShownCounty):
 
     report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")
     assert report.count("公开项目的表样有改动") == 1
-    assert "2 份记录的网页上" in report
+    assert "涉及 2 份记录的网页" in report
     assert "金额不明" not in report
 
 
