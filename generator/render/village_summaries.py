@@ -15,7 +15,7 @@ from typing import NamedTuple, cast
 from generator.core.language.languages import SOURCE
 from generator.core.language.translate import current_language
 from generator.core.system.packed_text import digest_of, pack_text, unpack_text
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Village
 
 # The keys of the packed JSON that come from village.yaml.
@@ -238,7 +238,7 @@ class SummaryDetails(NamedTuple):
     items: Sequence[str] = ()
     spending: Sequence[YearSpending] = ()
     # The village's part of the county's changes of the site, without the paths of the files.
-    site_changes: Sequence[SiteChange] = ()
+    site_changes: Sequence[ChangeOfSite] = ()
 
     def translated(self) -> SummaryDetails:
         """Return the details as the current edition of the audit site shows them."""
@@ -264,7 +264,7 @@ _LISTS = {
     "unpublished": UnpublishedItem,
     "rates": HeadlineRate,
     "spending": YearSpending,
-    "site_changes": SiteChange,
+    "site_changes": ChangeOfSite,
 }
 
 

@@ -13,7 +13,7 @@ from generator.audit.pages.correction_flags import CORRECTIONS, corrections_boar
 from generator.core.language import _, pgettext, translate_message
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.values.site import File, NavEntry, Page, Site
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Township
 from generator.privacy.allowlist import AllowlistEntry
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember, without_cache
@@ -51,7 +51,7 @@ def audit_plan(
     allowances: Sequence[AllowlistEntry] = (),
     remember: Remember = without_cache,
     worklist: str = "",
-    site_changes: Sequence[SiteChange] = (),
+    site_changes: Sequence[ChangeOfSite] = (),
 ) -> AuditPlan:
     """Return the plan of the audit site; villages are ordered by folder and never ranked.
 
@@ -124,7 +124,7 @@ def _county_pages(
     as_of: date,
     renderer: Renderer,
     titles: Mapping[str, str],
-    site_changes: Sequence[SiteChange],
+    site_changes: Sequence[ChangeOfSite],
 ) -> Iterator[LazyPage]:
     names = {township.folder: place_name(township) for township in townships}
     yield (

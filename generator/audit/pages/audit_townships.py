@@ -26,7 +26,7 @@ from generator.audit.pages.correction_flags import (
 from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext
 from generator.core.values.site import Page
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Township
 from generator.read.formats.pinyin import typed
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember, by_township
@@ -79,7 +79,7 @@ def township_boards(
     renderer: Renderer,
     titles: Mapping[str, str],
     remember: Remember,
-    site_changes: Sequence[SiteChange],
+    site_changes: Sequence[ChangeOfSite],
 ) -> Iterator[CachedPageGroup]:
     """Yield the groups of audit pages: the county's overviews, then the pages of each township."""
     names = township_titles(townships)
@@ -269,7 +269,7 @@ def _items_overview(
 
 
 def _corrections_overview(
-    sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer, site_changes: Sequence[SiteChange]
+    sums: Sequence[Sums], names: Mapping[str, str], renderer: Renderer, site_changes: Sequence[ChangeOfSite]
 ) -> Iterator[LazyPage]:
     """Yield the page that counts each flag in the county, and links to the townships with flags."""
     counts: Counter[str] = Counter()

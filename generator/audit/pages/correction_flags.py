@@ -21,7 +21,7 @@ from generator.core.language.languages import SOURCE
 from generator.core.language.translate import current_language
 from generator.core.values.period import Period
 from generator.core.values.site import Page
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.correction_reasons import ACCOUNT
 from generator.render.localised_sites import editions_of
@@ -118,7 +118,7 @@ def corrections_board(
     names: Mapping[str, str],
     renderer: Renderer,
     place: AuditScope,
-    site_changes: Sequence[SiteChange] = (),
+    site_changes: Sequence[ChangeOfSite] = (),
 ) -> Page:
     """Return the audit page of the ``listed`` corrections.
 

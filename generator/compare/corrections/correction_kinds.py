@@ -28,7 +28,7 @@ from generator.compare.versions.public_versions import PublicVersion, is_same_re
 from generator.core.language import N_, _
 from generator.core.values.row_references import PageName, PageReferences
 from generator.core.values.shown_records import ShownState
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.read.record_path import RecordPath
 
 RowPlace = tuple[str, str, int | str]
@@ -47,7 +47,7 @@ class CorrectionKind(StrEnum):
     # The correction is declared in publications.csv, but no matching change of the file was found.
     REGISTERED = "registered"
     # The next three kinds change a page without touching the record's file: through publications.csv, through
-    # the configuration, or through templates. A change of the site alone is a ``SiteChange`` instead.
+    # the configuration, or through templates. A change of the site alone is a ``ChangeOfSite`` instead.
     REGISTER = "register"
     RULES = "rules"
     LOOK = "look"
@@ -376,7 +376,7 @@ class CorrectionHistory:
     # The changes that are not in ``entries`` because they are ``only_follows``.
     followers: tuple[Correction, ...] = ()
     # The village's part of the county's changes, which are not corrections. ``with_shown`` finds them.
-    site_changes: tuple[SiteChange, ...] = ()
+    site_changes: tuple[ChangeOfSite, ...] = ()
     # Set when ``entries`` are made ready for public pages: the same corrections, with the removed names.
     for_auditors: tuple[Correction, ...] = ()
     # The references of the pages whose rows were renumbered, moved or deleted after publication.

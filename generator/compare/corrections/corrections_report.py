@@ -22,7 +22,7 @@ from generator.core.language.json_wording import worded_json
 from generator.core.language.languages import ENGLISH
 from generator.core.language.report_lines import report_text
 from generator.core.values.names import readers_language
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.read.formats.csv_text import format_csv
 
@@ -108,13 +108,13 @@ def corrections_csv(found: CountyCorrections) -> str:
     return "\ufeff" + format_csv(rows, "\r\n")
 
 
-def _site_change_row(change: SiteChange) -> list[str]:
+def _site_change_row(change: ChangeOfSite) -> list[str]:
     lines = join_texts("\n", auditor_lines(change))
     cells = ("", "", "", change.day, *[""] * 7, lines, "\n".join(change.files), authors_text(change.author))
     return [site_changes_title(), *map(_cell, cells)]
 
 
-def _site_change_fields(change: SiteChange) -> dict[str, object]:
+def _site_change_fields(change: ChangeOfSite) -> dict[str, object]:
     return {
         "day": change.day,
         "author": authors_text(change.author),

@@ -33,7 +33,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.system.relative_paths import is_below
 from generator.core.values.resource import Package, RegisterKind
 from generator.core.values.shown_records import NIL, read_aspects
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Village
 from generator.read.folders.find_files import walk_county
 from generator.read.folders.standing_files import logged_path
@@ -93,7 +93,7 @@ class CountyCorrections:
     corrections: tuple[CountyCorrection, ...]
     new: tuple[NewRecord, ...]
     is_shallow: bool = False
-    site_changes: tuple[SiteChange, ...] = ()
+    site_changes: tuple[ChangeOfSite, ...] = ()
 
     @property
     def money(self) -> Decimal:
@@ -130,7 +130,7 @@ def read_county_corrections(
     whole_reader = PackageReader(config)
     corrections: list[CountyCorrection] = []
     new: list[NewRecord] = []
-    site_changes: list[SiteChange] = []
+    site_changes: list[ChangeOfSite] = []
     for village in villages:
         package = reader.read_package(village)
         village_timeline = _with_inherited_files(timelines[village.folder], timeline)

@@ -11,7 +11,7 @@ from generator.compare.corrections.site_changes import PROGRAM
 from generator.core.config.desk_settings import PAGES
 from generator.core.config.logged_settings import START, is_quoted
 from generator.core.language import N_, _, ngettext, pgettext, translate_message
-from generator.core.values.site_change import ChangedSetting, SiteChange
+from generator.core.values.site_change import ChangedSetting, ChangeOfSite
 
 # The settings that the desk's form does not have. The others are called as in that form.
 _LABELS = {
@@ -70,7 +70,7 @@ def _value(key: str, text: str) -> date | str:
         return _("Not given")
 
 
-def public_lines(change: SiteChange) -> Iterator[str]:
+def public_lines(change: ChangeOfSite) -> Iterator[str]:
     """Yield what the county's page says about a change."""
     if change.is_back:
         yield _("The site was reverted to an earlier published version")
@@ -91,18 +91,18 @@ def public_lines(change: SiteChange) -> Iterator[str]:
         ).format(count=change.corrected)
 
 
-def auditor_lines(change: SiteChange) -> Iterator[str]:
+def auditor_lines(change: ChangeOfSite) -> Iterator[str]:
     """Yield what the report and the audit site say about a change."""
     yield from public_lines(change)
     if any(key in _UNCHECKED for key, _old, _new in change.settings):
         yield _("A template, style or translation can hide a figure, so open the pages and check")
 
 
-def auditor_rows(changes: Iterable[SiteChange]) -> list[tuple[str, list[str]]]:
+def auditor_rows(changes: Iterable[ChangeOfSite]) -> list[tuple[str, list[str]]]:
     """Return for each change when and by whom it was published, and its ``auditor_lines``."""
     return [(_origin(change), list(auditor_lines(change))) for change in changes]
 
 
-def _origin(change: SiteChange) -> str:
+def _origin(change: ChangeOfSite) -> str:
     waiting = pgettext("site", "Not yet published") if change.is_waiting else ""
     return " · ".join(filter(None, (change.day, authors_text(change.author), waiting)))

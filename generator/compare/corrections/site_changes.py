@@ -12,7 +12,7 @@ from pathlib import Path
 
 from generator.core.config.logged_settings import changes_between, is_quoted, read_values
 from generator.core.values.shown_records import BUILT_IN, READER, VALUES, aspects_text, read_aspects
-from generator.core.values.site_change import ChangedSetting, SiteChange
+from generator.core.values.site_change import ChangedSetting, ChangeOfSite
 
 # The key that stands for an upgrade among the changed settings.
 PROGRAM = "program"
@@ -60,9 +60,9 @@ def _changes_behind(
     return changes_between(old_values, new_values)
 
 
-def joined_changes(of_villages: Iterable[SiteChange]) -> list[SiteChange]:
+def joined_changes(of_villages: Iterable[ChangeOfSite]) -> list[ChangeOfSite]:
     """Return each change once, oldest first, given the part of it that each village logged."""
-    joined: list[SiteChange] = []
+    joined: list[ChangeOfSite] = []
     for change in sorted(of_villages, key=lambda change: change.line or inf):
         if not joined or not _is_same_change(joined[-1], change):
             joined.append(change)
@@ -76,12 +76,12 @@ def joined_changes(of_villages: Iterable[SiteChange]) -> list[SiteChange]:
     return joined
 
 
-def _is_same_change(earlier: SiteChange, later: SiteChange) -> bool:
+def _is_same_change(earlier: ChangeOfSite, later: ChangeOfSite) -> bool:
     # A village that could not be built logs the change with a later entry.
     return earlier.line == later.line or (earlier.before, earlier.after) == (later.before, later.after)
 
 
-def listed_changes(of_villages: Iterable[SiteChange], root: Path) -> list[SiteChange]:
+def listed_changes(of_villages: Iterable[ChangeOfSite], root: Path) -> list[ChangeOfSite]:
     """Return the changes that the county lists, newest first, each with its settings."""
     listed = []
     for change in reversed(joined_changes(of_villages)):

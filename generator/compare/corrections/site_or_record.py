@@ -39,7 +39,7 @@ from generator.core.values.shown_records import (
     ShownState,
     read_aspects,
 )
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 
 # The aspects of a record that the county's configuration can change without changing the record.
 _OF_SITE = frozenset(("rules", "look", "cells"))
@@ -75,11 +75,11 @@ class SetupTransition:
             old = {**old, VALUES: self.new.get(VALUES, "")}
         return county_aspects(old) != county_aspects(self.new)
 
-    def site_change(self, files: list[str], corrected: int) -> SiteChange:
+    def site_change(self, files: list[str], corrected: int) -> ChangeOfSite:
         """Return the village's part of the change, given the records that it concerns."""
         has_new_setup = self.old.get("setup") != self.new.get("setup")
         is_comparable = has_new_setup and not stops_counting_copies(self.old, self.new)
-        return SiteChange(
+        return ChangeOfSite(
             self.line.number,
             self.line.day.isoformat(),
             county_aspects(self.old),
@@ -99,9 +99,8 @@ class SetupTransition:
             return False
         if not (_OF_SITE | _OF_VILLAGE).issuperset(shown.names):
             return False
-        if "look" in shown.names and any(
-            self._is_altered(item, aspects) for aspects in (shown.before, shown.after)
-        ):
+        is_altered = self._is_altered(item, shown.before) or self._is_altered(item, shown.after)
+        if "look" in shown.names and is_altered:
             return False
         if "cells" in shown.names and self._may_change_cells(item, shown):
             return False
@@ -130,13 +129,14 @@ class SetupTransition:
 
     def _may_change_values(self, correction: Correction, shown: ShownChange) -> bool:
         """Return whether a new digest of the rules may stand for more than titles and legal basis."""
-        is_same_file = not any(correction.path.endswith(f"/{name}") for name in self.line.files)
+        # Other totals come from an edit of the file, which has a correction of its own.
+        has_same_totals = shown.before.get("money") == shown.after.get("money")
         has_other_figures = any(
             shown.before[name] != shown.after[name]
             for name in (WHOLE, CARRIES, TEXT)
             if name in shown.before and name in shown.after
         )
-        if is_same_file and has_other_figures:
+        if has_same_totals and has_other_figures:
             return True
         if SCHEMAS not in self.old:
             # Without the digest of the schemas, the columns of the two versions were not compared.
@@ -207,7 +207,7 @@ def _only_gains_empty_columns(table: TableChange) -> bool:
 
 def split_site_changes(
     entries: Iterable[Correction], transitions: Iterable[SetupTransition], rereads: Iterable[Correction] = ()
-) -> tuple[list[Correction], list[SiteChange]]:
+) -> tuple[list[Correction], list[ChangeOfSite]]:
     """Return a village's real corrections among ``entries``, and its part of each change of the site.
 
     ``rereads`` compare the rows of unchanged files under the former and the new schemas.

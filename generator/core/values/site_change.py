@@ -14,7 +14,7 @@ class ChangedSetting(NamedTuple):
     new: str = ""
 
 
-class SiteChange(NamedTuple):
+class ChangeOfSite(NamedTuple):
     """A change of the county's settings, theme, schemas or program in log entry ``line``; 0 is the next.
 
     ``before`` and ``after`` are the logged aspects of the configuration. ``pages`` counts the records whose

@@ -14,7 +14,7 @@ from generator.compare.corrections.site_change_phrases import public_lines
 from generator.core.config.settings import Settings
 from generator.core.language import _, translate_term
 from generator.core.values.site import Page
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Township
 from generator.read.formats.pinyin import letter_of, order_of, typed
 from generator.render.cached_parts import LazyPage, Remember, by_township, made_of
@@ -98,7 +98,7 @@ def front_page(
     renderer: Renderer,
     doors: Callable[[], Sequence[MenuEntry]],
     news: Mapping[str, Any],
-    site_changes: Sequence[SiteChange],
+    site_changes: Sequence[ChangeOfSite],
 ) -> Iterator[LazyPage]:
     """Yield the page with its ``front_news``; of a large county it names the townships alone."""
     title = county_title(settings.title, settings.county_name)

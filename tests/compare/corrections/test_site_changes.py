@@ -7,12 +7,12 @@ from pathlib import Path
 from generator.compare.corrections.site_change_phrases import public_lines
 from generator.compare.corrections.site_changes import listed_changes
 from generator.core.config.logged_settings import values_aspect
-from generator.core.values.site_change import SiteChange
+from generator.core.values.site_change import ChangeOfSite
 
 
-def change(line: int, old: dict[str, str], new: dict[str, str], pages: int = 0) -> SiteChange:
+def change(line: int, old: dict[str, str], new: dict[str, str], pages: int = 0) -> ChangeOfSite:
     before, after = (f"values={values_aspect(values)}" for values in (old, new))
-    return SiteChange(line, "2026-10-01", before, after, pages=pages)
+    return ChangeOfSite(line, "2026-10-01", before, after, pages=pages)
 
 
 def test_a_village_that_logs_a_change_late_does_not_list_it_again(tmp_path: Path):
@@ -53,7 +53,7 @@ def test_only_thresholds_and_dates_are_quoted(tmp_path: Path):
 
 
 def test_an_older_log_entry_without_its_commits_names_the_group_of_settings(tmp_path: Path):
-    logged = SiteChange(2, "2026-10-01", "setup=a,settings=a", "setup=a,settings=b")
+    logged = ChangeOfSite(2, "2026-10-01", "setup=a,settings=a", "setup=a,settings=b")
 
     (listed,) = listed_changes([logged], tmp_path)
 
