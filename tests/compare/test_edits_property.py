@@ -1,10 +1,12 @@
 """After one to three edits, every report gives the account that an independent model predicts.
 
 The model is in ``tests/support/edits/``. A failure lists each report that disagrees with it.
+``EDITS_SEEDS=1000:1300`` replaces the usual seeds by that range, without its end.
 """
 
 from __future__ import annotations
 
+import os
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -13,17 +15,30 @@ from itertools import pairwise
 import pytest
 
 from tests.support.edits import reports
-from tests.support.edits.county import EditedCounty, make_edited_county
-from tests.support.edits.edits import EDITS, Commit, commits_of, mixture
-from tests.support.edits.facts import first_village
-from tests.support.edits.prediction import Change, Prediction, predict
+from tests.support.edits.county import (
+    CarryingCounty,
+    CountyWithoutLog,
+    EditedCounty,
+    make_carrying_county,
+    make_county_without_log,
+    make_edited_county,
+)
+from tests.support.edits.edits import EDITS, EDITS_WITHOUT_LOG, Commit, commits_of, mixture
+from tests.support.edits.facts import Village, carrying_village, first_village
+from tests.support.edits.prediction import Change, Prediction, predict, predict_by_commit
 from tests.support.edits.reports import JsonReport, Report
 from tests.support.once import as_first_made
 from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
-SEEDS = range(60)
+SEEDS = range(*map(int, os.environ.get("EDITS_SEEDS", "0:60").split(":")))
+# Each kind of county, with the function that writes it and its village. The seeds take them in turn.
+COUNTIES = {
+    "plain": (EditedCounty, make_edited_county, first_village),
+    "carrying": (CarryingCounty, make_carrying_county, carrying_village),
+    "without a log": (CountyWithoutLog, make_county_without_log, carrying_village),
+}
 # The default threshold of the flag for large corrections.
 LARGE = 1000
 # Mixtures that the seeds might miss. Each inner list is one commit.
@@ -46,47 +61,65 @@ MIXTURES = {
     "redated totals have a new amount": [["change_batch_total", "redate_totals"]],
     "a redated list has another recipient": [["redate_list", "replace_recipient"]],
     "a redated list has a new amount": [["redate_list", "change_listed_amount"]],
+    "a stored sub-account moves in a split": [["move_to_other_account", "split_by_date", "change_amount"]],
+    "a book with a new owner has a new amount": [["rename_owners_file", "change_amount_in_named_file"]],
+}
+CARRIED_MIXTURES = {
+    "a statement repeats one mistake and has another": [["change_opening_balance", "change_statement"]],
+    "an idle book is restated with a new amount": [["restate_idle_book", "change_amount"]],
+    "a book is restated for its new owner": [["restate_idle_book"], ["rename_owners_file"]],
+    "a receipt is attached to a month that follows": [["attach_receipt", "change_opening_balance"]],
+    "an opening balance changes during a join": [["change_opening_balance", "join_owners_files"]],
+    "a book has a new amount and then a new owner": [["change_amount_in_named_file"], ["rename_owners_file"]],
 }
 
 
-@pytest.fixture
-def county(tmp_path_factory: pytest.TempPathFactory) -> EditedCounty:
-    return EditedCounty(as_first_made(tmp_path_factory, make_edited_county))
-
-
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[3:]))
-def test_every_report_gives_the_predicted_account_of_mixed_edits(county: EditedCounty, seed: int):
-    groups = mixture(seed)
+def test_every_report_gives_the_predicted_account_of_mixed_edits(tmp_path_factory, seed: int):
+    kind = list(COUNTIES)[seed % len(COUNTIES)]
+    groups = mixture(seed, [EDITS_WITHOUT_LOG]) if kind == "without a log" else mixture(seed)
 
-    assert_agreement(county, commits_of(groups, seed), groups)
+    assert_agreement(tmp_path_factory, kind, groups, seed)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("edit", EDITS)
-def test_every_report_gives_the_predicted_account_of_one_edit(county: EditedCounty, edit: str):
-    assert_agreement(county, commits_of([[edit]]), edit)
+def test_every_report_gives_the_predicted_account_of_one_edit(tmp_path_factory, edit: str):
+    assert_agreement(tmp_path_factory, "carrying", [[edit]], seed=0)
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize("name", MIXTURES)
-def test_every_report_gives_the_predicted_account_of_a_known_mixture(county: EditedCounty, name: str):
+def test_every_report_gives_the_predicted_account_of_a_known_mixture(tmp_path_factory, name: str):
     # This seed prefers a September row that names somebody, in a file that a split or a join removes.
-    assert_agreement(county, commits_of(MIXTURES[name], seed=3), name)
+    assert_agreement(tmp_path_factory, "plain", MIXTURES[name], seed=3)
 
 
-def assert_agreement(county: EditedCounty, commits: Sequence[Commit], edits: object) -> None:
-    problems = list(Trial(county, commits).problems())
-    assert not problems, "\n".join([f"After {edits}:", *problems])
+@pytest.mark.soak
+@pytest.mark.parametrize("kind", ["carrying", "without a log"])
+@pytest.mark.parametrize("name", CARRIED_MIXTURES)
+def test_every_report_counts_only_the_mistakes_of_a_known_mixture(tmp_path_factory, name: str, kind: str):
+    assert_agreement(tmp_path_factory, kind, CARRIED_MIXTURES[name], seed=3)
+
+
+def assert_agreement(factory: pytest.TempPathFactory, kind: str, groups, seed: int) -> None:
+    county_class, make_county, make_village = COUNTIES[kind]
+    county = county_class(as_first_made(factory, make_county))
+    village = make_village()
+    problems = list(Trial(county, village, commits_of(groups, seed, village)).problems())
+    assert not problems, "\n".join([f"In the county {kind!r}, after {groups}:", *problems])
 
 
 class Trial:
     """Commits and publishes edits. Each check yields a line for every disagreement with the model."""
 
-    def __init__(self, county: EditedCounty, commits: Sequence[Commit]) -> None:
+    def __init__(self, county: EditedCounty, village: Village, commits: Sequence[Commit]) -> None:
         self._county = county
         self._commits = commits
-        self._states = [first_village(), *(commit.village for commit in commits)]
-        self._expected = predict(self._states[0], self._states[-1])
+        self._states = [village, *(commit.village for commit in commits)]
+        # The diff and the comment compare two states. Without a log, the other reports count each commit.
+        self._whole = predict(village, self._states[-1])
+        self._expected = self._whole if county.has_log else predict_by_commit(self._states)
         self._steps = [predict(before, after) for before, after in pairwise(self._states)]
         self._has_leak = any(commit.has_leak for commit in commits)
 
@@ -96,9 +129,14 @@ class Trial:
         self._county.publish()
         report = reports.corrections_json(self._county)
         amount = Decimal(report.values["money"])
-        yield from self._check_comment(comment, amount)
+        diff = reports.diff_json(self._county)
+        difference = Decimal(diff.values["summary"]["amount"])
+        if (self._county.has_log or len(self._commits) == 1) and difference != amount:
+            yield f"diff JSON: the amount is {difference}, not the report's {amount}"
+        yield from self._check_comment(comment, difference)
+        yield from self._check_counts(report.values["corrections"])
         yield from self._check_report(report, amount)
-        yield from self._check_diff(amount)
+        yield from self._check_diff(diff, difference)
         yield from self._check_pages()
         yield from self._check_log()
         yield from self._check_flags(amount)
@@ -117,13 +155,14 @@ class Trial:
                 yield from self._secrets_in(reports.diff_json(county, "HEAD~1"))
             so_far = predict(self._states[0], commit.village)
             is_reminded = reports.asks_for_reason(reminder)
-            if _shares_a_correction(step, so_far) and not is_reminded:
+            # The hook knows only from the log what is published.
+            if county.has_log and _shares_a_correction(step, so_far) and not is_reminded:
                 yield "reminder: missing for a correction"
             if is_reminded and not step.corrections and not so_far.corrections:
                 yield "reminder: given, although nothing is corrected"
 
     def _check_comment(self, comment: Report, amount: Decimal) -> Iterator[str]:
-        corrections = self._expected.corrections
+        corrections = self._whole.corrections
         yield from self._secrets_in(comment)
         yield from (f"comment: reveals {text!r}" for text in self._expected.withheld if comment.states(text))
         # A request with personal data in any commit is refused without a word about its changes.
@@ -135,7 +174,28 @@ class Trial:
         yield from self._untouched_in(comment)
         # A comment on several records also states their total, which no single amount exceeds.
         if (stated := max(reports.amounts_involved(comment), default=0)) != amount:
-            yield f"comment: the amount is {stated}, not the report's {amount}"
+            yield f"comment: the amount is {stated}, not the diff's {amount}"
+
+    def _check_counts(self, entries: Sequence[dict]) -> Iterator[str]:
+        """Check that all counts agree, and that no ledger or statement is listed without a mistake."""
+        county = self._county
+        counts = {
+            "corrections page": reports.listed_corrections(county),
+            "search": reports.searched_corrections(county),
+            "audit site": reports.audited_corrections(county),
+        }
+        for name, count in counts.items():
+            if count != len(entries):
+                yield f"{name}: has {count} corrections, not the report's {len(entries)}"
+        records = {record for change in self._expected.corrections for record in change.listed_under}
+        for entry in entries:
+            record = entry["file"].split("/qingshi/")[-1]
+            if record.startswith("finance") and not record.startswith(tuple(records)):
+                yield f"report JSON: lists {record}, which has no mistake"
+        # The name of a book is corrected in each of its files. Any other mistake is in one.
+        changes = self._expected.corrections
+        if all(len(change.listed_under) < 2 for change in changes) and len(entries) > len(changes):
+            yield f"report JSON: has {len(entries)} corrections for {len(changes)} mistakes"
 
     def _check_report(self, report: JsonReport, amount: Decimal) -> Iterator[str]:
         expected = self._expected
@@ -158,9 +218,8 @@ class Trial:
             yield from self._untouched_in(one)
             yield from self._secrets_in(one)
 
-    def _check_diff(self, amount: Decimal) -> Iterator[str]:
-        expected = self._expected
-        diff = reports.diff_json(self._county)
+    def _check_diff(self, diff: JsonReport, amount: Decimal) -> Iterator[str]:
+        expected = self._whole
         summary = diff.values["summary"]
         if expected.amounts == {0} and reports.has_money(diff):
             yield "diff JSON: counts money, although none changed"
@@ -171,13 +230,13 @@ class Trial:
         removed = reports.removed_rows(diff, except_in=answers)
         if removed and not any(one.is_removal for one in expected.changes):
             yield f"diff JSON: counts {removed} removed rows, although none was removed"
-        if Decimal(summary["amount"]) != amount:
-            yield f"diff JSON: the amount is {summary['amount']}, not the report's {amount}"
+        if amount not in expected.amounts:
+            yield f"diff JSON: the amount is {amount}, not {_either(expected.amounts)}"
         if Decimal(summary["amount"]) != sum(Decimal(file.get("amount", 0)) for file in diff.values["files"]):
             yield f"diff JSON: the files do not add up to {summary['amount']}"
         text = reports.diff_text(self._county)
         if set(reports.amounts_involved(text)) - {amount} or (amount and not text.states(amount)):
-            yield f"diff text: does not state the report's amount {amount}"
+            yield f"diff text: does not state the amount {amount}"
         for one in (diff, text):
             yield from _missing(one, expected.changes, for_auditor=True)
             yield from self._untouched_in(one)

@@ -18,7 +18,7 @@ from generator.compare.changes.money_steps import MoneyStep, has_rows_without_mo
 from generator.compare.changes.openings import explain_openings
 from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange, counted_amount
 from generator.compare.changes.refiled_records import between_files_of_a_period, with_successors
-from generator.compare.changes.rows.file_diff import FileChanges, compare_read, effects_in
+from generator.compare.changes.rows.file_diff import FileChanges, compare_read
 from generator.compare.changes.village_state import RecordVersion, VillageState
 from generator.core.values.table import ZERO
 from generator.read.record_path import has_other_schema
@@ -206,17 +206,13 @@ def _with_following_openings(
     if not (item.is_ledger and item.schema.book_fields) or item.is_private:
         return
     steps = [_money_step(change) for change in changes]
-    results = explain_openings(steps)
-    doubtful = [
-        change
-        for change, step, result in zip(changes, steps, results, strict=True)
-        if any(map(has_rows_without_money, step.rows.tables))
-        or (not result.only_follows and any(effect.opening for effect in effects_in(step.rows)))
-    ]
-    if doubtful:
+    has_other_openings = any(has_rows_without_money(table) for step in steps for table in step.rows.tables)
+    # Reading the other files takes time, and the changed ones explain most opening balances.
+    if has_other_openings or any(result.opened for result in explain_openings(steps)):
         from generator.compare.changes.books.following_openings import FollowingOpenings
 
-        yield from map(FollowingOpenings(item.name, before, after).marked, doubtful)
+        openings = FollowingOpenings(item.name, before, after)
+        yield from (openings.marked(change) for change, step in zip(changes, steps, strict=True) if step.rows)
 
 
 def _with_money_meanings(change: RecordChange, before: VillageState, after: VillageState) -> RecordChange:

@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from generator.compare.changes.compare_village import compare_village
-from generator.compare.changes.record_change import ChangeKind
 from generator.compare.changes.snapshot_states import SnapshotStates
 from generator.compare.changes.snapshots import Snapshot
 from generator.core.config.county_config import CountyConfig, load_config
@@ -29,7 +28,6 @@ VILLAGE = Village("qingshi", "Qingshi", "999901201000", "village", "qingxi", "qi
 # Each case tries ``STEP`` seeds, beginning with one of these.
 STEP = 20
 STARTS = range(60, 260, STEP)
-NOT_CORRECTIONS = (ChangeKind.FORMATTING, ChangeKind.REARRANGED, ChangeKind.UNSHOWN)
 
 
 @pytest.fixture(scope="module")
@@ -46,25 +44,27 @@ def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
 
 @pytest.mark.parametrize("start", with_soak(STARTS, *STARTS[1:]))
 def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int):
-    problems = [problem for seed in range(start, start + STEP) for problem in disagreements(config, seed)]
+    problems = []
+    for seed in range(start, start + STEP):
+        village = facts.carrying_village() if seed % 3 else facts.first_village()
+        problems += disagreements(config, village, mixture(seed), seed)
 
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize(("seed", "other_edit"), [(98, "call_spending_a_loan"), (410, "rename_account")])
-def test_a_reworded_row_that_moves_to_another_account_counts_once(
-    config: CountyConfig, seed: int, other_edit: str
-):
-    edits = {edit for group in mixture(seed) for edit in group}
+@pytest.mark.parametrize(
+    ("seed", "groups"),
+    [
+        (98, [["change_description"], ["move_to_other_account"], ["call_spending_a_loan"]]),
+        (410, [["rename_account"], ["change_description"], ["move_to_other_account"]]),
+    ],
+)
+def test_a_reworded_row_that_moves_to_another_account_counts_once(config: CountyConfig, seed: int, groups):
+    assert list(disagreements(config, facts.first_village(), groups, seed)) == []
 
-    assert edits == {"change_description", "move_to_other_account", other_edit}
-    assert list(disagreements(config, seed)) == []
 
-
-def disagreements(config: CountyConfig, seed: int) -> Iterator[str]:
-    groups = mixture(seed)
-    before = facts.first_village()
-    after = commits_of(groups, seed)[-1].village
+def disagreements(config: CountyConfig, before: facts.Village, groups, seed: int) -> Iterator[str]:
+    after = commits_of(groups, seed, before)[-1].village
     # These snapshots have no private list and no schemas.
     after.batches["list"] = before.batches["list"]
     after.shows_fee_notes = before.shows_fee_notes
@@ -74,8 +74,7 @@ def disagreements(config: CountyConfig, seed: int) -> Iterator[str]:
     amount = sum(change.amount for change in changes)
     if amount not in expected.amounts:
         yield f"{seed} {groups}: the amount is {amount}, not one of {sorted(expected.amounts)}"
-    of_records = (change for change in changes if change.subject.item)
-    has_corrections = any(change.kind not in NOT_CORRECTIONS for change in of_records)
+    has_corrections = any(change.needs_reason or change.amount for change in changes)
     if has_corrections != bool(expected.corrections):
         yield f"{seed} {groups}: the model has {len(expected.corrections)} corrections"
 

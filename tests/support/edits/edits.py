@@ -35,8 +35,8 @@ _NAMING_ROWS = ("Gate hung by Marlow Pruitt", "Culvert dug by Ansel Whitlock", "
 class Clerk:
     """Edits a village. The edits of one clerk often meet in the same month and row."""
 
-    def __init__(self, rng: Random) -> None:
-        self.village = first_village()
+    def __init__(self, rng: Random, village: Village) -> None:
+        self.village = deepcopy(village)
         self._rng = rng
         self._texts = list(_NEW_TEXTS)
         self._favourite = rng.choice([*_NAMING_ROWS, rng.choice(list(self.village.entries))])
@@ -56,6 +56,16 @@ class Clerk:
 
     def change_amount(self) -> None:
         self._entry().amount += self._rng.choice((9, 71, 1303))
+
+    def change_amount_in_named_file(self) -> None:
+        if NAMED_BOOK in self.village.books:
+            self._entry(lambda one: one.book == NAMED_BOOK).amount += 71
+
+    def change_opening_balance(self) -> None:
+        self.village.books[self._rng.choice(COLUMN_BOOKS)].opening += 2150
+
+    def change_statement(self) -> None:
+        self.village.sundries += 37
 
     def change_description(self) -> None:
         self._entry(lambda one: one.book != MAPPED_BOOK).description = self._texts.pop()
@@ -120,6 +130,25 @@ class Clerk:
 
     def emphasise_rule(self) -> None:
         self.village.editions[2025]["straw"].is_bold = True
+
+    def split_idle_books(self) -> None:
+        self.village.filings[NOVEMBER].split = "owner"
+
+    # Edits that correct nothing.
+
+    def restate_idle_book(self) -> None:
+        books = [book for book in ("first group", NAMED_BOOK) if book in self.village.books]
+        if self.village.brought_forward:
+            self.village.brought_forward.add((self._rng.choice(books), NOVEMBER))
+
+    def omit_idle_book(self) -> None:
+        self.village.brought_forward.discard(("cash", NOVEMBER))
+
+    def attach_receipt(self) -> None:
+        self._entry(lambda one: one.book != MAPPED_BOOK).has_receipt = True
+
+    def lower_threshold(self) -> None:
+        self.village.large_expense = 4000
 
     # Changes of meaning.
 
@@ -228,6 +257,14 @@ _LEDGER_EDITS = (
     *("split_by_account", "split_by_owner", "join_files", "convert_ledger", "rename_account"),
     *("move_to_other_owner", "move_to_other_account", "rename_owners_file", "call_spending_a_loan"),
     *("swap_money_columns", "map_other_description", "split_by_date", "join_owners_files"),
+    *("change_amount_in_named_file", "change_opening_balance", "change_statement", "split_idle_books"),
+    *("restate_idle_book", "omit_idle_book", "attach_receipt", "lower_threshold"),
+)
+# Without a log, only commits to a record's own file are known to have changed what was posted.
+_NOT_IN_RECORDS = ("call_spending_a_loan", "swap_money_columns", "map_other_description")
+EDITS_WITHOUT_LOG = (
+    *(name for name in _LEDGER_EDITS if name not in _NOT_IN_RECORDS),
+    *("change_votes", "reword_rule", "change_fee", "change_batch_total"),
 )
 
 
@@ -240,9 +277,11 @@ class Commit:
     has_leak: bool = False
 
 
-def commits_of(groups: Sequence[Sequence[str]], seed: int = 0) -> list[Commit]:
+def commits_of(
+    groups: Sequence[Sequence[str]], seed: int = 0, village: Village | None = None
+) -> list[Commit]:
     """Return one commit for each group of ``EDITS``."""
-    clerk = Clerk(Random(seed))
+    clerk = Clerk(Random(seed), village or first_village())
     commits = []
     for names, reason in zip(groups, _REASONS, strict=False):
         for name in names:
@@ -254,10 +293,10 @@ def commits_of(groups: Sequence[Sequence[str]], seed: int = 0) -> list[Commit]:
     return commits
 
 
-def mixture(seed: int) -> list[list[str]]:
-    """Return one to three edits, grouped into commits."""
+def mixture(seed: int, choices: Sequence[Sequence[str]] = (EDITS, _LEDGER_EDITS)) -> list[list[str]]:
+    """Return one to three edits from one of the ``choices``, grouped into commits."""
     rng = Random(seed)
-    names = rng.sample(rng.choice((EDITS, _LEDGER_EDITS)), rng.choice((1, 2, 2, 3, 3, 3)))
+    names = rng.sample(rng.choice(choices), rng.choice((1, 2, 2, 3, 3, 3)))
     groups = [[names[0]]]
     for name in names[1:]:
         if rng.random() < 0.5:

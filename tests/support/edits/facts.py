@@ -42,6 +42,7 @@ class Entry:
     is_in: bool
     amount: int
     job: str = ""
+    has_receipt: bool = False
 
 
 @dataclass
@@ -55,6 +56,8 @@ class Filing:
     suffix: str = "csv"
     # The first day of the second part, if each file is also split by date.
     second_part: int = 32
+    # Whether each book that continues in the second part states its balance there.
+    opens_second_part: bool = False
 
 
 @dataclass
@@ -128,6 +131,19 @@ class Village:
     fees: dict[str, Fee]
     fee_suffix: str = "csv"
     shows_fee_notes: bool = True
+    # The books and later months whose files state the balance brought forward. The clerk keeps these right.
+    brought_forward: set[tuple[str, str]] = field(default_factory=set)
+    # The months with a statement, which repeats the collective's books. September's also has ``sundries``.
+    statements: tuple[str, ...] = ()
+    sundries: int = 317
+    # The county's threshold for large payments.
+    large_expense: int = 5000
+
+    def balance(self, book: str, month: str, day: int = 1) -> int:
+        """Return the balance of a book before the entries of a day."""
+        own = (entry for entry in self.entries.values() if entry.book == book)
+        earlier = (entry for entry in own if (entry.month, entry.day) < (month, day))
+        return self.books[book].opening + sum(one.amount if one.is_in else -one.amount for one in earlier)
 
 
 def first_village() -> Village:
@@ -141,7 +157,7 @@ def first_village() -> Village:
             MAPPED_BOOK: Book("Group 5", "", NOVEMBER, 33000),
         },
         entries=_entries(),
-        filings={SEPTEMBER: Filing("owner"), OCTOBER: Filing()},
+        filings={SEPTEMBER: Filing("owner"), OCTOBER: Filing(), NOVEMBER: Filing()},
         words={OWN_WORD: "Construction"},
         mapping=Mapping(),
         editions={2024: _edition("dusk"), 2025: _edition("midnight")},
@@ -156,6 +172,19 @@ def first_village() -> Village:
             "Riverbank": Fee(457, "Estimated"),
         },
     )
+
+
+def carrying_village() -> Village:
+    """Return the village with a split month, stated opening balances, idle books and statements."""
+    village = first_village()
+    village.filings[SEPTEMBER] = Filing("owner", second_part=5, opens_second_part=True)
+    village.brought_forward = {(book, OCTOBER) for book in COLUMN_BOOKS}
+    village.brought_forward |= {("bank", NOVEMBER), ("cash", NOVEMBER)}
+    # No book may open in November. Its money could be that of an idle book, which the site then leaves out.
+    village.books[MAPPED_BOOK].month = OCTOBER
+    village.brought_forward.add((MAPPED_BOOK, NOVEMBER))
+    village.statements = (SEPTEMBER, OCTOBER)
+    return village
 
 
 def _entries() -> dict[str, Entry]:

@@ -12,6 +12,7 @@ from tests.support.edits.facts import (
     COLUMN_BOOKS,
     MAPPED_BOOK,
     NAMED_BOOK,
+    SEPTEMBER,
     Batch,
     Clause,
     Election,
@@ -22,6 +23,7 @@ from tests.support.edits.facts import (
 FOLDER = "content/qingxi/qingshi"
 _OPENING = "Opening balance"
 _MAPPED_HEADINGS = ("When", "What for", "Got", "Gave", "Left", "Kind of job")
+_RECEIPT = f"Invoice sha256:{'a' * 64}"
 
 _Row = dict[str, object]
 
@@ -39,6 +41,8 @@ def public_files(village: Village) -> dict[str, str]:
         "amount": totals.amount,
     }
     files = dict(_ledgers(village))
+    for month in village.statements:
+        files[f"finance_summary/{month}.csv"] = _csv(_statement(village, month))
     files["words.csv"] = _csv(words)
     files["mappings.yaml"] = _mappings(village.mapping)
     files[f"subsidy/{batch_stem(totals)}.csv"] = _csv([total_row])
@@ -98,15 +102,49 @@ def _second_part(stem: str) -> str:
 
 
 def _ledger_rows(village: Village) -> Iterator[tuple[str, str, _Row]]:
-    """Yield the book, month and cells of each row. Only a book's first month states a balance."""
-    for key, book in village.books.items():
-        cells = (f"{book.month}-01", _OPENING, "", "", book.opening)
-        yield key, book.month, _ledger_row(village, key, cells, category="", job=_OPENING)
+    """Yield the book, month and cells of each row. Only opening rows state a balance."""
+    for key, month, day in _openings(village):
+        cells = (f"{month}-{day:02}", _OPENING, "", "", village.balance(key, month, day))
+        yield key, month, _ledger_row(village, key, cells, category="", job=_OPENING)
     for entry in sorted(village.entries.values(), key=lambda one: one.day):
         sides = (entry.amount, "") if entry.is_in else ("", entry.amount)
         cells = (f"{entry.month}-{entry.day:02}", entry.description, *sides, "")
         row = _ledger_row(village, entry.book, cells, category=entry.category, job=entry.job)
+        if entry.has_receipt:
+            row["attached receipts"] = _RECEIPT
         yield entry.book, entry.month, row
+
+
+def _openings(village: Village) -> Iterator[tuple[str, str, int]]:
+    """Yield the book, month and day of each stated opening balance."""
+    for key, book in village.books.items():
+        yield key, book.month, 1
+        yield from ((key, month, 1) for month in village.filings if (key, month) in village.brought_forward)
+    for month, filing in village.filings.items():
+        later = (
+            one for one in village.entries.values() if one.month == month and one.day >= filing.second_part
+        )
+        books = {entry.book for entry in later} if filing.opens_second_part else ()
+        yield from ((key, month, filing.second_part) for key in COLUMN_BOOKS if key in books)
+
+
+def _statement(village: Village, month: str) -> list[_Row]:
+    """Return a statement of the collective's two books. Its items are the village's own words."""
+    books = ("bank", "cash")
+    sundries = village.sundries if month == SEPTEMBER else 0
+    opening = sum(village.balance(book, month) for book in books) - (village.sundries - sundries)
+    lines = [(_OPENING, _OPENING, opening)]
+    closing = opening - sundries
+    for is_in, side, words in ((True, "Income", "Received in"), (False, "Expense", "Paid from")):
+        for book in books:
+            own = (one for one in village.entries.values() if (one.book, one.month) == (book, month))
+            total = sum(entry.amount for entry in own if entry.is_in == is_in)
+            lines.append((side, f"{words} {book}", total))
+            closing += total if is_in else -total
+    if sundries:
+        lines.append(("Expense", "Sundries", sundries))
+    lines.append(("Closing balance", "Closing balance", closing))
+    return [{"type": kind, "item": label, "amount": amount} for kind, label, amount in lines]
 
 
 def _ledger_row(village: Village, book_key: str, cells: Sequence[object], *, category: str, job: str) -> _Row:
@@ -182,7 +220,8 @@ def _table(rows: Sequence[_Row], suffix: str) -> str:
 
 def _csv(rows: Sequence[_Row]) -> str:
     text = io.StringIO()
-    writer = csv.DictWriter(text, list(rows[0]), lineterminator="\n")
+    headings = dict.fromkeys(heading for row in rows for heading in row)
+    writer = csv.DictWriter(text, list(headings), lineterminator="\n")
     writer.writeheader()
     writer.writerows(rows)
     return text.getvalue()

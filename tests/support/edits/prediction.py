@@ -6,9 +6,9 @@ readings, a prediction lists them all, and the reports must still agree with eac
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import product
+from itertools import pairwise, product
 
 from tests.support.edits.facts import (
     DEBTOR,
@@ -17,6 +17,7 @@ from tests.support.edits.facts import (
     OTHER_DEBTOR,
     PASSING,
     PHONE,
+    SEPTEMBER,
     Entry,
     Village,
 )
@@ -35,6 +36,7 @@ class Change:
 
     ``page`` is the record's address, if that page must mention the correction. A change that ``is_of_row``
     appears in ``cunwu log``. One that is not ``is_public`` is in the diff, but is not a correction.
+    ``listed_under`` has the item and period of each ledger or statement that may list it as a correction.
     """
 
     key: str
@@ -48,6 +50,7 @@ class Change:
     is_removal: bool = False
     is_public: bool = True
     needs_reason: bool = True
+    listed_under: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -90,6 +93,8 @@ def predict(before: Village, after: Village) -> Prediction:
     changes = (
         *_book_changes(before, after),
         *_entry_changes(before, after),
+        *_restated_balances(before, after),
+        *_statement_changes(before, after),
         *_total_changes(before, after),
         *_rule_changes(before, after),
         *_election_changes(before, after),
@@ -99,6 +104,15 @@ def predict(before: Village, after: Village) -> Prediction:
     recipients = {*before.batches["list"].recipients, *after.batches["list"].recipients}
     secrets = (DEBTOR, OTHER_DEBTOR, PHONE, *sorted(recipients))
     return Prediction(changes, tuple(_untouched(before, after)), tuple(_withheld(before, after)), secrets)
+
+
+def predict_by_commit(states: Sequence[Village]) -> Prediction:
+    """Return the prediction for a county without a log, where each commit to a posted record counts."""
+    steps = [predict(before, after) for before, after in pairwise(states)]
+    changes = tuple(change for step in steps for change in step.changes)
+    untouched = set.intersection(*(set(step.untouched) for step in steps))
+    whole = predict(states[0], states[-1])
+    return replace(whole, changes=changes, untouched=tuple(sorted(untouched)))
 
 
 def _shown(village: Village, entry: Entry) -> _ShownEntry:
@@ -114,39 +128,60 @@ def _shown(village: Village, entry: Entry) -> _ShownEntry:
 def _book_changes(before: Village, after: Village) -> Iterator[Change]:
     for key, old in before.books.items():
         new = after.books.get(key)
+        months = tuple(f"finance/{month}" for month in before.filings if month >= old.month)
         if new is None:
             # The entries are counted one by one. The manual does not say whether the opening is a row too.
-            yield Change(key, amounts=(0, old.opening), is_removal=True)
-        elif old.owner != new.owner:
-            yield Change(key, (old.owner, new.owner), _amounts_of_given_book(before, after, key))
+            yield Change(key, amounts=(0, old.opening), is_removal=True, listed_under=months[:1])
+            continue
+        if old.owner != new.owner:
+            # The published balance counts once. An entry that was edited too has its own amount.
+            closing = before.balance(key, max(before.filings), day=32)
+            yield Change(key, (old.owner, new.owner), (closing,), listed_under=months)
         elif old.account != new.account:
-            yield Change(key, texts=(old.account, new.account))
+            yield Change(key, texts=(old.account, new.account), listed_under=months)
+        if old.opening != new.opening:
+            figures = (old.opening, new.opening)
+            amounts = (abs(new.opening - old.opening),)
+            yield Change(f"opening of {key}", figures, amounts, is_of_row=True, listed_under=months[:1])
 
 
-def _amounts_of_given_book(before: Village, after: Village, key: str) -> tuple[int, ...]:
-    """Return what a book's new owner adds to the entries: nothing, the opening, or up to the closing."""
-    opening = before.books[key].opening
-    entries = [one for one in after.entries.values() if one.book == key]
-    closing = opening + sum(one.amount if one.is_in else -one.amount for one in entries)
-    return 0, opening, closing - sum(one.amount for one in entries)
+def _restated_balances(before: Village, after: Village) -> Iterator[Change]:
+    for book, month in sorted(before.brought_forward ^ after.brought_forward):
+        is_removal = (book, month) in before.brought_forward
+        yield Change(f"balance of {book} in {month}", is_removal=is_removal, is_public=False)
+
+
+def _statement_changes(before: Village, after: Village) -> Iterator[Change]:
+    """Yield the statements' own mistake. All their other figures only repeat the ledgers."""
+    if before.statements and before.sundries != after.sundries:
+        page = f"finance_summary/{SEPTEMBER}"
+        figures = (before.sundries, after.sundries)
+        amounts = (abs(after.sundries - before.sundries),)
+        yield Change("sundries", figures, amounts, page=page, is_of_row=True, listed_under=(page,))
 
 
 def _entry_changes(before: Village, after: Village) -> Iterator[Change]:
     for key, entry in (before.entries | after.entries).items():
-        # The mapped ledger is alone in its month, and a withdrawn ledger has no page.
+        # The mapped ledger has a page of its own, and a withdrawn ledger has no page.
         has_page = entry.book != MAPPED_BOOK and entry.book in after.books
-        page = f"finance/{entry.month}" if has_page else ""
-        if key not in before.entries:
-            amount = (entry.amount,)
-            yield Change(key, amount, amount, texts=(entry.description,), page=page, is_of_row=True)
-        elif key not in after.entries:
-            text = _shown(before, entry).description
-            removal = Change(key, (entry.amount,), (entry.amount,), (text,), is_of_row=True, is_removal=True)
-            yield replace(removal, page=page)
-        elif change := _edited_entry(before, after, key):
-            yield replace(change, page=page)
-        elif entry.category != before.entries[key].category:
-            yield Change(key, is_public=False)
+        month = f"finance/{entry.month}"
+        if change := _entry_change(before, after, key):
+            page = month if has_page and change.is_public else ""
+            yield replace(change, page=page, listed_under=(month,))
+
+
+def _entry_change(before: Village, after: Village, key: str) -> Change | None:
+    old = before.entries.get(key)
+    new = after.entries.get(key)
+    if old is None:
+        return Change(key, (new.amount,), (new.amount,), texts=(new.description,), is_of_row=True)
+    if new is None:
+        text = _shown(before, old).description
+        return Change(key, (old.amount,), (old.amount,), (text,), is_of_row=True, is_removal=True)
+    if change := _edited_entry(before, after, key):
+        return change
+    # Only a sub-account changed, or a receipt was attached.
+    return Change(key, is_public=False) if old != new else None
 
 
 def _edited_entry(before: Village, after: Village, key: str) -> Change | None:
@@ -154,7 +189,7 @@ def _edited_entry(before: Village, after: Village, key: str) -> Change | None:
     old = _shown(before, before.entries[key])
     new = _shown(after, after.entries[key])
     old_book, new_book = before.books[old.book], after.books[new.book]
-    if old == new and old_book.owner == new_book.owner:
+    if old == new:
         return None
     facts: list[Fact] = []
     texts: list[Fact] = []
@@ -166,13 +201,13 @@ def _edited_entry(before: Village, after: Village, key: str) -> Change | None:
         audit_facts.append(old.description)
     if old.category != new.category:
         texts.append(new.category)
-    if old_book.owner != new_book.owner:
+    if old.book != new.book and old_book.owner != new_book.owner:
         facts += (old_book.owner, new_book.owner)
     elif old.book != new.book:
         texts += ((old_book.account, after.books[old.book].account), new_book.account)
     is_same_money = replace(old, description=new.description, amount=new.amount) == new
     amounts = (old.amount, new.amount)
-    if is_same_money and old_book.owner == new_book.owner:
+    if is_same_money:
         amounts = (abs(new.amount - old.amount),)
     # A new meaning of a word, a column or a file's name may be reported once, for all rows together.
     is_of_row = before.entries[key] != after.entries[key] or old.description != new.description
@@ -274,10 +309,15 @@ def _fee_changes(before: Village, after: Village) -> Iterator[Change]:
 
 def _untouched(before: Village, after: Village) -> Iterator[str]:
     for key, entry in before.entries.items():
-        if after.entries.get(key) != entry or before.books[entry.book] != after.books[entry.book]:
+        if after.entries.get(key) != entry or _names(before, entry) != _names(after, entry):
             continue
         if _edited_entry(before, after, key) is None:
             yield _shown(before, entry).description
+
+
+def _names(village: Village, entry: Entry) -> tuple[str, str]:
+    book = village.books[entry.book]
+    return book.owner, book.account
 
 
 def _withheld(before: Village, after: Village) -> Iterator[str]:

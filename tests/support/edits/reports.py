@@ -30,6 +30,8 @@ _STORED_WORDS = {
 }
 _MARK = 'class="chip due" data-mark='
 _INVOLVED = re.compile(r"¥([\d,.]+) involved")
+_SEARCHED = re.compile(r"There (?:has|have) been (\d+) corrections? so far")
+_AUDITED = re.compile(r"<caption>(\d+) changes?\b")
 _NUMBER = re.compile(r"(?<![\w.])\d+(?:,\d{3})*(?:\.\d+)?(?!\w)", re.ASCII)
 
 
@@ -150,13 +152,27 @@ def listed_corrections(county: EditedCounty) -> int:
     return _article(county, "corrections").count('<div class="fix"')
 
 
+def searched_corrections(county: EditedCounty) -> int:
+    """Return the number of corrections that the village's search answers with."""
+    texts = (path.read_text("utf-8") for path in (county.site / county.pages).rglob("*.js*"))
+    counts = {int(count) for text in texts for count in _SEARCHED.findall(text)}
+    return counts.pop() if counts else 0
+
+
+def audited_corrections(county: EditedCounty) -> int:
+    """Return the number of corrections that the audit site lists."""
+    page = (county.public.root / "site-audit/en/corrections/index.html").read_text("utf-8")
+    [count] = _AUDITED.findall(page)
+    return int(count)
+
+
 def record_page(county: EditedCounty, address: str) -> Report:
     return Report(f"page {address}", _without_tags(_article(county, address)))
 
 
 def marked_pages(county: EditedCounty) -> list[str]:
     """Return the addresses of the pages that mark a row or an article as corrected."""
-    village = county.site / "en/qingshi"
+    village = county.site / county.pages
     pages = (page for page in village.glob("*/*/index.html") if _MARK in page.read_text("utf-8"))
     return sorted(page.parent.relative_to(village).as_posix() for page in pages)
 
@@ -172,7 +188,7 @@ def public_files_with(county: EditedCounty, texts: tuple[str, ...]) -> list[tupl
 
 
 def _article(county: EditedCounty, address: str) -> str:
-    html = (county.site / "en/qingshi" / address / "index.html").read_text("utf-8")
+    html = (county.site / county.pages / address / "index.html").read_text("utf-8")
     return html[html.index("<article") : html.index("</article>")]
 
 

@@ -35,10 +35,7 @@ def with_added_books(change: RecordChange, before: VillageState, after: VillageS
     for book in read_books({change.key: resource}).values():
         money_in = factor * sum((row.net for row in book.entries if row.net > 0), ZERO)
         money_out = factor * sum((-row.net for row in book.entries if row.net < 0), ZERO)
-        is_known = old.continues(version.period, book.name) or (
-            book.opening in (None, new.into_file(version, book.name))
-            and old.counts(version.period, book.name)
-        )
+        is_known = old.continues(version.period, book.name) or new.only_repeats(version, book, old)
         # The balance of a known book was already published, in an earlier period or another part of this one.
         amount = money_in + money_out if is_known else factor * book.worth
         closing = None if book.closing is None else factor * book.closing

@@ -60,8 +60,13 @@ class BookPairing:
                 books[name] = other
         gone = [name for name in self.old if name not in books]
         come = [name for name in self.new if name not in books.values()]
-        if len(gone) == len(come) == 1 and self.old[gone[0]].files == self.new[come[0]].files:
-            books[gone[0]] = come[0]
+        if len(gone) == len(come) == 1:
+            old = self.old[gone[0]]
+            new = self.new[come[0]]
+            # Two idle books with different balances have nothing in common.
+            are_idle = not (old.entries or new.entries) and old.opening != new.opening
+            if old.files == new.files and not are_idle:
+                books[gone[0]] = come[0]
         return books
 
     def _marks(self, book: FiledBook) -> set[object]:

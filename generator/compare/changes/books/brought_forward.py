@@ -59,9 +59,18 @@ class BroughtForward:
         previous = (other for other in self._versions if other.leads_to(period))
         return any(name.identity in self._books_of(other) for other in previous)
 
-    def counts(self, period: Period, name: BookName) -> bool:
-        """Return whether the village's balance in a period includes a book, also as an idle one."""
-        return name.identity in self._books_of(period) or self._is_idle_in(period, name)
+    def only_repeats(self, version: RecordVersion, book: FiledBook, other: BroughtForward) -> bool:
+        """Return whether a book opens in one of this state's files with no money that ``other`` lacks."""
+        period = version.period
+        brought = self.into_file(version, book.name)
+        if book.opening not in (None, brought):
+            return False
+        if book.name.identity in other._books_of(period):
+            return True
+        if other.into_period(period, book.name) is not None:
+            return other._is_idle_in(period, book.name)
+        # The book got its name in an earlier period, and that change has the amount.
+        return brought is not None and self.periods_before(period) == other.periods_before(period)
 
     def into_file(self, version: RecordVersion, name: BookName) -> Decimal | None:
         """Return a book's balance before its rows in one file; None if no earlier row states a balance."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from decimal import Decimal
+from itertools import chain
 
 from generator.compare.changes.books.brought_forward import BroughtForward
 from generator.compare.changes.record_change import RecordChange
@@ -53,32 +54,40 @@ class FollowingOpenings:
     def _with_restated(self, change: RecordChange, table: TableChange) -> TableChange:
         """Return a table's change in which rows that only state a known balance are ``repeats``."""
         entered = table.entered
-        repeats = set(entered.repeats)
+        # If one idle book takes the place of another, their rows are paired as one edited row.
+        books = set(table.schema.ledger_columns.book)
+        replaced = [row for row in entered.changed if {cell.column for cell in row.cells} <= books]
+        new_rows = (*entered.added, *(row.after for row in replaced))
+        old_rows = (*entered.removed, *(row.before for row in replaced))
+        new = _restated(new_rows, change.after, self._after, self._before)
+        old = _restated(old_rows, change.before, self._before, self._after)
+        openings = {("added", row.line): [new[row.line]] for row in entered.added if row.line in new}
+        openings |= {("removed", row.line): [-old[row.line]] for row in entered.removed if row.line in old}
+        for row in replaced:
+            if row.before.line in old and row.after.line in new:
+                openings["changed", row.after.line] = [-old[row.before.line], new[row.after.line]]
         effects = list(entered.effects)
-        sides = (
-            ("added", 1, entered.added, change.after, self._after, self._before),
-            ("removed", -1, entered.removed, change.before, self._before, self._after),
-        )
-        for kind, sign, rows, version, own, other in sides:
-            for line, opening in _restated(rows, version, own, other):
-                repeats.add((kind, line))
-                effects = list(_without_opening(effects, sign * opening))
-        return replace(table, entered=replace(entered, repeats=frozenset(repeats), effects=tuple(effects)))
+        for opening in chain.from_iterable(openings.values()):
+            effects = list(_without_opening(effects, opening))
+        repeats = entered.repeats.union(openings)
+        return replace(table, entered=replace(entered, repeats=repeats, effects=tuple(effects)))
 
 
 def _restated(
     rows: Iterable[RowAt], version: RecordVersion | None, own: BroughtForward, other: BroughtForward
-) -> Iterator[tuple[int, Decimal]]:
-    """Yield the line and the balance of each of ``rows`` that only brings a balance forward."""
+) -> dict[int, Decimal]:
+    """Return by line the balances that ``rows`` only bring forward."""
     lines = {row.line for row in rows}
     if version is None or not lines:
-        return
+        return {}
+    balances = {}
     for book in own.books_in(version).values():
         row = book.opening_row
         if row is None or row.line not in lines or book.opening is None:
             continue
-        if book.opening == own.into_file(version, book.name) and other.counts(version.period, book.name):
-            yield row.line, book.opening
+        if own.only_repeats(version, book, other):
+            balances[row.line] = book.opening
+    return balances
 
 
 def _without_opening(effects: list[BalanceChange], opening: Decimal) -> Iterator[BalanceChange]:

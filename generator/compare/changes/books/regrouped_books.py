@@ -114,7 +114,13 @@ def _linked_files(pairing: BookPairing) -> set[str]:
     for name, other in pairing.books.items():
         old_book = pairing.old[name]
         new_book = pairing.new[other]
-        has_moved = old_book.files[0] != new_book.files[0] and old_book.opening == new_book.opening
+        # An opening balance that was edited on the way is the same one if its file is new to the book.
+        is_same_opening = old_book.opening == new_book.opening or (
+            new_book.opening_row is not None
+            and new_book.files[0] not in old_book.files
+            and old_book.files[0] not in new_book.files
+        )
+        has_moved = old_book.files[0] != new_book.files[0] and is_same_opening
         if name != other or (has_moved and old_book.opening):
             linked |= {*old_book.files, *new_book.files}
     return linked
