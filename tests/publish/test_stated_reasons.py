@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from generator.api import open_county
+from generator.api import flags, open_county
+from generator.core.values.publication_log import NAME as LOG
 from tests.support.pages.corrections import words
 from tests.support.pages.public_corrections import SEPTEMBER, Public
+from tests.support.sample import AS_OF
 
 pytestmark = pytest.mark.slow
 
@@ -154,6 +156,96 @@ def test_the_reason_of_a_broken_version_explains_only_what_that_wrote(county: Ed
     county.edit("3200", "7200")
 
     assert county.reasons() == [({"抄反了"}, True)]
+
+
+CLOSED = f"{BOOK}2026-09-30,期末余额,54950,\n"
+
+
+def with_closing(county: Edited) -> None:
+    county.edit(BOOK, CLOSED)
+    county.publish(DAY)
+
+
+def test_a_commit_that_only_makes_the_closing_agree_explains_the_amount_before_it(county: Edited):
+    with_closing(county)
+    county.edit("850", "580")
+    county.edit("54950", "55220", "抄反了")
+
+    assert county.reasons() == [({"抄反了"}, False)]
+
+
+def test_a_flag_says_that_a_part_has_no_reason_and_does_not_deny_the_reason_that_it_quotes(county: Edited):
+    county.edit("3200", "2300")
+    county.edit("850", "580", "抄反了")
+    county.publish(DAY)
+
+    [flag] = [flag for flag in flags(county.county.root, as_of=AS_OF) if "抄反了" in flag["message"]]
+
+    assert "有一部分改动没有说明原因" in flag["message"]
+
+
+def test_a_commit_that_only_makes_a_total_agree_explains_the_amount_before_it(county: Edited):
+    county.edit(BOOK, f"收支明细,,,\n{BOOK},合计,7000,4050\n")
+    county.edit("850", "580")
+    county.edit("4050", "3780", "抄反了")
+
+    assert county.reasons() == [({"抄反了"}, False)]
+
+
+@pytest.mark.parametrize(
+    "others",
+    [[("修渠", "修路")], [("7000", "7100"), ("3200", "3300")], [("3200", "3470"), ("54950", "54680")]],
+    ids=["description", "amounts that cancel", "amount whose closing agrees"],
+)
+def test_the_reason_for_a_closing_explains_no_other_edit(county: Edited, others: list[tuple[str, str]]):
+    with_closing(county)
+    for edit in others:
+        county.edit(*edit)
+    closing = "54680" if ("54950", "54680") in others else "54950"
+    county.edit("850", "580")
+    county.edit(closing, str(int(closing) + 270), "抄反了")
+
+    assert county.reasons() == [({"抄反了"}, True)]
+    rows = county.content().split("<tr ")[1:]
+    assert ["清运费" in row for row in rows if "原因：抄反了" in row.partition("</tr>")[0]] == [True]
+
+
+@pytest.mark.parametrize(("paid", "reason"), [("100", "抄反了"), ("200", "")], ids=["carried", "also edited"])
+def test_a_commit_that_only_carries_the_balance_explains_the_month_before(
+    county: Edited, paid: str, reason: str
+):
+    october = HEAD + "2026-10-01,上月结转,{},\n2026-10-02,买纸,,{}\n"
+    county.county.put("finance/2026-10.csv", october.format(54950, 100))
+    county.records.commit(DAY)
+    county.publish(DAY)
+    county.edit("850", "580")
+    county.county.put("finance/2026-10.csv", october.format(55220, paid))
+    county.records.commit(DAY, "改\n\n更正原因: 抄反了")
+    county.publish(DAY)
+
+    assert [entry.reason for entry in county.entries() if entry.path == SEPTEMBER] == [reason]
+
+
+def test_without_a_log_the_commit_for_running_balances_explains_the_commit_before_it(county: Edited):
+    (county.county.root / LOG).unlink()
+    rows = "2026-09-01,上月结转,,,52000\n2026-09-05,清运费,,850,51150\n2026-09-08,承包费,7000,,58150\n"
+    county.county.put("finance/2026-09.csv", f"日期,摘要,收入,支出,结余\n{rows}")
+    county.records.commit("2026-10-09")
+    county.edit("850", "580")
+    county.edit("150", "420", "抄反了")
+
+    oldest = county.entries()[-1]
+    assert (oldest.reason, oldest.is_unexplained) == ("抄反了", False)
+
+
+def test_without_a_log_the_commit_for_a_closing_explains_the_commit_before_it(county: Edited):
+    (county.county.root / LOG).unlink()
+    county.county.put("finance/2026-09.csv", CLOSED)
+    county.records.commit("2026-10-09")
+    county.edit("850", "580")
+    county.edit("54950", "55220", "抄反了")
+
+    assert [(entry.reason, entry.is_unexplained) for entry in county.entries()] == [("抄反了", False)]
 
 
 def test_a_row_whose_total_was_mended_later_has_its_own_reason(county: Edited):

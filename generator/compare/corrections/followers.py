@@ -10,6 +10,8 @@ from generator.compare.changes.mistakes import explain_changes
 from generator.compare.changes.money_steps import MoneyStep
 from generator.compare.changes.rows.file_diff import FileChanges, is_entered
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
+from generator.compare.corrections.lent_reasons import with_lent_reasons
+from generator.core.values.table import ZERO
 
 
 def line_of(correction: Correction) -> float:
@@ -27,14 +29,18 @@ def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction
     """
     oldest_first = list(corrections)[::-1]
     results = explain_changes(list(map(_step, oldest_first)))
+    with_rows = [
+        replace(correction, changes=result.rows, opened=result.opened)
+        for correction, result in zip(oldest_first, results, strict=True)
+    ]
+    followed = {index: result.causes for index, result in enumerate(results) if result.only_follows}
     kept = []
-    for correction, result in zip(oldest_first, results, strict=True):
+    for explained, result in zip(with_lent_reasons(with_rows, followed), results, strict=True):
         followers = tuple((oldest_first[at].path, line_of(oldest_first[at])) for at in result.followers)
-        explained = replace(correction, changes=result.rows, opened=result.opened)
         if not result.only_follows:
             kept.append(replace(explained, followers=followers, followed_by=len(followers)))
-        elif correction.file_digest and not is_entered(result.rows):
-            kept.append(replace(correction, changes=FileChanges(), is_rearranged=True))
+        elif explained.file_digest and not is_entered(result.rows):
+            kept.append(replace(explained, changes=FileChanges(), opened=ZERO, is_rearranged=True))
         else:
             causes = tuple(dict.fromkeys(oldest_first[at].path for at in result.causes))
             kept.append(replace(explained, only_follows=True, follows=causes))

@@ -12,6 +12,7 @@ from generator.compare.changes.meanings import TotalsChanged
 from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange, edits_digest
 from generator.compare.changes.rows.file_diff import (
     FileChanges,
+    is_entered,
 )
 from generator.compare.changes.rows.manual_changes import amount_changes
 from generator.compare.changes.village_state import VillageState
@@ -34,6 +35,7 @@ from generator.compare.corrections.file_steps import (
     with_shape,
 )
 from generator.compare.corrections.followers import with_followers_marked
+from generator.compare.corrections.lent_reasons import changed_balances, fixed_balances, lend_reason
 from generator.compare.corrections.published_states import PublishedStates
 from generator.compare.corrections.reference_register import ReferenceRegister
 from generator.compare.corrections.stated_reasons import Read, with_commits
@@ -84,12 +86,29 @@ def corrections_of(
         refiled.difference_update(step.file.path for step in steps)
         own_states = states if states and states.folder == village else None
         own_register = register if own_states else None
-        for step, correction in _Moment(moment, steps, own_states, read).corrections(own_register):
+        made = list(_Moment(moment, steps, own_states, read).corrections(own_register))
+        if isinstance(moment, str) and not any(is_entered(correction.changes) for _step, correction in made):
+            # Before the log began, each commit is a correction of its own.
+            changes = {correction.path: correction.changes for _step, correction in made}
+            for step in steps:
+                _lend_reason_of_commit(step, changes.get(step.file.path, FileChanges()), found)
+        for step, correction in made:
             found.append(correction)
             if correction.is_rearranged and step.new is None:
                 refiled.add(correction.path)
     rereads = tuple(one for one in found if one.is_reread)
     return with_followers_marked(one for one in reversed(found) if not one.is_reread) + rereads
+
+
+def _lend_reason_of_commit(step: FileStep, changes: FileChanges, earlier: list[Correction]) -> None:
+    """Explain a file's ``earlier`` corrections by a commit whose ``changes`` are only balances or totals."""
+    reason = step.versions[0].reason if step.versions else ""
+    if not reason or step.old is None or step.new is None:
+        return
+    if own := [index for index, correction in enumerate(earlier) if correction.path == step.file.path]:
+        balances = changed_balances(changes)
+        balances = balances or fixed_balances(step.old.content, step.new.content, step.new.subject)
+        lend_reason(reason, balances, earlier, own)
 
 
 def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date]:

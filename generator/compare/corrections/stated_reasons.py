@@ -8,7 +8,7 @@ publication, needs no reason.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
@@ -22,7 +22,7 @@ from generator.compare.changes.rows.file_diff import (
     tables_by_part,
 )
 from generator.compare.changes.rows.manual_changes import with_typed_openings
-from generator.compare.changes.rows.table_diff import CellChange
+from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.rows.text_table import CompareProblem, are_readable, normalise_number
 from generator.compare.corrections.correction_kinds import (
     Correction,
@@ -30,6 +30,12 @@ from generator.compare.corrections.correction_kinds import (
     Edit,
     RowPlace,
     row_place,
+)
+from generator.compare.corrections.lent_reasons import (
+    OpenEdits,
+    changed_balances,
+    fixed_balances,
+    money_edits,
 )
 from generator.compare.versions.timeline import FileVersion
 from generator.core.language import _
@@ -52,6 +58,7 @@ class _Cell(NamedTuple):
 
 
 _Writers = dict[_Cell, FileVersion]
+_Written = tuple[RowPlace, str, _Cell, _Cell | None]
 # A placeholder for a change that belongs to no single cell, such as a removed column. Its commit always
 # counts as contributing to the correction.
 _WHOLE = _Cell("", "", "", "")
@@ -107,7 +114,10 @@ def _traced(
 ) -> tuple[tuple[Edit, ...], list[FileVersion], set[FileVersion]]:
     """Return the edit behind each changed cell, the contributing versions, and those with a stale reason."""
     merge = next((version for version in reversed(versions) if version.joins_branches), None)
-    writers, touched = _writers(versions, correction.subject, read)
+    written = list(_written(correction.changes))
+    writers, touched = _writers(
+        versions, correction.subject, read, _following_cells(correction.changes, written)
+    )
     known = _writers(earlier, correction.subject, read)[0] | writers if merge else writers
     # Also match cells without their row's name, because a later commit may have renamed the row.
     by_value = {cell._replace(name=""): version for cell, version in writers.items()}
@@ -115,7 +125,7 @@ def _traced(
     places = {_WHOLE}
     makers = set()
     silent = set()
-    for row, column, cell, _mended in _written(correction.changes):
+    for row, column, cell, _mended in written:
         places.add(cell._replace(value=""))
         if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
             edits.append(Edit(row, column, version.commit.id, version.reason))
@@ -135,16 +145,18 @@ def _traced(
 
 
 def _writers(
-    versions: Sequence[FileVersion], subject: RecordPath, read: Read
+    versions: Sequence[FileVersion], subject: RecordPath, read: Read, following: Container[_Cell] = ()
 ) -> tuple[_Writers, list[tuple[FileVersion, _Cell]]]:
     """Return the version that wrote each value, and (version, cell) for every newly written value.
 
     A commit without a reason that only repairs an unreadable cell or line completes the earlier change. The
-    value is then credited to the earlier commit, if that one has a reason.
+    value is then credited to the earlier commit, if that one has a reason. A commit that only writes
+    balances or the totals among ``following`` is credited with the amounts that had made those disagree.
     """
     writers: _Writers = {}
     touched: list[tuple[FileVersion, _Cell]] = []
     before: Tables = {}
+    open_edits: OpenEdits[tuple[_Cell, ...]] = OpenEdits()
     is_broken = False
     # A document with a punctuation mistake may still parse, but into the wrong cells. So a commit may be a
     # repair even though the previous version was readable.
@@ -170,12 +182,49 @@ def _writers(
             is_mend = (is_broken or is_document) and _stands_in(cell.value, rewritten)
             rivals = (writers.get(cell), version, mended and writers.get(mended), is_mend and explained[0])
             writers[cell] = next((one for one in rivals if one and one.reason), version)
+        only_agrees = bool(version.reason) and all(
+            cell in following for _row, _column, cell, _mended in cells
+        )
+        balances = changed_balances(changes)
+        if not only_agrees:
+            _add_open_edits(open_edits, changes, cells)
+        elif not balances:
+            balances = fixed_balances(old, new, as_committed(subject, commit))
+        for cause in (cell for settled in open_edits.settle(balances) for cell in settled):
+            if only_agrees and not writers[cause].reason:
+                writers[cause] = version
         if (version.reason and not cells) or any(one.difference.columns.removed for one in changes.tables):
             touched.append((version, _WHOLE))
         is_broken = changes.refusal is not None
         if version.reason:
             explained = version, _lines(new) - _lines(old)
     return writers, touched
+
+
+def _add_open_edits(
+    open_edits: OpenEdits[tuple[_Cell, ...]], changes: FileChanges, written: Iterable[_Written]
+) -> None:
+    """Add each edit of money in one commit, labelled with the cells that it has ``written``."""
+    cells: dict[tuple[RowPlace, str], list[_Cell]] = {}
+    for place, column, cell, _mended in written:
+        cells.setdefault((place, column), []).append(cell)
+    for place, columns, moved in money_edits(changes):
+        open_edits.add(tuple(cell for column in columns for cell in cells.get((place, column), ())), moved)
+
+
+def _following_cells(changes: FileChanges, written: Iterable[_Written]) -> set[_Cell]:
+    """Return the changed cells that only follow the ``written`` ones, such as the total of a statement."""
+    changed = {
+        _Cell(table.part, _row_name(table, row.after), cell.column, normalise_number(cell.after))
+        for table in changes.tables
+        for row in table.difference.changed
+        for cell in row.cells
+    }
+    return changed - {cell for _row, _column, cell, _mended in written}
+
+
+def _row_name(table: TableChange, row: RowAt) -> str:
+    return table.name_of(row) or " ".join(table.difference.key_of(row))
 
 
 def _under_new_names(
@@ -206,7 +255,7 @@ def _stands_in(value: str, lines: Iterable[str]) -> bool:
     return bool(text) and value in text
 
 
-def _written(changes: FileChanges) -> Iterator[tuple[RowPlace, str, _Cell, _Cell | None]]:
+def _written(changes: FileChanges) -> Iterator[_Written]:
     """Yield (row, column, new value, repaired value) for each edit made by hand.
 
     The repaired value is the cell's old value if that could not be parsed, and otherwise None.
@@ -217,7 +266,7 @@ def _written(changes: FileChanges) -> Iterator[tuple[RowPlace, str, _Cell, _Cell
         following = {*difference.key, schema.name_of("balance"), schema.name_of("voucher")}
         for kind, row, changed in with_typed_openings(table.entered, difference, openings).by_line():
             place = row_place(table, kind, row)
-            name = table.name_of(row) or " ".join(difference.key_of(row))
+            name = _row_name(table, row)
             if kind == "removed":
                 yield place, "", _Cell(table.part, name, "", ""), None
                 continue

@@ -207,6 +207,10 @@ class UnexplainedCorrection(CorrectionFlag):
         """Return whether a file was changed without a reason."""
         return is_unexplained_edit(case.correction)
 
+    def title_for(self, correction: Correction) -> str:
+        """Return a title that does not deny the reason which another part of the correction has."""
+        return _("A part of the change has no reason") if correction.reason else super().title_for(correction)
+
 
 class LargeCorrection(CorrectionFlag):
     """A change moved much money or an unknown sum, and has no other mark."""

@@ -62,6 +62,10 @@ class CorrectionFlag(RedFlag):
             "so it is flagged even if a reason is given."
         )
 
+    def title_for(self, correction: Correction) -> str:
+        """Return the sentence with which the details of a flag begin."""
+        return translate_message(self.title)
+
     @abstractmethod
     def marks(self, case: CorrectionCase) -> bool:
         """Return whether the correction has this mark."""
@@ -124,7 +128,7 @@ class CorrectionFlag(RedFlag):
         elif correction.shown and correction.shown.is_same_file and not correction.reason:
             reason = _("The file has not changed, but the program now reads it differently")
         details = (
-            translate_message(self.title) + _(". "),
+            self.title_for(correction) + _(". "),
             reason.format(reason=correction.reason) + _(". "),
             _(
                 "Only the list's household count and totals were compared, "

@@ -140,20 +140,33 @@ def wrong_total(before: bytes | None, after: bytes | None, subject: RecordPath) 
 
     The row diff would miss this, because it ignores total rows. Only public tables are examined.
     """
-    if not (before and after and subject.item) or _is_of_facts(subject):
+    if not (before and after):
         return FileChanges()
     old, new = (
-        {one.message: one.place.line for one in saved.findings if one.code == "total-wrong"} if saved else {}
-        for saved in (
-            saved_table(content, subject.schema, subject.path, mappings_of(subject))
-            for content in (before, after)
-        )
+        {finding.message: finding.place.line for finding in _wrong_totals(content, subject)}
+        for content in (before, after)
     )
     if old.keys() == new.keys():
         return FileChanges()
     return FileChanges(
         refusal=CompareProblem(*min((new or old).items())), unread="after" if new else "before"
     )
+
+
+def fixed_totals(before: bytes | None, after: bytes | None, subject: RecordPath) -> list[Decimal]:
+    """Return by how much each total was wrong in ``before``, if it is right in ``after``."""
+    old, new = (
+        [str(finding.facts["gap"]) for finding in _wrong_totals(content, subject)]
+        for content in (before, after)
+    )
+    return [Decimal(gap.replace(",", "")) for gap in old if gap not in new]
+
+
+def _wrong_totals(content: bytes | None, subject: RecordPath) -> list[Finding]:
+    if not (content and subject.item) or _is_of_facts(subject):
+        return []
+    saved = saved_table(content, subject.schema, subject.path, mappings_of(subject))
+    return [finding for finding in saved.findings if finding.code == "total-wrong"] if saved else []
 
 
 def compare_read(
