@@ -90,8 +90,8 @@ def unlisted_shifts(step: MoneyStep) -> Iterator[Shift]:
 
 
 def has_rows_without_money(table: TableChange) -> bool:
-    """Return whether a row that is not an entry, such as an opening balance, was added or removed."""
-    rows = (*table.entered.added, *table.entered.removed)
+    """Return whether a row that is not an entry, such as an opening balance, was added, removed or edited."""
+    rows = (row for _kind, row, _cells in table.entered.by_line())
     return any(not any(shift.amount for shift in _shifts_of_row(row, table, 1)) for row in rows)
 
 

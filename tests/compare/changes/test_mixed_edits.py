@@ -63,6 +63,19 @@ def test_a_reworded_row_that_moves_to_another_account_counts_once(config: County
     assert list(disagreements(config, facts.first_village(), groups, seed)) == []
 
 
+@pytest.mark.parametrize(
+    ("seed", "groups"),
+    [
+        (103, [["restate_idle_book", "omit_idle_book"]]),
+        (374, [["restate_idle_book", "split_by_date"]]),
+        (458, [["map_other_description"], ["move_to_other_owner"], ["change_description"]]),
+    ],
+    ids=["another idle book", "another date", "a part loses a book"],
+)
+def test_a_restated_balance_that_comes_or_goes_adds_nothing(config: CountyConfig, seed: int, groups):
+    assert list(disagreements(config, facts.carrying_village(), groups, seed)) == []
+
+
 def disagreements(config: CountyConfig, before: facts.Village, groups, seed: int) -> Iterator[str]:
     after = commits_of(groups, seed, before)[-1].village
     # These snapshots have no private list and no schemas.

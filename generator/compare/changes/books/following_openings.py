@@ -12,6 +12,7 @@ from generator.compare.changes.record_change import RecordChange
 from generator.compare.changes.rows.balance_changes import BalanceChange
 from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.table_diff import RowAt
+from generator.compare.changes.rows.text_table import are_readable, cell_number
 from generator.compare.changes.village_state import RecordVersion, VillageState
 from generator.core.values.table import ZERO
 
@@ -20,6 +21,7 @@ class FollowingOpenings:
     """Compares the opening balances in the files of one ``item`` with the balances brought forward."""
 
     def __init__(self, item: str, before: VillageState, after: VillageState) -> None:
+        self._old_records = before.records
         self._before = BroughtForward(before, item)
         self._after = BroughtForward(after, item)
 
@@ -54,18 +56,19 @@ class FollowingOpenings:
     def _with_restated(self, change: RecordChange, table: TableChange) -> TableChange:
         """Return a table's change in which rows that only state a known balance are ``repeats``."""
         entered = table.entered
-        # If one idle book takes the place of another, their rows are paired as one edited row.
-        books = set(table.schema.ledger_columns.book)
-        replaced = [row for row in entered.changed if {cell.column for cell in row.cells} <= books]
+        # A row that restates another book, or the balance of another date, is paired as an edited row.
+        labels = {*table.schema.ledger_columns.book, table.schema.name_of("date")}
+        replaced = [row for row in entered.changed if {cell.column for cell in row.cells} <= labels]
         new_rows = (*entered.added, *(row.after for row in replaced))
         old_rows = (*entered.removed, *(row.before for row in replaced))
-        new = _restated(new_rows, change.after, self._after, self._before)
-        old = _restated(old_rows, change.before, self._before, self._after)
-        openings = {("added", row.line): [new[row.line]] for row in entered.added if row.line in new}
-        openings |= {("removed", row.line): [-old[row.line]] for row in entered.removed if row.line in old}
+        old_files = (change.before, *map(self._old_records.get, change.sources))
+        new = dict(_restated(new_rows, table, [change.after], self._after, self._before))
+        old = dict(_restated(old_rows, table, old_files, self._before, self._after))
+        openings = {("added", row.line): [new[row]] for row in entered.added if row in new}
+        openings |= {("removed", row.line): [-old[row]] for row in entered.removed if row in old}
         for row in replaced:
-            if row.before.line in old and row.after.line in new:
-                openings["changed", row.after.line] = [-old[row.before.line], new[row.after.line]]
+            if row.before in old and row.after in new:
+                openings["changed", row.after.line] = [-old[row.before], new[row.after]]
         effects = list(entered.effects)
         for opening in chain.from_iterable(openings.values()):
             effects = list(_without_opening(effects, opening))
@@ -74,20 +77,26 @@ class FollowingOpenings:
 
 
 def _restated(
-    rows: Iterable[RowAt], version: RecordVersion | None, own: BroughtForward, other: BroughtForward
-) -> dict[int, Decimal]:
-    """Return by line the balances that ``rows`` only bring forward."""
-    lines = {row.line for row in rows}
-    if version is None or not lines:
-        return {}
-    balances = {}
-    for book in own.books_in(version).values():
-        row = book.opening_row
-        if row is None or row.line not in lines or book.opening is None:
-            continue
-        if own.only_repeats(version, book, other):
-            balances[row.line] = book.opening
-    return balances
+    rows: Iterable[RowAt],
+    table: TableChange,
+    files: Iterable[RecordVersion | None],
+    own: BroughtForward,
+    other: BroughtForward,
+) -> Iterator[tuple[RowAt, Decimal]]:
+    """Yield each of ``rows`` that only brings a balance forward in one of ``files``, with that balance."""
+    names = table.difference.columns.names
+    column = table.schema.ledger_columns.balance
+    if column not in names:
+        return
+    balances = ((row, row.cells[names.index(column)]) for row in rows)
+    stating = {(row.line, cell_number(text)): row for row, text in balances if text and are_readable(text)}
+    for version in filter(None, files if stating else ()):
+        for book in own.books_in(version).values():
+            if book.opening_row is None or book.opening is None:
+                continue
+            row = stating.get((book.opening_row.line, book.opening))
+            if row is not None and own.only_repeats(version, book, other):
+                yield row, book.opening
 
 
 def _without_opening(effects: list[BalanceChange], opening: Decimal) -> Iterator[BalanceChange]:
