@@ -29,9 +29,6 @@ from tests.catalogue import (
 )
 
 _HAN = re.compile(r"[\u3400-\u9fff\u3000-\u303f\uff00-\uffef]")
-# In English too these stand as a clerk has to type them, or show what Chinese looks like.
-# An option's value is in straight quotes, so that it can be pasted into a shell.
-_QUOTED = re.compile(r'“[^”]*”|--[a-z-]+ "[^"]*"|\{[^}]*\}+')
 _WORDS = re.compile(r"[\u3400-\u9fff]+")
 _BRACED = re.compile(r"\{[^}]*\}+")
 # Characters that are simplified for one word and traditional in another, and where they are right.
@@ -111,13 +108,13 @@ def test_every_message_is_translated_and_can_be_filled_in(language: str, domain:
 
 
 @pytest.mark.parametrize("domain", DOMAINS)
-def test_english_has_chinese_only_where_it_quotes_it(domain: str):
+def test_english_has_chinese_only_in_its_placeholders(domain: str):
     found = shipped_translations("en", domain)[1]
     loose = [
         form
         for message, forms in found.items()
         for form in forms
-        if message not in _SHOWN_AS_THEY_ARE and _HAN.search(_QUOTED.sub("", form))
+        if message not in _SHOWN_AS_THEY_ARE and _HAN.search(_BRACED.sub("", form))
     ]
 
     assert loose == []

@@ -60,8 +60,8 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
     if admitted_at is AdmittedAt.SERVER:
         say(
             _(
-                "Approved, and the server has accepted the change. The applicant can start reviewing after "
-                "pressing “送出” (send) under “已公开” (published) at the desk"
+                "Approved, and the server has accepted the change. The applicant can start reviewing "
+                "after pressing “Send” under “Published” at the desk"
             )
         )
         return

@@ -41,7 +41,7 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
         yield text.format(folder=lists)
     unsent = ("--max-count=1", f"--branches={BRANCH}*", "--not", "HEAD", f"--remotes={remote}")
     if git_lines(root, "rev-list", *unsent):
-        yield _("Tables awaiting review were not sent: press “送出” at the desk")
+        yield _("Tables awaiting review were not sent: press “Send” at the desk")
 
 
 def off_main(repo_root: Path, main: str) -> str:

@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import Any
 
 from generator.core.language import translate_term
+from generator.core.values.english_examples import english_example
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.names import Names, names_in
 from generator.core.values.table import Table
@@ -75,8 +76,8 @@ def _english_field(field: Field, names: Names) -> dict[str, Any]:
     if "constraints" in descriptor:
         descriptor["constraints"] = _english_constraints(field, names)
     if "example" in descriptor:
-        descriptor["example"] = names.cell(field.name, field.example)
-        if not descriptor["example"].isascii():
+        descriptor["example"] = english_example(names.cell(field.name, field.example))
+        if not descriptor["example"]:
             del descriptor["example"]
     return descriptor
 
