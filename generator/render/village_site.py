@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from generator.core.language import _
-from generator.core.language.languages import Language
+from generator.core.language.languages import SOURCE, Language
 from generator.core.values.resource import Resource
 from generator.core.values.site import File, NavEntry, Page, Site
 from generator.render.data.community_terms import own_terms
@@ -69,10 +69,6 @@ class _Downloads(NamedTuple):
     zipped: File
 
     @property
-    def digests(self) -> dict[str, str]:
-        return {path: files.digest for path, files in self.published.items()}
-
-    @property
     def files(self) -> list[File]:
         records = self.published.values()
         files = [file for record in records for file in record.files]
@@ -80,16 +76,28 @@ class _Downloads(NamedTuple):
         return [*files, self.package, self.zipped]
 
 
-_DownloadsBySet = Mapping[DownloadSet, _Downloads]
+class _AllDownloads(NamedTuple):
+    """A village's downloads in each set, and by path the digest by which browsers notice a change."""
+
+    by_set: Mapping[DownloadSet, _Downloads]
+    digests: Mapping[str, str]
 
 
-def _all_downloads(village_data: VillageData) -> _DownloadsBySet:
+def _all_downloads(village_data: VillageData) -> _AllDownloads:
     """Return each set of a village's downloads, with its titles in the set's language."""
     downloads = {}
     for download_set in download_sets(village_data.config):
         with download_set.worded(village_data.config):
             downloads[download_set] = _downloads(village_data, download_set)
-    return downloads
+    published = downloads[download_sets(village_data.config)[0]].published
+    digests = {}
+    for resource in village_data.checked_village.package.resources:
+        files = published[resource.path]
+        if files.is_english:
+            # A change of the site's language must not look like a change of every record.
+            files = publish_resource(village_data, resource, DownloadSet(SOURCE))
+        digests[resource.path] = files.digest
+    return _AllDownloads(downloads, digests)
 
 
 def _downloads(village_data: VillageData, download_set: DownloadSet) -> _Downloads:
@@ -107,9 +115,8 @@ def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[
 
 
 def _main_site(
-    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], by_set: _DownloadsBySet
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> Site:
-    downloads = by_set[linked_downloads(village_data.config)]
     with own_terms(village_data):
         pages = _pages(village_data, renderer, villages, downloads)
         nav = _nav(village_data)
@@ -121,7 +128,7 @@ def _main_site(
             titles_file(village_data, downloads.digests),
         )
     # A list's commitment belongs to every set.
-    files = {file.path: file for each_set in by_set.values() for file in each_set.files}
+    files = {file.path: file for each_set in downloads.by_set.values() for file in each_set.files}
     return Site(
         site_name(village_data),
         village_data.url,
@@ -156,12 +163,11 @@ def village_sites(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()
 ) -> tuple[tuple[Language | None, Site], ...]:
     """Return the site of one village in each language of the county, the main one with the files first."""
-    by_set = _all_downloads(village_data)
+    downloads = _all_downloads(village_data)
 
     def make(prefix: str) -> Site:
         if not prefix:
-            return _main_site(village_data, renderer, villages, by_set)
-        downloads = by_set[linked_downloads(village_data.config)]
+            return _main_site(village_data, renderer, villages, downloads)
         return _translated_site(
             replace(village_data, prefix=prefix), renderer.below(prefix), villages, downloads
         )
@@ -170,7 +176,7 @@ def village_sites(
 
 
 def _translated_site(
-    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> Site:
     """Return the site in a further language, which has only the files with translated text."""
     pages = _pages(village_data, renderer, villages, downloads)
@@ -183,10 +189,10 @@ def _translated_site(
 
 
 def _pages(
-    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> tuple[Page, ...]:
     resources = village_data.checked_village.package.resources
-    published, package, zipped = downloads
+    published, package, zipped = downloads.by_set[linked_downloads(village_data.config)]
     pages = (
         home_page(village_data, renderer, package=package, zipped=zipped, villages=villages),
         calendar_page(village_data, renderer),

@@ -71,6 +71,8 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> EnglishCounty:
     """Return a county whose village has ledgers in both languages, and a corrected one among them."""
     county = county_with_records(tmp_path_factory.mktemp("export"))
     county.write(f"{VILLAGE}/finance/2026-11.csv", CHINESE_LEDGER)
+    posted = ("--posted-from", "2026-11-01", "--posted-to", "2026-11-16")
+    county.run("register", "qingshi", "finance", "2026-10", *posted)
     county.git("add", "--all")
     county.git("commit", "-m", "Add November")
     county.run("build", "--workers", "1")
@@ -126,7 +128,7 @@ def test_the_views_name_corrected_columns_and_choices_in_english(database: Path)
     [
         ("round_sums", 3, ["Pump"]),
         ("split_spending", 5, ["7000.00"]),
-        ("late_corrections", 0, []),
+        ("late_corrections", 7, ["Wrong category"]),
         ("shared_payees", 0, []),
     ],
 )
