@@ -112,8 +112,8 @@ def export_county(
     """Write all that a county discloses into the new folder ``target``, in one of FORMATS.
 
     The export is in the county's language. One village is in memory at a time. Raises SetupError; then
-    ``target`` is left as it was.
-    With ``query_lines`` the auditors' queries are written beside a SQLite database.
+    ``target`` is left as it was. With ``query_lines``, the auditors' queries are written beside a SQLite
+    database.
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         raise SetupError(_("{folder} is not an empty folder").format(folder=target))

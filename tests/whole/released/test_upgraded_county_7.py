@@ -34,7 +34,7 @@ PIPELINES = (
 )
 CORRECTIONS = {
     CHINESE: [("content/dong/ping/finance/2026-08.csv", "改动")],
-    ENGLISH: [("content/east/willow/finance/2026-08.csv", "清除了个人信息")],
+    ENGLISH: [("content/east/willow/finance/2026-08.csv", "Personal data erased")],
 }
 # The release also listed the split month as a correction, although no entry changed.
 SPLIT_MONTH = ("content/dong/ping/finance/2026-09 现金.csv", "改动")

@@ -9,7 +9,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
-from generator.render.downloads.download_sets import download_sets
+from generator.render.downloads.download_sets import DownloadSet, download_sets
 from generator.render.exports.export_county import export_downloads
 from generator.render.portal.downloads_page import DOWNLOADS, SQLITE, TABLES, Download, Downloads
 
@@ -27,9 +27,10 @@ def write_downloads(config: CountyConfig, site: Path, work: Path, as_of: date) -
     county, which is why downloads must be switched on in the settings.
     """
     shutil.rmtree(work, ignore_errors=True)
-    sets = download_sets(config)
-    # A site whose main language is English needs no second copy.
-    languages = {download_set.language: download_set for download_set in reversed(sets)}
+    languages: dict[str, DownloadSet] = {}
+    for download_set in download_sets(config):
+        # These files are large, so a site whose main language is English gets no second copy.
+        languages.setdefault(download_set.language, download_set)
     exported = export_downloads(config, {language: work / language for language in languages}, as_of)
     destination = site / DOWNLOADS
     destination.mkdir(parents=True, exist_ok=True)
