@@ -13,7 +13,7 @@ from functools import cached_property
 from itertools import count
 
 from generator.compare.changes.record_change import RecordChange
-from generator.compare.changes.rows.row_origins import FiledRow, RowOrigins, origins_of
+from generator.compare.changes.row_origins import FiledRow, RowOrigins, origins_of
 from generator.compare.changes.rows.text_table import EMPTY, CompareProblem
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.stored.counted_rows import CountedPublications

@@ -90,14 +90,14 @@ def test_a_row_is_followed_through_renumbering_and_resaving(county: Logged):
         **{"day": "2026-10-11", "published": "2026-10-11", "reason": "金额录错"},
         **{"role": "乡镇代理会计", "reviewed": "监委会（account-liuhe-4f5e）"},
     }
-    fold = county.fold("n003")
+    fold = county.fold("n002")
     assert re.findall(r"[\d,.]+(?=元)", fold) == ["1,830", "1,830", "1,380", "1,380", "1,308"]
     assert "<del>1,380元</del>" in county.content()
     assert "2026年10月9日 公开" in fold
     assert f"原因：金额录错 乡镇代理会计编制，监委会审核 版本 {first[:7]}" in fold
     assert "zhangsan" not in fold
     assert "account-" not in county.content() + county.content("corrections/")
-    assert county.fold("n002") == ""
+    assert "2026年10月13日 补上" in county.fold("n002b")
 
 
 def test_a_row_answers_to_what_is_said_written_or_linked(county: Logged):
