@@ -22,12 +22,13 @@ from generator.importer.links.link_entries import LinkOffer
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState, TargetFile
 from generator.importer.staging.preview_checks import StagedTable
-from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text
+from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text, shown_line
 from generator.importer.staging.table_csv import header_of
 from generator.importer.staging.verdict import TableVerdict
 from generator.read.formats.cells.grid import BLANK, Cell, Workbook, parse_cell_name
 from generator.read.formats.sheets.formula_values import Address
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells
+from generator.read.grids.columns.added_columns import completed
 
 
 @dataclass(slots=True)
@@ -70,6 +71,11 @@ class ImportedTable:
         """Return the file that would be written."""
         draft, target = self.draft, self.target
         return StagedTable(draft.item, draft.period, draft.slug, target.display_path, self.file_content())
+
+    @property
+    def shown_register(self) -> str:
+        """Return its line of publications.csv for a report, in the county's language; "" if it has none."""
+        return shown_line(self.entry) if self.entry and self.register else ""
 
     @property
     def is_proved(self) -> bool:
@@ -210,7 +216,14 @@ class ImportReport:
                 cited.append((file, finding))
         return cited
 
-    def workbook_to_mark(self, file: str) -> Workbook:
+    def completed_workbook(self, file: str, language: str = "") -> Workbook:
+        """Return a file's sheets with the columns that they lack, which are named in ``language``."""
+        drafts = [table.draft for table in self.placed]
+        added = [columns for draft in drafts for columns in draft.added]
+        records = [record for draft in drafts for record in draft.records]
+        return completed(self.workbooks[file], added, records, language)
+
+    def workbook_to_mark(self, file: str, language: str = "") -> Workbook:
         """Return a file's sheets without the balances that we computed: a re-import would trust them."""
         computed = {
             (record.sheet, record.row, index)
@@ -220,7 +233,7 @@ class ImportReport:
             for index, name in record.added.items()
             if name == table.draft.item.schema.name_of("balance")
         }
-        workbook = self.workbooks[file]
+        workbook = self.completed_workbook(file, language)
         grids = (
             grid.with_cells({p[1:]: BLANK for p in computed if p[0] == grid.name}) for grid in workbook.grids
         )

@@ -52,7 +52,6 @@ from generator.importer.write.write_tables import write_tables
 from generator.read.folders.find_files import LEDGER, County, walk_county
 from generator.read.formats.ocr.reader import use_models
 from generator.read.grids.cell_findings import CellFinding, SkippedCells
-from generator.read.grids.columns.added_columns import completed
 
 
 def import_tables(
@@ -154,12 +153,7 @@ def _ask_about_rows(report: ImportReport, parsed: ParsedSources) -> None:
 
 def _complete_workbooks(report: ImportReport) -> None:
     """Add to the report's workbooks the columns that their sheets lack."""
-    drafts = [imported.draft for imported in report.placed]
-    added = [columns for draft in drafts for columns in draft.added]
-    records = [record for draft in drafts for record in draft.records]
-    report.workbooks = {
-        file: completed(workbook, added, records) for file, workbook in report.workbooks.items()
-    }
+    report.workbooks = {file: report.completed_workbook(file) for file in report.workbooks}
 
 
 def _add_party_files(run: ImportRun) -> None:

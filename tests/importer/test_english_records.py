@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 
+import openpyxl
 import pytest
 import yaml
 from frictionless import Resource, Schema
@@ -114,6 +115,33 @@ def test_a_new_document_is_english(county, item, period, text):
     county.run("import", source, "--village", "qingshi", "--item", item, "--period", period)
 
     assert chinese_in((county.root / VILLAGE / item / f"{period}.yaml").read_text("utf-8")) == []
+
+
+def test_a_blank_form_follows_the_county(county):
+    county.run("new", "qingshi", "election", "2026-10-04", "--full", "--lang", "zh-Hans")
+
+    assert chinese_in((county.root / VILLAGE / "election/2026-10-04.yaml").read_text("utf-8")) == []
+
+
+def test_a_marked_copy_is_english_and_is_imported_once_it_is_fixed(county, tmp_path):
+    where = ("--village", "qingshi", "--item", "finance", "--period", "2026-10")
+    sheet = county.write("../wrong.csv", LEDGER.replace("3200", "32oo"))
+    report = county.run("import", sheet, *where, "--mark", tmp_path, "--format", "json", code=1)
+    (copy,) = tmp_path.iterdir()
+    workbook = openpyxl.load_workbook(copy)
+    cells = [cell for page in workbook for row in page.iter_rows() for cell in row]
+    shown = [
+        copy.name,
+        workbook.sheetnames,
+        [(cell.value, cell.comment and cell.comment.text) for cell in cells],
+    ]
+    workbook.worksheets[1]["E4"] = 3200
+    workbook.save(copy)
+
+    report += county.run("import", copy, *where, "--format", "json")
+
+    assert chinese_in(f"{shown}{report}") == []
+    assert ",Canal repair,,,,,3200.00," in (county.root / VILLAGE / "finance/2026-10.csv").read_text("utf-8")
 
 
 def test_saved_mappings_are_english_and_read_back(county):

@@ -12,12 +12,15 @@ from typing import Any
 import openpyxl
 import pytest
 
+from generator.core.config.county_language import county_language
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
-from generator.importer.excel_output.workbook_template import FIRST_ROW, template_bytes
+from generator.importer.excel_output.workbook_template import FIRST_ROW, form_period, template_bytes
 from generator.importer.staging.table_csv import difference
 from generator.render.portal.example_rows import example_rows
+from tests.support.cli import chinese_in
 from tests.support.importer.reading import county, read
+from tests.support.soak import with_soak
 
 TABLES = [
     version
@@ -25,6 +28,7 @@ TABLES = [
     for version in versions
     if not version.is_document
 ]
+BY_NAME = {item.name: item for item in TABLES}
 DAY = date(2026, 9, 30)
 
 
@@ -112,6 +116,28 @@ def test_a_template_shows_every_column_with_a_note_and_lets_only_cells_be_writte
     assert lists == enums
     assert (sheet.page_setup.orientation, sheet.page_setup.paperSize) == ("landscape", 9)
     assert sheet.freeze_panes == "A4"
+
+
+@pytest.mark.parametrize("key", with_soak(BY_NAME, *BY_NAME.keys() - {"finance", "subsidy", "contracts"}))
+def test_an_english_template_is_english_and_is_imported_as_it_is(key: str):
+    item = BY_NAME[key]
+    slug, name, period = location_for(item)
+    rows = list(example_rows(item))
+    with county_language(county()[0].root, "en"):
+        content = template_bytes(item, village=name, period=form_period(period))
+    sheet: Any = openpyxl.load_workbook(io.BytesIO(content)).active
+    cells = [cell for row in sheet.iter_rows() for cell in row]
+    shown = [sheet.title, *(cell.value for cell in cells), *(cell.comment.text for cell in sheet[3])]
+    shown += [(rule.formula1, rule.errorTitle, rule.error) for rule in sheet.data_validations.dataValidation]
+
+    found = read(filled(content, item, rows), "form.xlsx")
+
+    assert chinese_in(str(shown).replace(name, "")) == []
+    assert found.findings == []
+    (draft,) = found.understanding.drafts
+    assert (draft.village.slug, draft.item.name, draft.period) == (slug, item.name, period)
+    expected = [tuple(row[column.name] for column in item.schema.fields) for row in rows]
+    assert not difference(item.schema, expected, draft.rows)
 
 
 def test_the_same_template_is_the_same_bytes():

@@ -380,7 +380,7 @@ def import_sheets(
     for note in notes:
         (warn if form != "text" else say)(note)
     if mark is not None:
-        for written in write_annotated(files, report, mark):
+        for written in write_annotated(files, report, mark, config.settings.language):
             (warn if form != "text" else say)(_("The cells to fix are marked in {path}").format(path=written))
     if report.has_errors:
         raise SystemExit(1)
@@ -407,7 +407,9 @@ def _import_folders(
     ):
         unused.note(report)
         if mark:
-            for written in _annotated({file.path: file.name for file in batch}, report, mark):
+            for written in _annotated(
+                {file.path: file.name for file in batch}, report, mark, run.config.settings.language
+            ):
                 warn(_("The cells to fix are marked in {path}").format(path=written))
     if warnings := unused.findings():
         summary.add(ImportReport(findings=warnings))
@@ -490,12 +492,16 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
             )
 
 
-def write_annotated(files: Sequence[Path], report: ImportReport, folder: Path) -> Iterator[Path]:
+def write_annotated(
+    files: Sequence[Path], report: ImportReport, folder: Path, language: str = ""
+) -> Iterator[Path]:
     """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
-    return _annotated(distinct_names(files), report, folder)
+    return _annotated(distinct_names(files), report, folder, language)
 
 
-def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) -> Iterator[Path]:
+def _annotated(
+    names: Mapping[Path, str], report: ImportReport, folder: Path, language: str
+) -> Iterator[Path]:
     # Loaded here: only --mark needs openpyxl, which is slow to load.
     from generator.importer.excel_output.annotated_workbook import marked_copy
 
@@ -509,8 +515,8 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
         workbook = report.workbooks.get(name)
         if workbook is None or not workbook.grids:
             continue
-        copy = marked_copy(content, report.workbook_to_mark(name), file_findings)
-        target = _free_name(folder, path.stem.removeprefix(_("to-fix-")), copy)
+        copy = marked_copy(content, report.workbook_to_mark(name, language), file_findings, language)
+        target = _free_name(folder, path.stem.removeprefix(for_user(_("to-fix-"))), copy)
         folder.mkdir(parents=True, exist_ok=True)
         write_atomic(target, copy)
         yield target
@@ -518,9 +524,10 @@ def _annotated(names: Mapping[Path, str], report: ImportReport, folder: Path) ->
 
 def _free_name(folder: Path, file_stem: str, content: bytes) -> Path:
     """Return an unused path, or that of an identical copy: a clerk may be editing an earlier copy."""
-    target = folder / _("to-fix-{name}.xlsx").format(name=file_stem)
+    pattern = for_user(_("to-fix-{name}.xlsx"))
+    target = folder / pattern.format(name=file_stem)
     number = 1
     while target.exists() and target.read_bytes() != content:
         number += 1
-        target = folder / _("to-fix-{name}.xlsx").format(name=f"{file_stem}-{number}")
+        target = folder / pattern.format(name=f"{file_stem}-{number}")
     return target

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 import csv
 import io
-import os
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
-from typing import NamedTuple
 
 import click
 
@@ -20,13 +18,12 @@ from generator.commands.arguments import (
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
 from generator.compare.changes.rows.running_numbers import has_running_number
-from generator.core.config.catalogue.describe_field import english_form_comment, form_comment
+from generator.core.config.catalogue.describe_field import form_comment
 from generator.core.config.county_config import load_config
-from generator.core.language import N_, _, for_user, translate_term
-from generator.core.language.languages import ASKED, ENGLISH
+from generator.core.config.county_language import county_language
+from generator.core.language import N_, _, translate_term
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
-from generator.core.values.english_names import english_columns, english_names
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.period import Period
 from generator.read.folders.find_files import list_files, walk_county
@@ -40,34 +37,9 @@ from generator.read.grids.accounts.account_columns import heading_of_accounts
 from generator.read.grids.heading.split_tables import row_texts
 from generator.read.tables.committed_grid import committed_tables
 from generator.read.tables.csv_file import table_text
+from generator.render.parts.page_language import page_names
 
 _LEDGER_ROLES = ("date", "lead", "income", "expense")
-
-
-class FormWords(NamedTuple):
-    """How a form in one language writes its title, the names of its columns and lists, and its comments."""
-
-    title: Callable[[DisclosureItem], str]
-    columns: Callable[[TableSchema], dict[str, str]]
-    lists: Callable[[Iterable[str]], dict[str, str]]
-    comment: Callable[[Field], str]
-
-
-def _title(item: DisclosureItem) -> str:
-    return _("# {title}: {question}").format(title=item.title, question=item.question)
-
-
-def _english_title(item: DisclosureItem) -> str:
-    return f"# {for_user(translate_term(item.title))}: {for_user(translate_term(item.question))}"
-
-
-CHINESE_FORM = FormWords(
-    _title,
-    lambda schema: {field.name: field.name for field in schema.fields},
-    lambda names: {name: name for name in names},
-    form_comment,
-)
-ENGLISH_FORM = FormWords(_english_title, english_columns, english_names, english_form_comment)
 
 
 @click.command()
@@ -95,11 +67,9 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     path = stored_file(base / found_village.folder / version.name, period, *version.formats)
     if path.exists():
         raise click.UsageError(_("{path} already exists").format(path=path))
-    words = ENGLISH_FORM if os.environ.get(ASKED) == ENGLISH else CHINESE_FORM
-    if full:
-        form = blank_form(version, words)
-    else:
-        form = short_form(version, list_files(found_village, config).files, words)
+    files = list_files(found_village, config).files
+    with county_language(root):
+        form = blank_form(version) if full else short_form(version, files)
     if version.is_ledger:
         form += _closing_row(form, version.schema, parsed_period)
     write_atomic(path, form.encode())
@@ -124,36 +94,37 @@ def _closing_row(header: str, schema: TableSchema, period: Period) -> str:
     return format_csv([[cells.get(role, "") for role in roles]])
 
 
-def blank_form(item: DisclosureItem, words: FormWords = CHINESE_FORM) -> str:
-    """Return the header of a table, or the outline of a document with examples as comments."""
+def blank_form(item: DisclosureItem) -> str:
+    """Return the header of a table, or the outline of a document with examples as comments.
+
+    Like ``short_form``, it is in the current language.
+    """
     if not item.is_document:
-        return format_csv([_names(item.schema.columns_of(()), item.schema, words)])
-    lines = [words.title(item), *_blanks(item.schema.fields, item.schema, words)]
-    for name, schema in item.parts.items():
-        lines += _blank_list(words.lists(item.parts)[name], _blanks(schema.fields, schema, words))
+        return format_csv([_names(item.schema.columns_of(()), item.schema)])
+    lines = [_title(item), *_blanks(item.schema.fields, item.schema)]
+    for key, schema in zip(page_names().columns(item.parts), item.parts.values(), strict=True):
+        lines += _blank_list(key, _blanks(schema.fields, schema))
     return "\n".join(lines) + "\n"
 
 
-def short_form(
-    item: DisclosureItem, files: Iterable[SourceFile] = (), words: FormWords = CHINESE_FORM
-) -> str:
+def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
     """Return a blank form of what only its author knows; ``files`` are the village's."""
     schema = item.schema
     if item.is_document:
-        return "\n".join(_short_outline(item, words)) + "\n" if schema.short.ask else blank_form(item, words)
+        return "\n".join(_short_outline(item)) + "\n" if schema.short.ask else blank_form(item)
     if schema.rows.statement:
         # Only the totals of a statement are derived, so its form needs the column of amounts.
-        return blank_form(item, words)
+        return blank_form(item)
     keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
     # A number such as 2026-01 names its row in other papers.
     counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
     fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
     if not item.is_ledger:
-        return format_csv([_names(fields, schema, words)])
+        return format_csv([_names(fields, schema)])
     least = [f for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
     ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
     latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
-    return format_csv([latest if len(latest) > len(least) else _names(least, schema, words)])
+    return format_csv([latest if len(latest) > len(least) else _names(least, schema)])
 
 
 def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
@@ -171,32 +142,36 @@ def _heading(file: SourceFile, schema: TableSchema) -> list[str]:
     return [label.strip() for label in labels if vocabulary.field_called(label) in schema.filled_in]
 
 
-def _short_outline(item: DisclosureItem, words: FormWords) -> Iterator[str]:
-    list_names = words.lists(item.parts)
-    yield words.title(item)
+def _short_outline(item: DisclosureItem) -> Iterator[str]:
+    keys = dict(zip(item.parts, page_names().columns(item.parts), strict=True))
+    yield _title(item)
     for name, schema in {"": item.schema, **item.parts}.items():
         fields = list(map(schema.field_named, schema.short.ask))
         if not name or schema.short.in_head:
-            yield from _blanks(fields, schema, words)
+            yield from _blanks(fields, schema)
         elif schema.short.ask == (schema.name_of("text"),):
-            yield from (f"{list_names[name]}:", f"  - {_empty_value(fields[0], words)}")
+            yield from (f"{keys[name]}:", f"  - {_empty_value(fields[0], schema)}")
         elif fields:
-            yield from _blank_list(list_names[name], _blanks(fields, schema, words))
+            yield from _blank_list(keys[name], _blanks(fields, schema))
 
 
-def _names(fields: Iterable[Field], schema: TableSchema, words: FormWords) -> list[str]:
-    names = words.columns(schema)
-    return [names[field.name] for field in fields]
+def _title(item: DisclosureItem) -> str:
+    title = translate_term(item.title)
+    return _("# {title}: {question}").format(title=title, question=translate_term(item.question))
+
+
+def _names(fields: Iterable[Field], schema: TableSchema) -> list[str]:
+    return page_names(schema).columns(field.name for field in fields)
 
 
 def _blank_list(name: str, blanks: Sequence[str]) -> list[str]:
     return [f"{name}:", f"  - {blanks[0]}", *(f"    {blank}" for blank in blanks[1:])]
 
 
-def _blanks(fields: Sequence[Field], schema: TableSchema, words: FormWords) -> list[str]:
-    named = zip(_names(fields, schema, words), fields, strict=True)
-    return [f"{name}: {_empty_value(field, words)}" for name, field in named]
+def _blanks(fields: Sequence[Field], schema: TableSchema) -> list[str]:
+    named = zip(_names(fields, schema), fields, strict=True)
+    return [f"{name}: {_empty_value(field, schema)}" for name, field in named]
 
 
-def _empty_value(field: Field, words: FormWords) -> str:
-    return f'""  {words.comment(field)}'.rstrip()
+def _empty_value(field: Field, schema: TableSchema) -> str:
+    return f'""  {form_comment(field, page_names(schema))}'.rstrip()

@@ -16,10 +16,11 @@ from generator.commands.arguments import (
 from generator.commands.common_options import county_here, root_option
 from generator.commands.terminal import say
 from generator.core.config.county_config import load_config
+from generator.core.config.county_language import county_language
 from generator.core.language import N_, _
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.item import DisclosureItem
-from generator.importer.excel_output.workbook_template import template_bytes
+from generator.importer.excel_output.workbook_template import form_period, form_title, template_bytes
 from generator.read.folders.find_files import walk_county
 
 _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
@@ -47,9 +48,10 @@ def template(items: tuple[str, ...], root: Path, village: str, period: str, out:
         _require_table(item)
         require_applicable(item, given_village, given_period)
         village_name = given_village.name if given_village else ""
-        when = given_period.title if given_period else ""
-        path = out / (_UNSAFE.sub("", f"{village_name}{when}{item.title}") + ".xlsx")
-        content = template_bytes(item, village=village_name, period=when)
+        with county_language(root):
+            when = form_period(given_period)
+            path = out / (_UNSAFE.sub("", form_title(item, village_name, when)) + ".xlsx")
+            content = template_bytes(item, village=village_name, period=when)
         if path.exists() and path.read_bytes() != content:
             raise click.UsageError(_("{path} already exists").format(path=path))
         workbooks.append((path, content))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.config.county_language import in_county_language
+from generator.core.config.county_language import county_language, in_county_language
 from generator.core.language import _, for_user
 from generator.core.values.period import read_stem
 from generator.desk.pages.auditor.flags.village_questions import questions_on_board
@@ -150,7 +150,7 @@ def form(item: str) -> Response:
     """Return the blank form of an item, its village and period filled in where they are given."""
     # Imported here, because openpyxl would take 17 MB in each of the desk's processes.
     from generator.importer.excel_output.document_template import document_template_bytes
-    from generator.importer.excel_output.workbook_template import template_bytes
+    from generator.importer.excel_output.workbook_template import form_period, form_title, template_bytes
 
     snapshot = current_context().snapshot()
     items = (*table_items(snapshot), *document_items(snapshot))
@@ -160,13 +160,15 @@ def form(item: str) -> Response:
     name = text_field(request.args, "village", 60)
     village = snapshot.county.village_named(name) if name else None
     text = parse_period(text_field(request.args, "period", 40))
-    when = ""
-    if text:
-        period = read_stem(text)[0]
+    period = read_stem(text)[0] if text else None
+    if period:
         chosen = snapshot.config.catalogue.governing(item, period) or chosen
-        when = period.title
     village_name = village.name if village else ""
-    if chosen.is_document:
-        return download(document_template_bytes(chosen, village_name), f"{village_name}{chosen.title}.xlsx")
-    content = template_bytes(chosen, village=village_name, period=when)
-    return download(content, f"{village_name}{when}{chosen.title}.xlsx")
+    with county_language(snapshot.config.root):
+        when = "" if chosen.is_document else form_period(period)
+        title = form_title(chosen, village_name, when)
+        if chosen.is_document:
+            content = document_template_bytes(chosen, village_name)
+        else:
+            content = template_bytes(chosen, village=village_name, period=when)
+    return download(content, f"{title}.xlsx")

@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, for_user, translate_message
 from generator.core.language.counts import finding_counts
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.names import names_in
 from generator.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
@@ -48,11 +49,15 @@ _NOT_IN_SHEET = frozenset(
 )
 
 
-def marked_copy(content: bytes, book: grid.Workbook, findings: Sequence[CellFinding]) -> bytes:
+def marked_copy(
+    content: bytes, book: grid.Workbook, findings: Sequence[CellFinding], language: str = ""
+) -> bytes:
     """Return a copy of the workbook ``content``, read as ``book``, with all ``findings`` at their cells.
 
     Columns that ``book`` adds to a sheet are written on its right, with drop-down lists. An .xls, a text file
     and any workbook that openpyxl cannot edit are rebuilt from the cells of ``book``.
+
+    Findings are in the user's language. Columns and the added sheet are named in the county's ``language``.
     """
     findings = [finding for finding in findings if is_of_sheet(finding)]
     if book.form == "xlsx":
@@ -61,23 +66,25 @@ def marked_copy(content: bytes, book: grid.Workbook, findings: Sequence[CellFind
             for source in book.grids:
                 if source.name in copy.sheetnames:
                     _write_added(copy[source.name], source)
-            return _annotate(copy, {source.name: source.name for source in book.grids}, findings)
+            return _annotate(copy, {source.name: source.name for source in book.grids}, findings, language)
         except Exception:  # noqa: S110 (see below)
             # Calamine reads the files of WPS and others, but openpyxl fails on their odd styles, names and
             # pictures with any kind of error. The clerk needs a copy all the same.
             pass
-    return _annotate(*_rebuilt(book.grids), findings)
+    return _annotate(*_rebuilt(book.grids), findings, language)
 
 
-def _annotate(copy: Workbook, names: Mapping[str, str], findings: Sequence[CellFinding]) -> bytes:
+def _annotate(
+    copy: Workbook, names: Mapping[str, str], findings: Sequence[CellFinding], language: str
+) -> bytes:
     """Return ``copy`` annotated; ``names`` maps the original sheet names to those in the copy."""
-    if TO_CORRECT in copy.sheetnames:
-        del copy[TO_CORRECT]
+    for title in set(TO_CORRECT.values()).intersection(copy.sheetnames):
+        del copy[title]
     sheets = {name: copy[title] for name, title in names.items() if title in copy.sheetnames}
     for sheet in sheets.values():
         _unmark(sheet)
     targets = [_mark(sheets.get(finding.sheet), finding) for finding in findings]
-    _write_findings_sheet(copy, findings, targets, names)
+    _write_findings_sheet(copy, findings, targets, names, language)
     return to_reproducible_bytes(copy)
 
 
@@ -163,7 +170,7 @@ def _mark(sheet: Any, cell_finding: CellFinding) -> str:
             severity=translate_message(_SEVERITIES[finding.is_error]), message=finding.message
         )
     ]
-    note(cells[0], [*lines, finding.sheet_hint], _MARKER)
+    note(cells[0], [*map(for_user, lines), for_user(finding.sheet_hint)], _MARKER)
     return str(cells[0].coordinate)
 
 
@@ -192,27 +199,26 @@ def _top_left(sheet: Any, cell: Cell) -> Any:
 
 
 def _write_findings_sheet(
-    copy: Workbook, findings: Sequence[CellFinding], targets: Sequence[str], names: Mapping[str, str]
+    copy: Workbook,
+    findings: Sequence[CellFinding],
+    targets: Sequence[str],
+    names: Mapping[str, str],
+    language: str,
 ) -> None:
-    sheet: Any = copy.create_sheet(TO_CORRECT, 0)
+    sheet: Any = copy.create_sheet(TO_CORRECT.get(language, TO_CORRECT[""]), 0)
     copy.active = 0
     for other_sheet in copy.worksheets[1:]:
         other_sheet.sheet_view.tabSelected = False
     errors = sum(1 for cell_finding in findings if cell_finding.finding.is_error)
-    write_text(
-        sheet.cell(1, 1),
-        finding_counts(errors=errors, warnings=len(findings) - errors),
-    )
+    write_text(sheet.cell(1, 1), for_user(finding_counts(errors=errors, warnings=len(findings) - errors)))
     sheet.cell(1, 1).font = Font(size=14, bold=True)
-    write_text(
-        sheet.cell(2, 1),
-        _(
-            "Click “Cell” to go to that cell; red is an error, yellow a warning. "
-            "When fixed, save and import this file again; this page need not be deleted."
-        ),
+    guide = _(
+        "Click “Cell” to go to that cell; red is an error, yellow a warning. "
+        "When fixed, save and import this file again; this page need not be deleted."
     )
+    write_text(sheet.cell(2, 1), for_user(guide))
     for index, (heading, width) in enumerate(_HEADINGS, start=1):
-        write_text(sheet.cell(3, index), translate_message(heading))
+        write_text(sheet.cell(3, index), for_user(translate_message(heading)))
         sheet.cell(3, index).font = Font(bold=True)
         sheet.column_dimensions[grid.column_name(index - 1)].width = width
     for row, (cell_finding, target) in enumerate(zip(findings, targets, strict=True), start=4):
@@ -221,13 +227,13 @@ def _write_findings_sheet(
             translate_message(_SEVERITIES[finding.is_error]),
             cell_finding.sheet,
             cell_finding.cell,
-            finding.place.column or "",
+            names_in(language).column(finding.place.column or ""),
             finding.message,
             finding.sheet_hint,
         )
         for index, text in enumerate(texts, start=1):
             cell = sheet.cell(row, index)
-            write_text(cell, text)
+            write_text(cell, for_user(text))
             cell.alignment = Alignment(vertical="top", wrap_text=True)
         sheet.cell(row, 1).fill = _FILLS[finding.is_error]
         if target:

@@ -1,4 +1,7 @@
-"""Writes the blank workbook of an item, which a clerk fills in and imports as it is."""
+"""Writes the blank workbook of an item, which a clerk fills in and imports as it is.
+
+The workbook is in the current language, so callers use ``county_language``.
+"""
 
 from __future__ import annotations
 
@@ -6,8 +9,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
-from generator.core.language import _, stored_word
-from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.language import _, translate_term
+from generator.core.values.item import FALSE_TEXTS, TRUE_TEXTS, DisclosureItem, Field, TableSchema
+from generator.core.values.names import Names
+from generator.core.values.period import Period
 from generator.importer.excel_output.workbook import (
     LIST_LIMIT,
     Alignment,
@@ -26,7 +31,9 @@ from generator.importer.excel_output.workbook import (
     write_text,
 )
 from generator.read.formats.cells.grid import column_name
+from generator.render.parts.page_language import is_english_page, page_names
 from generator.render.portal.example_rows import example_rows
+from generator.render.portal.shown_columns import shown_example
 
 TITLE_ROW = 1
 GUIDE_ROW = 2
@@ -34,8 +41,11 @@ HEADING_ROW = 3
 EXAMPLE_ROW = 4
 FIRST_ROW = 5
 LAST_ROW = 2000
-EXAMPLE_MARK = stored_word("示例：", "Example: ")
+# The reader skips a row that begins with one of these marks, so no translation may change them.
+_EXAMPLE_MARK = "示例："
+_ENGLISH_EXAMPLE_MARK = "Example row: "
 _BLANK_TITLE = "＿＿＿＿＿＿"
+_ENGLISH_BLANK_TITLE = "____________"
 # Column widths, in characters.
 _LONGEST_WIDTH = 36
 _LEAST_WIDTH = 9
@@ -46,25 +56,43 @@ _REQUIRED_FILL = PatternFill("solid", fgColor="FFFCE8B2")
 _EXAMPLE_FONT = Font(italic=True, color="FF666666")
 
 
-def template_title(item: DisclosureItem, village: str, period: str) -> str:
-    """Return the title above the table, with a gap for a village or period that is not given."""
-    return f"{village or _BLANK_TITLE}{period or _BLANK_TITLE}{item.title}"
+def form_title(item: DisclosureItem, village: str, period: str = "") -> str:
+    """Return the title of a blank form, by which an import knows its item, village and period."""
+    if not is_english_page():
+        return f"{village}{period}{item.title}"
+    # An English title is recognised if it begins with the item's name.
+    return ", ".join(filter(None, (item.name.replace("_", " ").capitalize(), village, period)))
+
+
+def form_period(period: Period | None) -> str:
+    """Return a period as a form's title states it. An import reads an English title's period in digits."""
+    if period is None:
+        return ""
+    if not is_english_page():
+        return period.title
+    # A year alone may be part of a name.
+    return f"{period.start:%Y-%m} - {period.end:%Y-%m}" if period.kind == "year" else period.text
 
 
 def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
     """Return the workbook for ``item``; ``village`` and ``period`` are names, or "" to be filled in."""
     workbook = Workbook()
     sheet: Any = workbook.active
-    sheet.title = sheet_name(item.title)
+    sheet.title = sheet_name(form_title(item, ""))
+    names = page_names(item.schema)
     fields = item.schema.filled_in
     last = column_name(len(fields) - 1)
-    example = example_rows(item)[0]
-    _title_rows(sheet, template_title(item, village, period), last)
+    examples = example_rows(item)[0]
+    gap = _ENGLISH_BLANK_TITLE if names.is_english else _BLANK_TITLE
+    _title_rows(sheet, form_title(item, village or gap, period or gap), last)
     for index, column in enumerate(fields, start=1):
+        example = shown_example(column, item.schema, examples[column.name])
+        if index == 1:
+            example = (_ENGLISH_EXAMPLE_MARK if names.is_english else _EXAMPLE_MARK) + example
         _write_heading(sheet.cell(HEADING_ROW, index), column, item.schema)
-        _example(sheet.cell(EXAMPLE_ROW, index), example[column.name], is_first=index == 1)
-        _column(sheet, column_name(index - 1), column, example[column.name])
-        validation = _validation(column)
+        _example(sheet.cell(EXAMPLE_ROW, index), example)
+        _column(sheet, column_name(index - 1), column, example, names)
+        validation = _validation(column, names)
         if validation is not None:
             letters = column_name(index - 1)
             validation.add(f"{letters}{FIRST_ROW}:{letters}{LAST_ROW}")
@@ -76,7 +104,7 @@ def template_bytes(item: DisclosureItem, *, village: str, period: str) -> bytes:
 
 def _title_rows(sheet: Worksheet, title: str, last: str) -> None:
     guide = _(
-        "Start in the row below the examples, one entry per row. Point at a column name for an explanation; "
+        "Start in row 5, and use one row per entry. Point at a column name for an explanation; "
         "yellow columns are required; example rows are left out when importing."
     )
     rows = ((TITLE_ROW, title, 16, True), (GUIDE_ROW, guide, 10, False))
@@ -96,7 +124,7 @@ def _title_rows(sheet: Worksheet, title: str, last: str) -> None:
 
 
 def _write_heading(cell: Cell, column: Field, schema: TableSchema) -> None:
-    write_text(cell, column.name)
+    write_text(cell, page_names(schema).column(column.name))
     cell.font = Font(bold=True)
     cell.fill = _REQUIRED_FILL if column.is_required else _HEADING_FILL
     cell.border = _EDGE
@@ -108,37 +136,36 @@ def _write_heading(cell: Cell, column: Field, schema: TableSchema) -> None:
 def note_lines(column: Field, schema: TableSchema) -> Iterator[str]:
     """Yield what the note on a heading says: what, unit, rule, example."""
     yield _("What to enter: {kind}").format(kind=kind_of(column))
-    rules = "；".join(rules_of(column, schema))
+    rules = _("; ").join(rules_of(column, schema))
     if rules:
         yield _("Rules: {rules}").format(rules=rules)
     if column.description:
-        yield column.description
-    if column.example:
-        yield _("For example: {example}").format(example=column.example)
+        yield translate_term(column.description)
+    if example := shown_example(column, schema, column.example):
+        yield _("For example: {example}").format(example=example)
 
 
-def _example(cell: Cell, text: str, *, is_first: bool) -> None:
-    """Write an example cell as text; the prefix on the first cell makes the importer skip the row."""
-    if is_first or text:
-        write_text(cell, f"{EXAMPLE_MARK}{text}" if is_first else text)
+def _example(cell: Cell, text: str) -> None:
+    if text:
+        write_text(cell, text)
     cell.font = _EXAMPLE_FONT
     cell.border = _EDGE
     cell.alignment = Alignment(vertical="center", wrap_text=True)
     cell.protection = Protection(locked=True)
 
 
-def _column(sheet: Worksheet, letters: str, column: Field, example: str) -> None:
+def _column(sheet: Worksheet, letters: str, column: Field, example: str, names: Names) -> None:
     """Set the width and the default cell format of a column."""
     dimension = sheet.column_dimensions[letters]
-    dimension.width = _width(column, example, is_first=letters == "A")
+    dimension.width = _width(column, example, names)
     dimension.protection = Protection(locked=False)
     dimension.number_format = _format(column)
     dimension.alignment = Alignment(vertical="center", wrap_text=True)
 
 
-def _width(column: Field, example: str, *, is_first: bool) -> float:
-    allowed = column.constraints.get("enum", ())
-    texts = [column.name, f"{EXAMPLE_MARK}{example}" if is_first else example, *allowed]
+def _width(column: Field, example: str, names: Names) -> float:
+    allowed = (names.cell(column.name, word) for word in column.constraints.get("enum", ()))
+    texts = [names.column(column.name), example, *allowed]
     widest = max(sum(1 if character.isascii() else 2 for character in text) for text in texts)
     return float(min(max(widest + 3, _LEAST_WIDTH), _LONGEST_WIDTH))
 
@@ -155,18 +182,19 @@ def _format(column: Field) -> str:
     return "@"
 
 
-def _validation(column: Field) -> DataValidation | None:
+def _validation(column: Field, names: Names) -> DataValidation | None:
     """Return the data validation of a column with its error message, or None."""
     constraints = column.constraints
     if "enum" in constraints:
-        words = list(constraints["enum"])
+        words = [names.cell(column.name, word) for word in constraints["enum"]]
         joined = ",".join(words)
         if len(joined) > LIST_LIMIT or any("," in word or '"' in word for word in words):
             return None
         validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
         error = _("Choose one from the drop-down list")
     elif column.type == "boolean":
-        validation = DataValidation(type="list", formula1='"是,否"', allow_blank=True)
+        joined = ",".join(map(names.choice, (TRUE_TEXTS[0], FALSE_TEXTS[0])))
+        validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
         error = _("Write “yes” or “no” in this cell")
     elif column.type == "date":
         validation = DataValidation(
@@ -178,7 +206,7 @@ def _validation(column: Field) -> DataValidation | None:
         error = _("Write only a number, without unit or commas")
     else:
         return None
-    validation.errorTitle = column.name[:30]
+    validation.errorTitle = names.column(column.name)[:30]
     validation.error = error
     validation.showErrorMessage = not column.takes_any_word
     return validation

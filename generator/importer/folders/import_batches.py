@@ -13,7 +13,7 @@ from generator.importer.folders.sort_files import SortedFile
 from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator.importer.recognise.answers.saved_mappings import SavedMappings
 from generator.importer.recognise.import_context import ImportContext
-from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text
+from generator.importer.staging.register_entry import register_line_text, shown_line
 from generator.importer.write.write_tables import write_register_lines
 
 # Who prepared and reviewed a table of the last quarter can still be asked.
@@ -65,11 +65,12 @@ def _register_old(report: ImportReport, run: DocumentImport) -> None:
     for table in candidates:
         entry = table.entry
         if entry and entry.missing and _ROLES.issuperset(entry.missing) and table.draft.period.end < limit:
-            table.entry = DraftRegisterLine(entry.cells | dict.fromkeys(entry.missing, UNSTATED), ())
+            cells = entry.cells | dict.fromkeys(entry.missing, UNSTATED)
+            table.entry = replace(entry, cells=cells, missing=(), is_demanded=True)
             table.is_registered = True
             if isinstance(table, ImportedTable):
                 table.register = register_line_text(table.entry)
-            old.append((table, register_line_text(entry)))
+            old.append((table, shown_line(entry)))
     if run.options.writes:
         write_register_lines([table for table, _line in old], run.config)
     registered = {(table.file, line) for table, line in old if table.is_registered}

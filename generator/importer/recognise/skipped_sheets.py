@@ -45,7 +45,7 @@ def _reason_from_sheet_alone(grid: Grid, given: GivenIdentity) -> str:
         return _("this sheet was not chosen")
     if not holds_anything(grid):
         return _("empty sheet")
-    if grid.name == TO_CORRECT:
+    if grid.name in TO_CORRECT.values():
         return _("list from the last import, not a table")
     return _("hidden sheet") if grid.is_hidden and not given.sheet else ""
 

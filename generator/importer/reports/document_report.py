@@ -50,7 +50,7 @@ def document_facts(document: ImportedDocument, language: str) -> dict[str, objec
         "file": table.file,
         "sheet": draft.sheet,
         **identity_facts(table),
-        "register": table.register,
+        "register": table.shown_register,
         "fields": _printable_fields(document, language),
         "account": [
             {

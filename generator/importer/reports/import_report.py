@@ -41,7 +41,7 @@ from generator.importer.reports.document_report import (
     identity_facts,
 )
 from generator.importer.reports.import_readings import read_back_lines
-from generator.importer.staging.register_entry import proposed_line
+from generator.importer.staging.register_entry import proposed_line, shown_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
 from generator.read.documents.document_yaml import named_field
@@ -84,7 +84,7 @@ def _report_values(report: ImportReport, language: str) -> dict[str, object]:
                 "village": empty.draft.village.slug,
                 "item": empty.draft.item.name,
                 "period": empty.draft.period.text,
-                "register": empty.register,
+                "register": shown_line(empty.entry),
                 "registered": empty.is_registered,
             }
             for empty in report.nothing
@@ -128,7 +128,7 @@ def _table_json(imported: ImportedTable, language: str) -> dict[str, object]:
         "removed": len(changes.removed),
         "changed": len(changes.changed),
         "followed": len(changes.followed),
-        "register": imported.register,
+        "register": imported.shown_register,
         "registered": imported.is_registered,
         "register_proposed": proposed_line(imported.entry) if imported.entry else "",
         **verdict_facts(imported, language),
@@ -220,7 +220,7 @@ def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
 def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
     """Yield the line that a table gets in the register, or a complete one for the clerk to add."""
     if imported.is_registered:
-        yield "  " + _("Disclosure register: {line}").format(line=imported.register)
+        yield "  " + _("Disclosure register: {line}").format(line=imported.shown_register)
         return
     findings = (finding.finding for _file, finding in report.all_findings())
     reminder = next(
@@ -228,7 +228,7 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
             f
             for f in findings
             if f.code == "sheet-register-open"
-            and f.facts["line"] == imported.register
+            and f.facts["line"] == imported.shown_register
             and imported.draft.village.folder in f.place.file
         ),
         None,
@@ -362,7 +362,7 @@ def _recomputed_table_json(table: ImportedTable) -> dict[str, object]:
     return {
         **identity_facts(table),
         "rows": _changed_row_count(table),
-        "register": table.register,
+        "register": table.shown_register,
         "registered": table.is_registered,
     }
 
@@ -393,10 +393,12 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
         yield _("{title}: {text}").format(title=title, text=text)
         if table.is_registered:
-            yield "  " + _("Disclosure register: {line}").format(line=table.register)
+            yield "  " + _("Disclosure register: {line}").format(line=table.shown_register)
         elif table.entry is not None and table.entry.is_demanded:
             text = _("Add a line to the disclosure register, with {missing} filled in: {line}")
-            yield "  " + text.format(missing=join_texts(N_(", "), table.entry.missing), line=table.register)
+            yield "  " + text.format(
+                missing=join_texts(N_(", "), table.entry.missing), line=table.shown_register
+            )
 
 
 def _changed_row_count(table: ImportedTable) -> int:

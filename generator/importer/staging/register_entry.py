@@ -7,19 +7,25 @@ from __future__ import annotations
 
 import csv
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
 
 from generator.check.calendar.obligations import standing_nil_lines
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_language import county_language
 from generator.core.language import _
+from generator.core.language.languages import SOURCE
+from generator.core.language.shipped_catalogue import LOCALE
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
+from generator.core.values.names import names_in
 from generator.core.values.resource import Publication, RegisterKind
 from generator.importer.recognise.parsed_table import ParsedTable
+from generator.read.editing.register_file import named_line
 from generator.read.formats.cells.damaged_text import harmless
 from generator.read.formats.csv_text import format_csv
+from generator.read.registers.publications_file import named_marker
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +36,9 @@ class DraftRegisterLine:
     missing: tuple[str, ...]
     # Whether the clerk is asked to complete it.
     is_demanded: bool = True
+    # The county's language, and how its registers name the item.
+    language: str = ""
+    item: str = ""
 
     @property
     def is_complete(self) -> bool:
@@ -94,7 +103,9 @@ def entry_for(
         or (draft.item.is_private and not existing)
     )
     ordered = {column.name: cells.get(column.name, "") for column in columns}
-    return DraftRegisterLine(ordered, tuple(missing), is_demanded)
+    language = config.settings.language
+    item = named_line(ordered, config.catalogue, language)["项目"]
+    return DraftRegisterLine(ordered, tuple(missing), is_demanded, language, item)
 
 
 def _iso(day: date | None) -> str:
@@ -102,21 +113,26 @@ def _iso(day: date | None) -> str:
 
 
 def register_line_text(entry: DraftRegisterLine) -> str:
-    """Return the line as CSV, without a line ending."""
+    """Return the canonical line as CSV, without a line ending."""
     return _csv_line(entry.cells.values())
+
+
+def shown_line(entry: DraftRegisterLine) -> str:
+    """Return the line as a clerk of the county would write it."""
+    cells = {column: named_marker(cell, entry.language) for column, cell in entry.cells.items()}
+    cells["项目"] = entry.item or cells["项目"]
+    cells["类型"] = names_in(entry.language).choice(cells["类型"])
+    return _csv_line(cells.values())
 
 
 def proposed_line(entry: DraftRegisterLine) -> str:
     """Return a line that is complete: the usual words stand in for what only a person can know."""
-    placeholders = {
-        "编制": "报账员",
-        "审核": "村务监督委员会",
-        "说明": _("enter the reason for the correction here"),
-    }
-    return _csv_line(
-        cell or (placeholders.get(name, "") if name in entry.missing else "")
-        for name, cell in entry.cells.items()
-    )
+    names = names_in(entry.language)
+    placeholders = {"编制": names.choice("报账员"), "审核": names.choice("村务监督委员会")}
+    with county_language(LOCALE, entry.language or SOURCE):
+        placeholders["说明"] = _("enter the reason for the correction here")
+    filled = {name: entry.cells[name] or placeholders.get(name, "") for name in entry.missing}
+    return shown_line(replace(entry, cells=entry.cells | filled))
 
 
 def _csv_line(cells: Iterable[str]) -> str:
@@ -126,9 +142,7 @@ def _csv_line(cells: Iterable[str]) -> str:
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
     """Return the finding that proposes a line and names its missing columns."""
     missing = _(", ").join(entry.missing)
-    return Finding.of(
-        "sheet-register-open", Place(path), missing=missing, path=path, line=register_line_text(entry)
-    )
+    return Finding.of("sheet-register-open", Place(path), missing=missing, path=path, line=shown_line(entry))
 
 
 def with_line(before: bytes | None, line: str, schema: TableSchema) -> bytes | None:

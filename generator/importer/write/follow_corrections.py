@@ -6,6 +6,7 @@ Such a table *follows* the imported one: its balances and totals are recomputed.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import date
 
 from generator.compare.changes.later_changes import ClosingKind, LaterChange
@@ -19,7 +20,6 @@ from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState, TargetFile
 from generator.importer.staging.register_entry import (
-    DraftRegisterLine,
     entry_for,
     register_line_text,
 )
@@ -158,7 +158,7 @@ def _follow_up_table(
         with county_language(config.root):
             note = following_note(cause.draft.period, cause.draft.item.title)
         missing = tuple(name for name in entry.missing if name != "说明")
-        table.entry = DraftRegisterLine({**entry.cells, "说明": note}, missing, entry.is_demanded)
+        table.entry = replace(entry, cells={**entry.cells, "说明": note}, missing=missing)
         table.register = register_line_text(table.entry)
         table.is_registered = not missing
     return table

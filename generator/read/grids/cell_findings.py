@@ -7,7 +7,8 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
-from generator.core.language import N_, stored_word, translate_message
+from generator.core.language import N_, translate_message
+from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.read.formats.cells.grid import cell_name
@@ -23,7 +24,8 @@ from generator.read.formats.cells.row_words import Role
 HIDDEN = N_("(content not shown)")
 # The name of the sheet that lists the errors in an annotated copy of a workbook. Clerks import that copy
 # again, and this sheet must not be read as a table.
-TO_CORRECT = stored_word("要改的地方", "To fix", context="sheet name")
+# The sheet of a marked copy that lists its findings, by the language of the county.
+TO_CORRECT = {"": "要改的地方", ENGLISH: "To fix"}
 
 
 _BY_RULE = frozenset(

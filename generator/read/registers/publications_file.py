@@ -16,7 +16,7 @@ from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import names_in
 from generator.core.values.period import Period, read_stem
 from generator.core.values.receipt import ROLE
-from generator.core.values.resource import ONLINE, UNREGISTERED, Publication
+from generator.core.values.resource import ONLINE, UNREGISTERED, UNSTATED, Publication
 from generator.core.values.table import Table
 from generator.read.formats.csv_text import format_csv
 from generator.read.tables.csv_file import canonical_csv, read_csv
@@ -29,7 +29,7 @@ NOTE = "说明"
 # The columns that identify a row of publications.csv: item, period, attempt and kind.
 IDENTITY = ("项目", PERIOD, "次", KIND)
 # The texts with which cunwu itself fills a cell.
-_MARKERS = (UNREGISTERED, ONLINE)
+_MARKERS = (UNREGISTERED, UNSTATED, ONLINE)
 PERIOD_FORMS = N_(
     "Use a format such as 2026-03, 2026Q1, 2026H1, 2026 or 2026-03-15; "
     "you may add --name, with only lower-case letters, digits and hyphens"

@@ -9,7 +9,8 @@ from decimal import Decimal
 
 import pytest
 
-from generator.commands.clerk.new import ENGLISH_FORM, blank_form, short_form
+from generator.commands.clerk.new import blank_form, short_form
+from generator.core.config.county_language import county_language
 from generator.core.values.english_names import english_columns, english_names, english_word
 from generator.core.values.item import DisclosureItem, Field
 from generator.read.documents.document_file import read_document
@@ -24,6 +25,11 @@ from tests.support.sample import ROOT
 CATALOGUE = sample_config().catalogue
 # The reader adds missing totals to a statement, so one row of examples does not make a comparable record.
 FORMS = [item for item in CATALOGUE.latest() if not item.schema.rows.statement]
+
+
+def in_english(form, item):
+    with county_language(ROOT, "en"):
+        return form(item)
 
 
 def english_example(field: Field) -> str:
@@ -49,13 +55,13 @@ def read_filled(item: DisclosureItem, form: str, example: Callable[[Field], str]
 def test_an_english_form_gives_the_same_record_as_the_chinese_one(item: DisclosureItem):
     chinese = read_filled(item, blank_form(item), lambda field: field.example)
 
-    assert read_filled(item, blank_form(item, ENGLISH_FORM), english_example) == chinese
+    assert read_filled(item, in_english(blank_form, item), english_example) == chinese
 
 
 def test_a_whole_statement_reads_the_same_below_the_english_heading():
     item = CATALOGUE.versions["finance_summary"][-1]
     chinese = (ROOT / "content/yunling/meiling/finance_summary/2026Q3.csv").read_bytes()
-    english = short_form(item, (), ENGLISH_FORM).encode() + chinese.partition(b"\n")[2]
+    english = in_english(short_form, item).encode() + chinese.partition(b"\n")[2]
     expected, _findings = read_csv(chinese, "2026Q3.csv", TableReader(item.schema))
 
     table, findings = read_csv(english, "2026Q3.csv", TableReader(item.schema))
@@ -77,9 +83,7 @@ def test_every_shipped_column_list_and_choice_has_an_english_name():
 
 
 def test_the_short_ledger_has_the_tutorial_s_heading():
-    assert (
-        short_form(CATALOGUE.versions["finance"][-1], (), ENGLISH_FORM) == "date,description,income,expense\n"
-    )
+    assert in_english(short_form, CATALOGUE.versions["finance"][-1]) == "date,description,income,expense\n"
 
 
 def test_columns_that_would_share_an_english_name_keep_their_own():

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from generator.core.language import N_, _, translate_message, translate_term
 from generator.core.language.translate import current_language
-from generator.core.values.english_names import offered_choice
+from generator.core.values.english_examples import english_example
 from generator.core.values.item import Field, TableSchema
-from generator.core.values.names import names_in
+from generator.core.values.names import Names, names_in
 from generator.core.values.receipt import ROLE
 
 # The beginnings of a blank form's comments, which a clerk may leave in the filled form.
@@ -21,8 +21,10 @@ _ENGLISH_ALLOWED = "one of: "
 _ENGLISH_EXAMPLE = "for example: "
 
 
-def form_comment(field: Field) -> str:
-    """Return the comment that a blank form has beside a field, or ""."""
+def form_comment(field: Field, names: Names) -> str:
+    """Return the comment that a blank form with ``names`` has beside a field, or ""."""
+    if names.is_english:
+        return _english_comment(field, names)
     notes = [translate_message(REQUIRED)] if field.is_required else []
     if field.takes_any_word:
         notes.append(translate_message(EXAMPLE).format(example=_(", ").join(field.constraints["enum"])))
@@ -33,14 +35,13 @@ def form_comment(field: Field) -> str:
     return f"# {'，'.join(notes)}" if notes else ""
 
 
-def english_form_comment(field: Field) -> str:
-    """Return the comment that an English form has beside a field, or "". Chinese examples are left out."""
+def _english_comment(field: Field, names: Names) -> str:
     notes = [_ENGLISH_REQUIRED] if field.is_required else []
-    choices = " | ".join(map(offered_choice, field.constraints.get("enum", ())))
+    choices = " | ".join(names.cell(field.name, word) for word in field.constraints.get("enum", ()))
     if choices:
         notes.append((_ENGLISH_EXAMPLE if field.takes_any_word else _ENGLISH_ALLOWED) + choices)
-    elif field.example and field.example.isascii():
-        notes.append(_ENGLISH_EXAMPLE + field.example)
+    elif example := english_example(names.cell(field.name, field.example)):
+        notes.append(_ENGLISH_EXAMPLE + example)
     return f"# {'; '.join(notes)}" if notes else ""
 
 

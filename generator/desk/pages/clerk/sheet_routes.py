@@ -118,7 +118,8 @@ def annotated_copy(key: str, number: int) -> Response:
     if workbook is None or not workbook.grids:
         raise BadFormError(_("This file cannot be read, so there is nothing to mark."))
     findings = [finding for file, finding in imported.findings if file == name]
-    copy = marked_copy(content, imported.report.workbook_to_mark(name), findings)
+    language = imported.snapshot.config.settings.language
+    copy = marked_copy(content, imported.report.workbook_to_mark(name, language), findings, language)
     return download(copy, _("to-fix-{name}.xlsx").format(name=name.rpartition(".")[0] or name))
 
 

@@ -89,7 +89,7 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
     for number, file in enumerate(imported.upload.files):
         cell_findings = [finding for name, finding in imported.findings if name == file]
         workbook = imported.report.workbooks.get(file)
-        grids = [grid for grid in workbook.grids if grid.name != TO_CORRECT] if workbook else []
+        grids = [grid for grid in workbook.grids if grid.name not in TO_CORRECT.values()] if workbook else []
         of_file = tuple(finding for finding in cell_findings if not finding.sheet)
         if not grids:
             tabs.append(Tab(file, number, "", file, None, of_file))

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 
-from generator.core.values.item import Field
+from generator.core.values.item import Field, TableSchema
+from generator.core.values.names import Names, names_in
 from generator.read.formats.cells.grid import BLANK, Cell, Grid, Workbook, text_cell
 from generator.read.grids.row_data.row_records import Record
 
@@ -36,29 +37,41 @@ def widened(grid: Grid, added: Mapping[int, Field]) -> Grid:
     return replace(grid, rows=rows)
 
 
-def completed(workbook: Workbook, added: Iterable[AddedColumns], records: Iterable[Record]) -> Workbook:
-    """Return a copy of ``workbook`` with the columns that its sheets lack, filled from ``records``."""
+def completed(
+    workbook: Workbook, added: Iterable[AddedColumns], records: Iterable[Record], language: str = ""
+) -> Workbook:
+    """Return a copy of ``workbook`` with the columns that its sheets lack, filled from ``records``.
+
+    Their headings and choices are in ``language``.
+    """
+    fields: dict[str, Field] = {}
     texts: dict[str, dict[tuple[int, int], str]] = {}
     enums: dict[str, dict[int, tuple[str, ...]]] = {}
     for missing in added:
         if missing.file == workbook.file:
             sheet_texts = texts.setdefault(missing.sheet, {})
-            sheet_texts |= {
-                (missing.heading, index): column.name for index, column in missing.columns.items()
-            }
-            allowed = {index: column.constraints.get("enum", ()) for index, column in missing.columns.items()}
-            enums.setdefault(missing.sheet, {}).update(
-                {index: tuple(enum) for index, enum in allowed.items()}
-            )
+            sheet_enums = enums.setdefault(missing.sheet, {})
+            for index, column in missing.columns.items():
+                fields[column.name] = column
+                sheet_texts[missing.heading, index] = names_in(language).column(column.name)
+                sheet_enums[index] = tuple(map(names_in(language).choice, column.constraints.get("enum", ())))
+    names = names_in(language, TableSchema(tuple(fields.values())))
     for record in records:
         if record.file == workbook.file and record.sheet in texts:
             for index, name in record.added.items():
-                texts[record.sheet][record.row, index] = record.cells[name]
+                texts[record.sheet][record.row, index] = _named(record.cells[name], fields.get(name), names)
     grids = tuple(
         _with_texts(grid, texts[grid.name], enums[grid.name]) if grid.name in texts else grid
         for grid in workbook.grids
     )
     return replace(workbook, grids=grids)
+
+
+def _named(cell: str, field: Field | None, names: Names) -> str:
+    if field is None or not names.is_english:
+        return cell
+    # A default has no English spelling, and an empty cell means the same.
+    return "" if cell == field.default else names.stored_cell(field, cell)
 
 
 def _with_texts(

@@ -55,7 +55,7 @@ _ANY_TOTAL = lazy_regex(
 _DASHES = ("-", "--", "—", "——", "–")
 _FOOTER_CELLS = 3
 _LONGEST_NAME = 8
-_EXAMPLE = lazy_regex(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?")
+_EXAMPLE = lazy_regex(r"\(?(?:示例|样例|填写示例|例)\)?(?:行|[:].*)?|Examplerow:.*")
 _NOTE = lazy_regex(r"(?:注|备注|说明|附注|附|填表说明|编制说明)[:0-9]|※")
 # Words by which a note speaks of the rows below it.
 POINTS_DOWN = lazy_regex("^附|[以如]下|下[列面]")
