@@ -9,6 +9,7 @@ import pytest
 from openpyxl import Workbook, load_workbook
 
 from generator.core.config.county_config import load_config
+from generator.core.config.county_language import county_language
 from generator.core.values.period import read_stem
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.reading.text_source import read_source
@@ -86,13 +87,16 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
     }
 
 
-def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form():
+@pytest.mark.parametrize("language", ["zh-Hans", "en"])
+def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form(language):
     catalogue, lost = load_config(chinese_sample()).catalogue, []
     for path in DOCUMENTS:
         item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
         assert item is not None
         fields = tidy_fields(item, fields_of(item, path.read_bytes()))
-        workbook, buffer = load_workbook(BytesIO(document_template_bytes(item, "青石村"))), BytesIO()
+        with county_language(chinese_sample(), language):
+            blank = document_template_bytes(item, "青石村")
+        workbook, buffer = load_workbook(BytesIO(blank)), BytesIO()
         for row, column in enumerate(item.schema.fields, start=2):
             workbook.worksheets[0].cell(row, 2).value = fields.get(column.name)
         for sheet, (part, schema) in zip(workbook.worksheets[1:], item.parts.items(), strict=True):

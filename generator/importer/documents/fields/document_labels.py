@@ -7,9 +7,13 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from generator.core.config.catalogue.describe_field import kind_of
+from generator.core.config.county_language import county_language
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
+from generator.core.language.shipped_catalogue import LOCALE
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.names import names_in
 from generator.importer.account.source_lines import UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.prose.days import (
@@ -41,17 +45,27 @@ def _fields_by_label(item: DisclosureItem) -> dict[str, Field]:
     return names
 
 
+def _field_in_english(item: DisclosureItem, label: str) -> Field | None:
+    """Return the field that an English blank form labels with ``label``."""
+    if not label or not label.isascii():
+        return None
+    names = names_in(ENGLISH, item.schema)
+    return next((field for field in item.schema.fields if names.column(field.name) == label), None)
+
+
 def is_form(item: DisclosureItem, rows: Sequence[Sequence[str]]) -> bool:
     """Return whether a table has labels down its first column; one in its heading alone is chance."""
     names = _fields_by_label(item)
-    return sum(bool(row) and label_stem(row[0]) in names for row in rows) >= min(2, len(rows))
+    labels = [row[0] for row in rows if row]
+    known = [label for label in labels if label_stem(label) in names or _field_in_english(item, label)]
+    return len(known) >= min(2, len(rows))
 
 
 def take_labels(reading: DocumentReading, forms: set[int], signed: date | None) -> None:
     """Fill fields from labelled values; ``forms`` are the block indexes of rows of form-like tables."""
     names = _fields_by_label(reading.item)
     lines = [
-        (index, _cell_pairs(line, names) if index in forms else _pairs(line))
+        (index, _cell_pairs(line, names, reading.item) if index in forms else _pairs(line))
         for index, line in reading.unassigned_lines()
     ]
     body = reading.item.schema.name_of("text")
@@ -105,8 +119,13 @@ def _pairs(line: Paragraph) -> list[tuple[str, str]]:
     return [(m[1], m[2]) if m else ("", part) for m, part in zip(matches, parts, strict=True)]
 
 
-def _cell_pairs(line: Paragraph, names: Mapping[str, Field]) -> list[tuple[str, str]]:
+def _cell_pairs(line: Paragraph, names: Mapping[str, Field], item: DisclosureItem) -> list[tuple[str, str]]:
     cells = list(line.cells)
+    if len(cells) == 3 and (field := _field_in_english(item, cells[0])):
+        with county_language(LOCALE, ENGLISH):
+            guide = kind_of(field)
+        if cells[2].startswith(guide):
+            return [(field.name, cells[1])]
     column = names.get(cells[0])
     if column is not None and len(cells) == 3 and cells[2].startswith(kind_of(column)):
         # The third column of our blank form says how to fill in the second.

@@ -7,8 +7,10 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.core.language import _
+from generator.core.language.languages import ENGLISH
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.values.names import names_in
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
 from generator.importer.documents.fields.document_candidates import post_above, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading
@@ -110,7 +112,7 @@ def find_list_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, 
     """Return the list that a table's heading fits best, the row of that heading, and its groups."""
     best: tuple[int, str, int, list[ColumnGroup]] = (1, "", 0, [])
     # Several lists may have the same columns; in a blank form of ours the sheet's name tells them apart.
-    parts = sorted(item.parts.items(), key=lambda entry: table.name not in (entry[0], entry[1].title))
+    parts = sorted(item.parts.items(), key=lambda entry: not _names_list(table.name, *entry))
     for number, row in enumerate(table.rows[:10]):
         if any(read_amount(text) for text in row):
             # 应到｜35｜实到｜31 is no heading.
@@ -121,6 +123,12 @@ def find_list_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, 
             if count > best[0]:
                 best = (count, list_name, number, groups)
     return best[1:]
+
+
+def _names_list(sheet: str, part: str, schema: TableSchema) -> bool:
+    if sheet and sheet.isascii() and sheet == names_in(ENGLISH).column(part):
+        return True
+    return sheet in (part, schema.title)
 
 
 def _column_groups(schema: TableSchema, headings: Sequence[str]) -> list[ColumnGroup]:
