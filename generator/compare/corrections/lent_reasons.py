@@ -44,7 +44,7 @@ class OpenEdits(Generic[_Label]):
     def settle(self, followed: Iterable[BookAmount]) -> Iterator[_Label]:
         """Yield and forget the edits that add up to each change of a balance or a total."""
         for book, change in followed:
-            books = [self._by_book[book]] if book in self._by_book else self._by_book.values()
+            books = [self._by_book[book]] if book in self._by_book else list(self._by_book.values())
             edits = [(own, label) for own in books for label in own]
             amounts = [own[label] for own, label in edits]
             # More spending lowers a balance, and raises a total.
