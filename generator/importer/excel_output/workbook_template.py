@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
-from generator.core.language import _, translate_term
+from generator.core.language import _, stored_word, translate_term
 from generator.core.values.item import FALSE_TEXTS, TRUE_TEXTS, DisclosureItem, Field, TableSchema
 from generator.core.values.names import Names
 from generator.core.values.period import Period
@@ -42,7 +42,7 @@ EXAMPLE_ROW = 4
 FIRST_ROW = 5
 LAST_ROW = 2000
 # The reader skips a row that begins with one of these marks, so no translation may change them.
-_EXAMPLE_MARK = "示例："
+_EXAMPLE_MARK = stored_word("示例：", "Example: ")
 _ENGLISH_EXAMPLE_MARK = "Example row: "
 _BLANK_TITLE = "＿＿＿＿＿＿"
 _ENGLISH_BLANK_TITLE = "____________"

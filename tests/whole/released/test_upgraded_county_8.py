@@ -245,6 +245,17 @@ def test_unedited_pipelines_become_those_of_a_new_county(
         assert (upgraded / pipeline).read_text("utf-8") == (new / pipeline).read_text("utf-8")
 
 
+def test_the_upgrade_leaves_the_chinese_headings_of_an_english_county(english_county: Path, tmp_path: Path):
+    def records(root: Path) -> dict[Path, bytes]:
+        paths = (*root.glob("content/**/*.*"), *root.parent.glob("county-private/**/*.csv"))
+        return {path.relative_to(root.parent): path.read_bytes() for path in paths}
+
+    released = records(unpack_county(ENGLISH, tmp_path).root)
+
+    assert any("户主".encode() in content for content in released.values())
+    assert records(english_county) == released
+
+
 def test_the_upgrade_deletes_only_the_unedited_copies_of_templates(english_county: Path):
     theme = english_county / "site_config/theme"
 
