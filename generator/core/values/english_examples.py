@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from functools import cache
 from pathlib import Path
 
+from generator.core.language.narrow_marks import is_without_chinese
 from generator.core.language.translate import current_language
 
 _FILE = Path(__file__).with_suffix(".tsv")
@@ -21,11 +22,6 @@ def english_examples() -> Mapping[str, str]:
     lines = _FILE.read_text(encoding="utf-8").splitlines()
     pairs = (line.partition("\t") for line in lines)
     return {example: english for example, _tab, english in pairs}
-
-
-def is_without_chinese(text: str) -> bool:
-    """Return whether all the letters of a text are Latin. A dash or a currency sign may be any."""
-    return all(letter.isascii() for letter in text if letter.isalpha())
 
 
 def english_example(example: str) -> str:

@@ -4,12 +4,10 @@ from __future__ import annotations
 
 from generator.core.config.settings import Settings
 from generator.core.language.languages import ENGLISH
+from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.language.translate import current_language
-from generator.core.values.english_examples import is_without_chinese
 from generator.core.values.item import TableSchema
 from generator.core.values.names import Names, names_in
-
-_NARROW_MARKS = str.maketrans({"：": ": ", "；": "; ", "、": ", "})
 
 
 def is_in_page_language(name: str) -> bool:
@@ -38,11 +36,6 @@ def page_names(schema: TableSchema | None = None) -> Names:
     return names_in(ENGLISH if is_english_page() else "", schema)
 
 
-def with_page_punctuation(text: str) -> str:
-    """Return a record's text with narrow punctuation, if the page and all of the text's words are English.
-
-    The reader joins the parts of a note with full-width marks, whatever the language of the file.
-    """
-    if is_english_page() and is_without_chinese(text):
-        return text.translate(_NARROW_MARKS)
-    return text
+def with_page_punctuation(note: str) -> str:
+    """Return a record's note with the punctuation of the page's language."""
+    return with_narrow_marks(note) if is_english_page() else note

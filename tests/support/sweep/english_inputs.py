@@ -79,6 +79,7 @@ Transaction Date,Details,Amount,Running Balance
 2026-07-20,Canal repair,-7200.00,52800.00
 2026-07-25,Account fee,-15.00,52785.00
 """,
+    "tally.csv": "Candidate,Votes\nCy Marsh,300\nDi Lowe,200\nInformal,2\nTotal,502\n",
     "payees.csv": "name,area_mu,rate,amount\nEli Brook,5,100,500\nFay Dunn,3.5,100,350\n",
 }
 

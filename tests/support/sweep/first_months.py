@@ -68,6 +68,7 @@ def _import_sheets(recorder: Recorder) -> None:
     recorder.run(f"cunwu import ../sheet.csv {september}")
     grant = "--village oakfield --item subsidy --period 2026Q3 --slug seed-grant"
     recorder.run(f"cunwu import ../payees.csv {grant} --display")
+    recorder.run("cunwu import ../tally.csv --village oakfield --item election --period 2026-10-05")
 
 
 def _attach_and_register(recorder: Recorder) -> None:
@@ -124,6 +125,7 @@ def _print_reports(recorder: Recorder) -> None:
             recorder.run(f"cunwu {command} --format {form}", (0, 1))
     # Printing a poster needs optional libraries, and the refusal must be English too.
     recorder.run("cunwu poster oakfield 2026-07 --out ../posters", (0, 1, 2))
+    recorder.run("cunwu owners")
     recorder.run("cunwu --help")
 
 
