@@ -223,7 +223,7 @@ class Trial:
         summary = diff.values["summary"]
         if expected.amounts == {0} and reports.has_money(diff):
             yield "diff JSON: counts money, although none changed"
-        if not expected.changes and (summary["added"] or summary["changed"]):
+        if not expected.changes and (summary["added"] > reports.registered_rows(diff) or summary["changed"]):
             yield "diff JSON: counts added or changed rows, although nothing changed"
         # A line of the village's answers, or a reworded clause, may count as removed and added.
         answers = ("words.csv", "mappings.yaml", ".md") if expected.changes else ("words.csv",)

@@ -10,7 +10,7 @@ from generator.compare.corrections.followers import line_of
 
 
 class Mistake(NamedTuple):
-    """A correction, and its ``repeats``: those that the register declares, but that only follow it."""
+    """A correction, and its ``repeats``: those that are listed, but only follow it."""
 
     correction: Correction
     repeats: list[Correction]

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from generator.check.arithmetic.cross_table import CrossTotal
 from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.corrections.correction_kinds import (
     Arrival,
@@ -87,13 +88,10 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             )
             explained.update(explaining)
     declared_changes = {indexes[n] for n in explained}
-    rearranged = [one for at, one in enumerate(entries) if one.is_rearranged and at not in declared_changes]
-    followers = [one for at, one in enumerate(entries) if one.only_follows and at not in declared_changes]
-    entries = [
-        one
-        for at, one in enumerate(entries)
-        if at in declared_changes or not (one.adds_receipts or one.only_follows or one.is_rearranged)
-    ]
+    left_out = {at for at, one in enumerate(entries) if at not in declared_changes and not _is_listed(one)}
+    rearranged = [entries[at] for at in sorted(left_out) if entries[at].is_rearranged]
+    followers = [entries[at] for at in sorted(left_out) if entries[at].only_follows]
+    entries = [one for at, one in enumerate(entries) if at not in left_out]
     for n, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
         if n in explained:
             continue
@@ -111,6 +109,16 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
         rearranged=(*corrected.rearranged, *rearranged),
         followers=(*corrected.followers, *followers),
     )
+
+
+def _is_listed(correction: Correction) -> bool:
+    """Return whether a change is listed even if no row declares it."""
+    if not correction.only_follows:
+        return not (correction.adds_receipts or correction.is_rearranged)
+    # Without a log, nothing else records that a posted statement changed. It is listed under its cause.
+    item = correction.subject.item
+    is_statement = item is not None and item.has_check(CrossTotal)
+    return is_statement and correction.before is None and bool(correction.follows)
 
 
 def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:

@@ -44,7 +44,7 @@ def corrected_page(county: Corrections, *rows: str) -> str:
     return county.content(PAGE)
 
 
-def correct_ledger_and_statement(county: Corrections, message: str) -> None:
+def correct_ledger_and_statement(county: Corrections, message: str, amount: int = 308) -> None:
     county.county.put(STATEMENT, STATEMENT_ROWS.format(amount=380))
     county.county.register(
         "财务收支,2026-09,1,公开,报账员,监委会,2026-10-08,2026-10-09,2026-10-14,公开栏,",
@@ -53,7 +53,7 @@ def correct_ledger_and_statement(county: Corrections, message: str) -> None:
     county.records.commit("2026-10-02")
     county.put(*RIGHT)
     county.records.commit("2026-10-12", SWAPPED)
-    county.county.put(STATEMENT, STATEMENT_ROWS.format(amount=308))
+    county.county.put(STATEMENT, STATEMENT_ROWS.format(amount=amount))
     county.records.commit("2026-10-12", message)
 
 
@@ -115,7 +115,7 @@ def test_a_record_with_an_error_has_no_table(county: Corrections):
 
 
 def test_a_statement_with_the_same_mistake_is_in_its_ledger_s_card(county: Corrections):
-    correct_ledger_and_statement(county, SWAPPED)
+    correct_ledger_and_statement(county, "更正\n\n更正原因: 汇总错了\n")
 
     page = county.content(PAGE)
 
@@ -123,8 +123,8 @@ def test_a_statement_with_the_same_mistake_is_in_its_ledger_s_card(county: Corre
     assert "办公费" in page.partition("一并更正")[2]
 
 
-def test_a_statement_with_another_reason_has_its_own_card(county: Corrections):
-    correct_ledger_and_statement(county, "更正\n\n更正原因: 汇总错了\n")
+def test_a_statement_with_another_figure_has_its_own_card(county: Corrections):
+    correct_ledger_and_statement(county, SWAPPED, amount=350)
 
     assert len(headlines(county.content(PAGE))) == 2
 

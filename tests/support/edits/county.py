@@ -10,7 +10,7 @@ from unittest.mock import patch
 from generator.read.folders.stored_files import book_path, record_stem
 from tests.support.cli import cunwu
 from tests.support.edits.facts import Village, carrying_village, first_village
-from tests.support.edits.files import FOLDER, private_files, public_files
+from tests.support.edits.files import FOLDER, RECEIPT, RECEIPT_HASH, private_files, public_files
 from tests.support.git.repositories import Repo
 
 # The tag of the first publication, in both repositories.
@@ -24,6 +24,7 @@ register: optional
 sign_off: optional
 disclosure_start: "2025-09-01"
 private_content: ../county-private/content
+receipts: receipts
 items: [finance]
 categories: {finance: 财务, welfare: 补贴救助, election: 选举与班子, rules: 村规民约, projects: 工程与建设,
   assets: 资产资源, services: 办事与服务, supervision: 监督评议, community: 邻里互助, affairs: 通知与登记}
@@ -60,6 +61,7 @@ def _start(county: EditedCounty, village: Village) -> None:
     for repository in (county.public, county.private):
         repository.git("config", "core.hooksPath", os.devnull)
     county.run("new-village", "qingxi", "qingshi", "Qingshi", "999901201000")
+    county.public.write(f"receipts/{RECEIPT_HASH[:2]}/{RECEIPT_HASH}.jpg", RECEIPT)
     county.stage(None, village)
     county.commit("")
     county.publish()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import csv
+import hashlib
 import io
 import json
 from collections.abc import Iterable, Iterator, Sequence
@@ -19,11 +20,14 @@ from tests.support.edits.facts import (
     Mapping,
     Village,
 )
+from tests.support.receipts import picture, saved
 
 FOLDER = "content/qingxi/qingshi"
 _OPENING = "Opening balance"
 _MAPPED_HEADINGS = ("When", "What for", "Got", "Gave", "Left", "Kind of job")
-_RECEIPT = f"Invoice sha256:{'a' * 64}"
+# The picture of every receipt.
+RECEIPT = saved(picture(), "JPEG")
+RECEIPT_HASH = hashlib.sha256(RECEIPT).hexdigest()
 
 _Row = dict[str, object]
 
@@ -111,7 +115,7 @@ def _ledger_rows(village: Village) -> Iterator[tuple[str, str, _Row]]:
         cells = (f"{entry.month}-{entry.day:02}", entry.description, *sides, "")
         row = _ledger_row(village, entry.book, cells, category=entry.category, job=entry.job)
         if entry.has_receipt:
-            row["attached receipts"] = _RECEIPT
+            row["attached receipts"] = f"Invoice sha256:{RECEIPT_HASH}"
         yield entry.book, entry.month, row
 
 

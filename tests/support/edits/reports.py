@@ -110,6 +110,12 @@ def removed_rows(diff: JsonReport, *, except_in: tuple[str, ...] = ()) -> int:
     return sum(len(table["removed"]) for file in files for table in file["tables"])
 
 
+def registered_rows(diff: JsonReport) -> int:
+    """Return how many rows a diff finds added to the register."""
+    files = (file for file in diff.values["files"] if file["path"].endswith("publications.csv"))
+    return sum(len(table["added"]) for file in files for table in file["tables"])
+
+
 def private_diff(county: EditedCounty) -> Report:
     """Return the one report that may name the people on a list."""
     return Report(
