@@ -105,7 +105,7 @@ def _english_words(label: str) -> str:
 
 @cache
 def _english_columns() -> Mapping[str, Field]:
-    columns = {}
+    columns: dict[str, Field] = {}
     for name, headings in _ENGLISH_HEADINGS.items():
         for groups in headings:
             columns |= dict.fromkeys(map(folded, _spelt(groups)), _schema().field_named(name))
