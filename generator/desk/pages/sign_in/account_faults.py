@@ -19,7 +19,10 @@ class AccountFault(Enum):
 
     NO_PLACE = (
         N_("Place is gone"),
-        N_("This account's place is no longer on the county's list. Press “Disable” and send a new invitation."),
+        N_(
+            "This account's place is no longer on the county's list. "
+            "Press “Disable” and send a new invitation."
+        ),
     )
     CLOSED_VILLAGE = (
         N_("Village closed"),

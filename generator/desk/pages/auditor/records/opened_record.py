@@ -35,7 +35,8 @@ class OpenedRecord:
         cards = row_cards(_figures(resource.table) if self.hides_persons else site.tables[resource.path])
         if parties := books.once(party_files).get(resource.path):
             cards = with_parties(cards, parties.by_row, parties.former)
-        self.rows = dict(zip(row_keys(resource.table, resource.item.schema), cards, strict=True))
+        keys = row_keys(resource.table, resource.item.schema) if cards else ()
+        self.rows = dict(zip(keys, cards, strict=True))
         shown = next(one for one in site.items[resource.item.name] if one.path == resource.path)
         self.parts = {name: row_cards(table) for name, table in shown.parts.items()}
         self.commits = books.commits([resource]).get(resource.path, [])
