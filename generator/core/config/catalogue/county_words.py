@@ -8,6 +8,7 @@ from typing import NamedTuple
 from generator.core.config.catalogue.row_rules import with_row_rules
 from generator.core.config.config_reader import Section
 from generator.core.language import _
+from generator.core.values.english_names import choice_in_english
 from generator.core.values.finding import SetupError
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import is_slug
@@ -41,8 +42,9 @@ class CountyWords(NamedTuple):
                     raise SetupError(problem.format(name=name), file=FILE, key="subsidies")
                 schemes.setdefault(slug_of(name, schemes), name)
         if suggested and item.is_ledger:
-            for side, word, category in self.keywords:
+            for side, word, written in self.keywords:
                 before = suggested.get(side, {})
+                category = written if written in before else choice_in_english(written, before) or written
                 after = {kind: tuple(one for one in before[kind] if one != word) for kind in before}
                 suggested[side] = after = after | {category: (*after.get(category, ()), word)}
                 # The category without words takes all the rest, and must remain the only one.

@@ -14,6 +14,7 @@ from werkzeug.datastructures import MultiDict
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.desk_settings import Setting, SettingBox
 from generator.core.language import _, join_texts, translate_message, translate_term
+from generator.core.language.languages import ENGLISH
 from generator.core.values.shown_records import aspect_digest
 from generator.desk.accounts.setting_changes import SettingChange
 from generator.desk.submissions.contacts import is_office_number
@@ -135,6 +136,17 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
     """Return the words of the ledger's categories, by side."""
     return next((one.suggested for one in config.catalogue.latest() if one.is_ledger and one.suggested), {})
+
+
+def known_words(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
+    """Return ``categories_of``, without the Chinese words if the county writes its ledgers in English."""
+    categories = categories_of(config)
+    if config.settings.language != ENGLISH:
+        return categories
+    return {
+        side: {category: tuple(filter(str.isascii, words)) for category, words in of_side.items()}
+        for side, of_side in categories.items()
+    }
 
 
 def _digest(rows: Iterable[Row]) -> str:

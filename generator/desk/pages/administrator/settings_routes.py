@@ -17,7 +17,12 @@ from generator.core.config.strict_yaml.yaml_edit import values_in, with_values
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import _, for_user, pgettext, translate_message
 from generator.core.values.finding import SetupError
-from generator.desk.pages.administrator.settings_form import SettingEntry, categories_of, read_entry
+from generator.desk.pages.administrator.settings_form import (
+    SettingEntry,
+    categories_of,
+    known_words,
+    read_entry,
+)
 from generator.desk.pages.administrator.table_effects import find_effects, refuse_personal_data
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_input import BadFormError
@@ -139,6 +144,7 @@ def _page(
         item_groups=config.item_groups(items),
         item_titles={item.name: item.title for item in items},
         categories=categories_of(config),
+        known_words=known_words(config),
         subsidies=[name for item in items if item.open_schemes for name in item.schemes.values()],
         **more,
     )
