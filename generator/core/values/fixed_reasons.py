@@ -121,8 +121,15 @@ def worded_reason(stored: str) -> str:
     parts = re.split("；|; ", stored)
     messages = [_fixed_text(part) or _request_about_row(part) for part in parts]
     if not any(messages):
-        return stored
+        return _with_joined_parts(stored)
     return _("; ").join(message or part for message, part in zip(messages, parts, strict=True))
+
+
+def _with_joined_parts(stored: str) -> str:
+    """Return English reasons that the log has joined with a Chinese semicolon, joined for their reader."""
+    if "；" not in stored or re.search(r"[\u4e00-\u9fff]", stored):
+        return stored
+    return _("; ").join(stored.split("；"))
 
 
 def _fixed_text(text: str) -> str:

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import csv
+import io
 from collections.abc import Sequence
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.item import TableSchema
-from generator.core.values.names import standard_choice
+from generator.core.values.names import Names, names_in, standard_choice
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.importer.staging.table_csv import Row, csv_content, header_of, parse_table_rows
 from generator.read.books.unnamed_books import with_books
+from generator.read.formats.csv_text import format_csv
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import yaml_table
 from generator.read.mapping_versions import (
@@ -44,15 +47,28 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
 
 
 def as_sheet(content: bytes, file: str, village: Village, config: CountyConfig) -> bytes:
-    """Return a version of the record ``file`` in a form that leaves the importer nothing to infer."""
+    """Return a version of the record ``file`` in a form that leaves the importer nothing to infer.
+
+    The headings are in the county's language. The cells are not translated: under another name, the entity
+    and the account that a ledger leaves unsaid would be read as other books.
+    """
     record = parse_record_path(file, config).holding(content)
+    names = names_in(config.settings.language, record.schema)
     rows = stored_rows(content, file, village, config)
     if not rows:
         source = yaml_table(decode_or_none(content) or "")
         header = [field.name for field in record.schema.columns_of(())]
-        return content if source is None else source.csv_text(header).encode()
+        return content if source is None else _named(source.csv_text(header).encode(), names)
     canonical = canonical_csv(content, record.schema, file, mappings_of(record))
-    return csv_content(record.schema, rows, header_of(canonical))
+    return _named(csv_content(record.schema, rows, header_of(canonical)), names)
+
+
+def _named(canonical: bytes, names: Names) -> bytes:
+    """Return a canonical table with its columns under ``names``."""
+    if not names.is_english:
+        return canonical
+    header, *rows = csv.reader(io.StringIO(canonical.decode(), newline=""))
+    return format_csv([names.columns(header), *rows]).encode()
 
 
 def spelt_like(models: Sequence[Row], rows: Sequence[Row], schema: TableSchema) -> list[Row]:

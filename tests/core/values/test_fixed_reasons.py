@@ -14,6 +14,7 @@ STORED = {
     "拿回去接着改": "Taken back to be edited",
     "随2026年8月财务收支改动，结余和合计跟着改": "after the change to August 2026 ",
     "随2026年第三季度财务收支改动，结余和合计跟着改": "after the change to 2026 Q3 ",
+    "A typo；A lost receipt": "A typo; A lost receipt",
     "Typo；补附票据": "Typo; Receipts added",
 }
 

@@ -22,12 +22,12 @@ from generator.audit.bank.bank_files import Explanation, read_bank_files
 from generator.audit.bank.payees import ASKED_FROM
 from generator.audit.bank.reconcile import missing_months, reconciliations
 from generator.audit.bank.sheets import ReconciliationSheet, sheets_html, sheets_of
-from generator.check.bank_marks.bank_ledger import bank_ledger
+from generator.check.bank_marks.bank_ledger import bank_ledger, book_title
 from generator.check.bank_marks.lines import BankError, ColumnsError, Override
 from generator.check.bank_marks.standing_marks import standing_marks
 from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
-from generator.core.language import N_, _, for_user, translate_message
+from generator.core.language import N_, _, for_user, in_user_language, translate_message
 from generator.core.language.translate import user_language
 from generator.core.values.names import names_in
 from generator.core.values.village import distinct_names
@@ -94,6 +94,7 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         "bank_village.html.j2",
         village=books.village,
         entities=list(books.once(bank_ledger)),
+        book_title=book_title,
         months=months,
         month=month,
         missing=missing,
@@ -127,14 +128,17 @@ def for_print(village: str) -> AnyResponse:
     """Show a month's sheets as a page to print."""
     books = _books(village)
     try:
-        sheets = [sheet for sheet in _sheets(books) if sheet.month == request.args.get("month", sheet.month)]
+        with in_user_language():
+            sheets = [
+                sheet for sheet in _sheets(books) if sheet.month == request.args.get("month", sheet.month)
+            ]
     except BankError:
         sheets = []
     if not sheets:
         return redirect(f"/bank/{books.village.slug}")
-    return Response(
-        sheets_html(books.village.name, sheets), headers={"Content-Security-Policy": _PRINT_POLICY}
-    )
+    with in_user_language():
+        html = sheets_html(books.village.name, sheets)
+    return Response(html, headers={"Content-Security-Policy": _PRINT_POLICY})
 
 
 def _write(village: str, change_of: Callable[[Books], BankChange], done: str) -> AnyResponse:

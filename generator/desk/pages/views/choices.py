@@ -99,7 +99,7 @@ def table_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
 
 def worded_cell(text: str, item: DisclosureItem | None, column: str) -> str:
     """Return the text of a cell as a term if it is one of its column's choices. Typed text is unchanged."""
-    for field in item.all_fields if item else ():
+    for field in item.all_fields if item and text else ():
         if field.name == column and text in (*field.constraints.get("enum", ()), *field.words, field.default):
             return translate_term(text)
     return text

@@ -23,6 +23,7 @@ from generator.core.git.queries import resolve_commit
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
+from generator.desk.pages.views.choices import worded_cell
 from generator.desk.pages.views.diff_view import (
     RowChangeView,
     TableChanges,
@@ -138,7 +139,9 @@ def _views(table: TableChange, item: DisclosureItem) -> Iterator[RowChangeView]:
         for kind, row, cells in table.entered.by_line():
             name, text = row.cells[0], row.cells[-1]
             before = text if kind == "removed" else "".join(cell.before for cell in cells)
-            yield RowChangeView(kind, name, (("", before, "" if kind == "removed" else text),))
+            after = "" if kind == "removed" else text
+            change = ("", worded_cell(before, item, name), worded_cell(after, item, name))
+            yield RowChangeView(kind, translate_term(name), (change,))
     elif table.part in item.parts:
         yield from part_views(item, table.part, _rows_of(table)[0])
     elif table.schema.fields:

@@ -9,10 +9,11 @@ from difflib import SequenceMatcher
 
 from generator.compare.changes.rows.household_pairs import compared_fields, pair_households
 from generator.compare.changes.rows.text_table import normalise_number, table_of
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, for_user, pgettext, translate_term
 from generator.core.language.translate import ngettext, npgettext
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.receipt import ROLE, receipts_in
+from generator.desk.pages.views.choices import worded_cell
 from generator.desk.stores.table_location import TablePath
 from generator.importer.staging.table_csv import Row, RowsDiff, parse_table_rows
 from generator.read.documents.document_yaml import fields_of, rows_of
@@ -35,7 +36,7 @@ class RowChangeView:
     @staticmethod
     def clauses(before: str, after: str) -> list[tuple[str, str]]:
         """Return two texts as pairs of passages, each the same in both or changed; no figure is cut."""
-        old, new = (re.split("(?<=[，；。！？\n])", text) for text in (before, after))
+        old, new = (re.split("(?<=[，；。！？\n])", for_user(text)) for text in (before, after))
         steps = SequenceMatcher(None, old, new).get_opcodes()
         return [("".join(old[start:end]), "".join(new[at:to])) for _kind, start, end, at, to in steps]
 
@@ -131,7 +132,11 @@ def new_record(location: TablePath, content: bytes) -> TableChanges:
         return TableChanges(location.title, path, summary.format(count=count), (), 0, item.is_private)
     fields = fields_of(item, content, path)
     names = (field.name for field in item.schema.fields)
-    rows = [RowChangeView(_WHOLE, name, (("", "", fields[name]),)) for name in names if fields.get(name)]
+    rows = [
+        RowChangeView(_WHOLE, translate_term(name), (("", "", worded_cell(fields[name], item, name)),))
+        for name in names
+        if fields.get(name)
+    ]
     for part, schema in item.parts.items():
         added = (tuple(row.get(field.name, "") for field in schema.fields) for row in rows_of(fields, part))
         rows += (replace(row, kind=_WHOLE) for row in part_views(item, part, RowsDiff(added=tuple(added))))
@@ -211,7 +216,11 @@ def _label(item: DisclosureItem, names: Sequence[str], row: Row, *, with_subject
     if _is_of_articles(item.schema):
         return _("entry {name}").format(name=row[names.index(keys[0])])
     persons = {column.name for column in item.schema.fields if column.role == "person" or column.privacy}
-    parts = [translate_term(key) + f" {row[names.index(key)]}" for key in keys if key not in persons]
+    parts = [
+        translate_term(key) + " " + worded_cell(row[names.index(key)], item, key)
+        for key in keys
+        if key not in persons
+    ]
     subject = item.schema.name_of("lead") or item.schema.name_of("person")
     if with_subject and subject and (subject not in keys or subject in persons):
         parts.append(cell_text(item, subject, row[names.index(subject)]))
@@ -233,4 +242,4 @@ def cell_text(item: DisclosureItem, name: str, cell: str) -> str:
     if item.is_private and item.names_during != "full" and privacy in MASKS:
         return MASKS[privacy](cell)
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    return _("; ").join(receipt.caption for receipt in receipts) or cell
+    return _("; ").join(receipt.caption for receipt in receipts) or worded_cell(cell, item, name)

@@ -263,9 +263,9 @@ def _enum_values(tables: Sequence[ImportedTable], language: str) -> dict[int, tu
                     own = (
                         (one.cells[column.name] for one in table.draft.records) if column.names_books else ()
                     )
-                    named = (name for name in own if name not in ("", column.default))
-                    offered = (names.cell(column.name, word) for word in (*words, *named))
-                    choices[block[column.name]] = tuple(dict.fromkeys(offered))
+                    named = (name for name in own if name not in ("", column.default, *words))
+                    offered = (names.cell(column.name, word) for word in words)
+                    choices[block[column.name]] = tuple(dict.fromkeys((*offered, *named)))
     return choices
 
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from itertools import groupby
 
-from generator.core.language import _
+from generator.core.language import _, for_user
 from generator.desk.pages.board.group_message import GroupMessage, group_message
 from generator.desk.pages.board.public_links import villagers_link
 from generator.desk.pages.township.handouts.month_handouts import Handout
@@ -52,7 +52,8 @@ def message_archive(
     used = Counter[str]()
     with zipfile.ZipFile(content, "w") as archive:
         for handout, message in messages:
-            path = "/".join(_UNSAFE_IN_FILE_NAMES.sub("_", name) for name in (handout.place, handout.title))
+            names = map(for_user, (handout.place, handout.title))
+            path = "/".join(_UNSAFE_IN_FILE_NAMES.sub("_", name) for name in names)
             used[path] += 1
             if used[path] > 1:
                 path += f" ({used[path]})"
