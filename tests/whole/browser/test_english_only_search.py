@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page
 
 from tests.support.browser.browsing import hosted
 from tests.support.browser.searching import ask
-from tests.support.english_county import VILLAGE, EnglishCounty
+from tests.support.english_county import PAYEES, VILLAGE, EnglishCounty
 from tests.support.languages import speak
 
 LEDGER = """\
@@ -26,8 +26,9 @@ def search(tmp_path_factory: pytest.TempPathFactory, browser: Browser) -> Iterat
     county = EnglishCounty(tmp_path_factory.mktemp("english"))
     speak(county.root, "en")
     county.write(f"{VILLAGE}/finance/2026-10.csv", LEDGER)
+    county.import_list(PAYEES, "--display", "--against", "850")
     county.commit("Publish October")
-    county.run("build", "--as-of", "2026-11-02")
+    county.run("build")
     with hosted(county.root / "site") as address, browser.new_context(service_workers="block") as context:
         page = context.new_page()
         page.goto(f"{address}qingshi/search/")
@@ -46,3 +47,10 @@ def test_a_question_is_answered(search: Page, question: str, answer: str):
     ask(search, question)
 
     assert answer in search.locator("article").inner_text()
+
+
+@pytest.mark.parametrize("words", ["subsidy", "Subsidies"])
+def test_the_word_subsidy_finds_the_card_of_the_list(search: Page, words: str):
+    ask(search, words)
+
+    assert search.locator("[data-schemes]:visible a[href*='subsidy/2026Q3']").count() == 1

@@ -212,7 +212,9 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     reply.isRecorded = hits.length > 0 && hits[0].isWhole && !question.kinds.length && !question.isFuture;
     var own = question.time || question.isVague ? [] : listsFor(text, lists, today);
     var isAboutPersons = question.kinds.length ? question.kinds.every(isAmong(["who", "where"])) : question.isPersonal || question.stems.includes(OF_LISTS[0]);
-    reply.asksForLists = own.length > 0 && isAboutPersons && question.stems.some(isAmong(AROUND_LISTS));
+    // Words such as "subsidy" or "seed grant" look up the lists, unless a figure answers them.
+    var isLookedUp = !question.isSentence && !cards.length;
+    reply.asksForLists = own.length > 0 && (isAboutPersons || isLookedUp && question.stems.some(isAmong(SUBSIDY))) && question.stems.some(isAmong(AROUND_LISTS));
     reply.lists = reply.asksForLists ? own : reply.cards.length ? listsBeside(reply.cards[0], lists, today) : [];
     return reply;
   }
