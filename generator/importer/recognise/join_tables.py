@@ -189,7 +189,7 @@ def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) 
     shared = shared_books(rows, fields, last)
     for record in draft.records:
         if book := shared.get(record.book):
-            record.cells.update(zip((field.name for field in fields), book, strict=True))
+            record.move_to_book(fields, book)
 
 
 def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Closings) -> ParsedTable:

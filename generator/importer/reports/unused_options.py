@@ -112,6 +112,11 @@ def _why_constant(name: str, draft: ParsedTable) -> str:
     added = {column for record in draft.records for column in record.added.values()}
     if draft.records and name not in added and all(name in block for block in draft.columns):
         return _("the sheet has this column, and its own cells are used")
+    if draft.records and all(name in record.renamed_books for record in draft.records):
+        return _(
+            "the sheet has no balance of its own, so it continues the previous period's book under that "
+            "book's name. To start a separate book, add a row with its opening balance"
+        )
     return ""
 
 

@@ -65,6 +65,8 @@ class Record:
     account: WrittenAccount | None = None
     # By column, the name of the row's owner or account as written, if a number was removed from it.
     numbered_names: dict[str, str] = field(default_factory=dict, repr=False)
+    # The columns whose owner or account gave way to the name of the book that the row continues.
+    renamed_books: frozenset[str] = frozenset()
     # The clerk has answered that the row is an entry.
     is_confirmed: bool = False
     # The row is the last of its book, and another row or a trial balance states its balance as the closing.
@@ -81,6 +83,12 @@ class Record:
     def meaning(self, name: str) -> str:
         """Return the standard value that the cell in column ``name`` counts as, or else the cell itself."""
         return self.standards.get(name) or self.cells[name]
+
+    def move_to_book(self, fields: Sequence[Field], book: Sequence[str]) -> None:
+        """Give the row the owner and the account of ``book``, whose columns are ``fields``."""
+        cells = dict(zip((column.name for column in fields), book, strict=True))
+        self.renamed_books |= {name for name, cell in cells.items() if self.cells[name] != cell}
+        self.cells.update(cells)
 
     def amount(self, name: str) -> Decimal:
         """Return the number in the column ``name``. An empty cell counts as zero."""

@@ -184,7 +184,7 @@ def _join_shared_books(
     for row in rows:
         if row.line and row.record and (book := shared.get(row.line.series)):
             row.line.series = book
-            row.record.cells.update(zip((field.name for field in fields), book, strict=True))
+            row.record.move_to_book(fields, book)
 
 
 def _read_block(
