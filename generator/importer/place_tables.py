@@ -80,7 +80,8 @@ def place_tables(
             continue
         table.links = links
         table.words = run.mappings.words_in(proved)
-        table.findings += offer_findings(proved, links if run.options.links is None else ())
+        offers = links if run.options.links is None else ()
+        table.findings += offer_findings(proved, offers, run.config.settings.language)
         if run.options.renews_commitments and _needs_commitment(table, run.stored_package):
             table.target = replace(table.target, state=ImportState.DIFFERENT)
             table.state = ImportState.REPLACED

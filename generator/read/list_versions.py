@@ -12,9 +12,9 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.file_versions import FileRevision, file_changes
 from generator.core.git.run_git import git_output
+from generator.core.values.erased_marks import has_erased_mark
 from generator.core.values.list_commitment import ListCommitment
 from generator.core.values.resource import Resource
-from generator.core.values.table import ERASED
 from generator.read.folders.stored_files import SALT_SUFFIX, record_key
 from generator.read.package_reader import PackageReader
 
@@ -98,7 +98,7 @@ class ListVersions:
 
 
 def _erasures(version: Resource) -> int:
-    return sum(ERASED in text for column in version.table.texts.values() for text in column)
+    return sum(has_erased_mark(text) for column in version.table.texts.values() for text in column)
 
 
 def private_repository(public: Path, private: Path | None) -> Path | None:

@@ -25,10 +25,11 @@ def broken_links(books: Books) -> Iterator[Finding]:
                 count = min(1, len(books.once(_vouchers).named(ref, day)))
             else:
                 count = len(things_of(books).named(ref, day))
+            written = ref.written_in(books.config.settings.language)
             if count > 1:
-                yield Finding.of("link-ambiguous", _place(row, "link"), link=str(ref))
+                yield Finding.of("link-ambiguous", _place(row, "link"), link=written)
             elif not count and not books.unusable(ITEM_OF.get(ref.word, LEDGER)):
-                yield Finding.of("link-unknown", _place(row, "link"), link=str(ref))
+                yield Finding.of("link-unknown", _place(row, "link"), link=written)
     for row in _rows_with(books, "meeting"):
         meetings = meetings_of(books)
         day = row.resource.period.end

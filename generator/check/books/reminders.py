@@ -41,7 +41,7 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
                 one.missing and one.is_comparable(books) and not _is_made_up(booked_sums(books, item)[at])
             )
             if is_short or _is_over(books, one):
-                yield from _reminders(one)
+                yield from _reminders(one, books.config.settings.language)
 
 
 def category_reminders(books: Books) -> Iterator[Finding]:
@@ -85,10 +85,10 @@ def _is_over(books: Books, one: BookedSum) -> bool:
     return sum(share for entry, share in one.surplus.items() if entry.day <= drawn_up(books, row)) > 0
 
 
-def _reminders(one: BookedSum) -> Iterator[Finding]:
+def _reminders(one: BookedSum, language: str) -> Iterator[Finding]:
     stated, last = one.stated, one.entries[-1]
     facts = {
-        "thing": str(stated.things[0].ref),
+        "thing": stated.things[0].ref.written_in(language),
         "item": translate_term(stated.row.resource.item.title),
         "column": stated.column,
         "stated": money(stated.amount),

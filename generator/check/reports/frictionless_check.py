@@ -10,11 +10,12 @@ from pathlib import Path, PurePosixPath
 from generator.check.derived_cells import complete_package
 from generator.check.reports.finding_json import masked
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.values.erased_marks import has_erased_mark
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import DisclosureItem
 from generator.core.values.per_village import forget_village
 from generator.core.values.resource import Package
-from generator.core.values.table import ERASED, Table
+from generator.core.values.table import Table
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.tables.csv_file import read_csv
@@ -87,7 +88,7 @@ def table_findings(table: Table, path: str) -> Iterator[Finding]:
     errors = () if table.is_blank else FrictionlessValidator(table.schema).errors(list(table.texts), rows)
     for kind, index, column in errors:
         # An erasure outranks the length and form that the cell had.
-        if kind == "constraint-error" and index is not None and ERASED in table.texts[column][index]:
+        if kind == "constraint-error" and index is not None and has_erased_mark(table.texts[column][index]):
             continue
         if index is not None and column in table.unknown_columns and not table.texts[column][index]:
             continue

@@ -15,6 +15,7 @@ import click
 
 from generator.commands.common_options import effective_date
 from generator.commands.terminal import TERMINAL, say, warn
+from generator.core.config.staff_language import staff_language
 from generator.core.git.run_git import git_output
 from generator.core.git.ssh_signatures import Signer
 from generator.core.language import N_, _, for_user, in_user_language, ngettext, translate_message
@@ -34,7 +35,7 @@ from generator.privacy.purge.purge_history import (
 )
 from generator.privacy.purge.purge_record import list_records
 from generator.privacy.purge.replaced_commits import drop_fetched_again, readable_records
-from generator.privacy.purge.value_patterns import REMOVED, ValuePatterns, ValueTooShortError
+from generator.privacy.purge.value_patterns import ValuePatterns, ValueTooShortError
 from generator.privacy.scan.embedded_texts import embedded_texts
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.scan_message import scan_message
@@ -140,7 +141,7 @@ def purge(
     """Explain what a purge would do, or with --yes do it and leave a record."""
     today = effective_date(None, None)
     try:
-        patterns = _read_patterns(root, bool(files), ask, value_from)
+        patterns = _read_patterns(root, bool(files), ask, value_from).for_county(staff_language(root))
         paths = with_former_names(root, tuple(map(_path_in_repository, files)))
         _require_no_leak_in_paths(paths, patterns)
         obstacle = _why_not_rewritable(root, patterns)
@@ -162,7 +163,7 @@ def purge(
             return
         _print_lines(_found_lines(matches))
         if not yes:
-            _print_lines(_plan_lines(matches, obstacle))
+            _print_lines(_plan_lines(matches, obstacle, patterns.mark))
             return
         require_reachable(matches)
         request = _purge_request(patterns, paths, kind, role, reason)
@@ -406,7 +407,7 @@ def _first_few(names: tuple[str, ...]) -> str:
     return text
 
 
-def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
+def _plan_lines(matches: SearchResult, obstacle: str, mark: str) -> Iterator[str]:
     """Yield what will be done and what people must do afterwards."""
     yield ""
     yield _("With --yes, the following will be done (nothing has changed yet):")
@@ -414,7 +415,7 @@ def _plan_lines(matches: SearchResult, obstacle: str) -> Iterator[str]:
         yield _(
             "  1. Rewrite the history of all branches and tags, replacing the content with {removed}, "
             "even where it is written with spaces, hyphens or full-width digits"
-        ).format(removed=REMOVED)
+        ).format(removed=mark)
     else:
         yield _("  1. Rewrite the history of all branches and tags and remove the files above")
     yield _("  2. Delete old commits, logs and unreferenced content, then check the whole repository again")

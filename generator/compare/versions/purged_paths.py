@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from generator.core.values.table import ERASED
+from generator.core.values.erased_marks import ERASED, has_erased_mark
 from generator.privacy.purge.purge_record import name_pattern
 from generator.read.folders.stored_files import possible_paths, record_stem
 
@@ -30,7 +30,7 @@ def _logged_names(name: str) -> Iterator[str]:
     yield from possible_paths(name)
     folder, slash, file_name = name.rpartition("/")
     period = record_stem(name).partition("--")[0]
-    if period and ERASED in file_name:
+    if period and has_erased_mark(file_name):
         # The published slug may have been derived from the erased value, so any slug of the period matches.
         suffix = file_name.rpartition(".")[2]
         yield f"{folder}{slash}{period}--{ERASED}.{suffix}"

@@ -16,6 +16,7 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
 from generator.core.language.languages import ENGLISH
+from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.language.translate import user_language
 from generator.core.values.english_names import (
     choice_in_english,
@@ -46,8 +47,12 @@ class Names:
         """Return the name of a word that the caller knows to be a choice, and not typed text."""
         return word
 
+    def note(self, text: str) -> str:
+        """Return a document's notes, which its reader may have joined with full-width punctuation."""
+        return text
+
     def cell(self, column: str, text: str) -> str:
-        """Return the name of a cell that holds one of its column's choices. Typed text is unchanged."""
+        """Return a cell's choice by its name, or a document's notes as ``note`` does. Other text stays."""
         return text
 
     def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
@@ -62,9 +67,12 @@ class Names:
         """Return a cell for a record, as ``cell`` does.
 
         A default stays as it is, because its name would be read as a word of the village's own. So does the
-        name of a ledger's owner or account, because that name links the ledger to the earlier ones.
+        name of a ledger's owner, because "Group collective" would be read as another owner than 组级集体.
         """
-        return text if text == field.default or field.names_books else self.cell(field.name, text)
+        is_owner = field.names_books and field.role != "account"
+        if text == field.default or is_owner or field.role == "text":
+            return text
+        return self.cell(field.name, text)
 
 
 class _EnglishNames(Names):
@@ -75,6 +83,7 @@ class _EnglishNames(Names):
     def __init__(self, schema: TableSchema | None) -> None:
         self._columns = _english_headings(schema) if schema else {}
         self._fields = {field.name: field for field in schema.fields} if schema else {}
+        self._notes = schema.name_of("text") if schema and not schema.is_rule_book else None
         self._choices: dict[str, Mapping[str, str]] = {}
         if schema and schema.rows.statement:
             # The reader labels a statement's totals itself.
@@ -93,7 +102,12 @@ class _EnglishNames(Names):
     def choice(self, word: str) -> str:
         return offered_choice(word)
 
+    def note(self, text: str) -> str:
+        return with_narrow_marks(text)
+
     def cell(self, column: str, text: str) -> str:
+        if column == self._notes:
+            return self.note(text)
         if column not in self._choices:
             field = self._fields.get(column)
             self._choices[column] = _english_choices(field) if field else {}

@@ -6,13 +6,16 @@ import re
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from generator.core.language.languages import ENGLISH
+
 ROLE = "receipts"
 # The suffixes of stored receipts: a re-encoded picture, or a cleaned PDF.
 KINDS = ("jpg", "pdf")
 CAPTION_LIMIT = 40
 SHA256 = re.compile("[0-9a-f]{64}")
 _DIGEST_PREFIX = " sha256:"
-SEPARATOR = "；"
+# A caption may contain "; ", so that mark separates two receipts only after a digest.
+_SEPARATOR = re.compile("；|(?<=[0-9a-f]{64}); ")
 _CAPTION = re.compile(r"[^\s；=+@](?:[^；\t\r\n]{0,38}[^\s；])?")
 
 
@@ -60,12 +63,17 @@ def is_caption(text: str) -> bool:
     return _CAPTION.fullmatch(text) is not None and _DIGEST_PREFIX not in f" {text}"
 
 
+def receipt_entries(text: str) -> list[str]:
+    """Return the text of each receipt in a cell, whether or not it is well formed."""
+    return _SEPARATOR.split(text)
+
+
 def read_receipts(text: str) -> tuple[Receipt, ...]:
     """Return the receipts that a cell names; raises ValueError for a malformed cell."""
     if not text:
         return ()
     receipts: list[Receipt] = []
-    for entry in text.split(SEPARATOR):
+    for entry in receipt_entries(text):
         caption, prefix, digest = entry.rpartition(_DIGEST_PREFIX)
         if not prefix or not is_caption(caption) or SHA256.fullmatch(digest) is None:
             raise ValueError(entry)
@@ -83,9 +91,10 @@ def receipts_in(text: str) -> tuple[Receipt, ...]:
         return ()
 
 
-def receipts_text(receipts: Iterable[Receipt]) -> str:
-    """Return the cell that names ``receipts``."""
-    return SEPARATOR.join(f"{receipt.caption}{_DIGEST_PREFIX}{receipt.sha256}" for receipt in receipts)
+def receipts_text(receipts: Iterable[Receipt], language: str = "") -> str:
+    """Return the cell that names ``receipts``, with the punctuation of the county's ``language``."""
+    separator = "; " if language == ENGLISH else "；"
+    return separator.join(f"{receipt.caption}{_DIGEST_PREFIX}{receipt.sha256}" for receipt in receipts)
 
 
 def digests_in(content: bytes) -> list[str]:

@@ -7,7 +7,6 @@ from dataclasses import dataclass, field, replace
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.language import stored_word
 from generator.core.values.item import TableSchema
 from generator.core.values.record_text import RecordText
 from generator.core.values.text_layout import Layouts
@@ -15,8 +14,6 @@ from generator.core.values.text_layout import Layouts
 ZERO = Decimal(0)
 # The label of a row that is part of the row above it, and so must not be added to it.
 OF_WHICH = "其中"
-# What a purge leaves in place of a value. It is stored in records, which are Chinese in every language.
-ERASED = stored_word("【已清除】", "(erased)")
 
 
 def known_sum(amounts: Iterable[Decimal | None], factor: Decimal | int = 1) -> Decimal | None:

@@ -12,8 +12,6 @@ from datetime import date
 
 from generator.core.config.county_config import CountyConfig, printable
 from generator.core.language import _
-from generator.core.language.languages import ENGLISH
-from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
@@ -222,8 +220,8 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     fields = with_round_of_file(item, with_closing_day(item, fields, stated), file)
     fields = tidy_fields(item, overrides.apply(item, fields))
     note = item.schema.name_of("text") or ""
-    if note in fields and run.config.settings.language == ENGLISH:
-        fields = {**fields, note: with_narrow_marks(fields[note])}
+    if note in fields:
+        fields = {**fields, note: names_in(run.config.settings.language).note(fields[note])}
     known_period = _filing_period(source, fields, stated, run.as_of)
     # A document without a date is held back anyway: the checks report the empty field.
     period = known_period or Period.holding(run.as_of, "day")

@@ -12,6 +12,7 @@ from generator.check.phrases import wording
 from generator.core.language import _, join_texts, translate_term
 from generator.core.language.translate import translated_as
 from generator.core.values.nature import Nature
+from generator.subjects.finance.citations import Ref
 from generator.subjects.finance.rows import LedgerEntry
 
 MEETING = "决议"
@@ -60,9 +61,13 @@ class LinkChoice(NamedTuple):
         return "meeting" if self.word == MEETING else "link"
 
     @property
-    def cell(self) -> str:
-        """Return what that column then holds."""
-        return self.key if self.word == MEETING else self.name
+    def ref(self) -> Ref:
+        """Return the reference by which a record names it."""
+        return Ref(self.word, self.key)
+
+    def cell(self, language: str) -> str:
+        """Return what the column of its ``role`` holds in a county with this ``language`` setting."""
+        return self.key if self.word == MEETING else self.ref.written_in(language)
 
 
 def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:

@@ -12,14 +12,17 @@ from generator.check.books.links import links_of
 from generator.check.books.meetings import meetings_of
 from generator.check.books.things import things_of
 from generator.check.books.village_books import Books
+from generator.core.language.languages import ENGLISH
 from generator.importer.links.link_choices import MEETING, LinkChoice, is_worth_asking, link_choices
 from generator.importer.recognise.answers.saved_answers import ItemAnswers
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.importer.recognise.published_rows import CITATION, Cells, agreed, rows_like
+from generator.importer.recognise.published_rows import Cells, added_citations, agreed, rows_like
+from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.grids.row_data.row_answers import wording_of
 from generator.read.grids.row_data.row_records import Record
-from generator.subjects.finance.citations import bracketed_refs, read_refs
+from generator.read.registers.mapping_file import schema_name
+from generator.subjects.finance.citations import bracketed_refs, link_cell, read_refs, without_citation
 from generator.subjects.finance.rows import LedgerEntry
 
 # File, sheet and ``LinkOffer.name_of`` a choice.
@@ -89,7 +92,8 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
         rows = rows_like(record, published.get(when, ()), schema, by_day[when])
         unstated = (name for name in columns if not record.cells[name])
         kept = {name: cell for name in unstated if (cell := agreed(row.get(name, "") for row in rows))}
-        if (summary := agreed(row[lead] for row in rows)) and summary.startswith(f"{record.cells[lead]}（"):
+        summary = agreed(row[lead] for row in rows)
+        if summary and summary.startswith((f"{record.cells[lead]}（", f"{record.cells[lead]} (")):
             kept[lead] = summary
         records.append(replace(record, cells={**record.cells, **kept}) if kept else record)
     return replace(draft, records=tuple(records))
@@ -186,6 +190,10 @@ class LinkQuestions:
                 # Its meeting holds for the thing's later payments, however they are worded.
                 subject = offer.choice.name
 
+    @property
+    def _language(self) -> str:
+        return self.books.config.settings.language
+
     def _column(self, role: str) -> str:
         return self.draft.item.schema.name_of(role) or ""
 
@@ -198,7 +206,7 @@ class LinkQuestions:
         longest = self.draft.item.schema.field_named(self._column("lead")).constraints.get("maxLength")
 
         def is_citable(choice: LinkChoice) -> bool:
-            cited = f"（{choice.name}）"
+            cited = choice.ref.citation_in(self._language)
             return bool(self.books.citations(cited)) and not (
                 longest and len(entry.summary + cited) > longest
             )
@@ -213,16 +221,13 @@ class LinkQuestions:
         link, meeting = (
             "" if written.cells.get(self._column(role)) else entry.row.role(role) for role in _ROLES
         )
-        cited = (
-            name
-            for name in CITATION.findall(entry.summary)
-            if name not in written.cells[self._column("lead")]
-        )
+        names = (citation.strip(" ()（）") for citation in added_citations(entry.summary))
+        cited = [name for name in names if name not in written.cells[self._column("lead")]]
         choices = []
         # Also a link to nothing, so that she can take it back.
         for ref in read_refs(link or ";".join(cited)):
-            names = (thing.name for thing in things_of(self.books).named(ref, entry.day))
-            choices.append(LinkChoice(*ref, next(names, ref.key)))
+            titles = (thing.name for thing in things_of(self.books).named(ref, entry.day))
+            choices.append(LinkChoice(*ref, next(titles, ref.key)))
         if meeting:
             titles = (f"{one.day} {one.title}" for one in meetings_of(self.books).named(meeting, entry.day))
             choices.append(LinkChoice(MEETING, meeting, next(titles, meeting)))
@@ -232,15 +237,13 @@ class LinkQuestions:
         """Return the name of what she chose in this import, at the desk or with --map."""
         summary = normalise_label(offer.record.cells[self._column("lead")])
         given = {
-            (column, normalise_label(cell))
+            (schema_name(column, Vocabulary(self.draft.item.schema)), normalise_label(cell))
             for (column, text), cell in self.remembered.given.items()
             if normalise_label(text) == summary
         }
         for choice in offer.choices:
-            if (
-                self.answers.get(offer.key_of(choice))
-                or (self._column(choice.role), normalise_label(choice.cell)) in given
-            ):
+            cells = {(self._column(choice.role), normalise_label(choice.cell(tag))) for tag in ("", ENGLISH)}
+            if self.answers.get(offer.key_of(choice)) or not cells.isdisjoint(given):
                 return choice.name
         is_refused = any(
             offer.key_of(one) in self.answers or (self._column(one.role), word) in given
@@ -252,14 +255,18 @@ class LinkQuestions:
     def _with(self, record: Record, choice: LinkChoice) -> Record:
         lead = self._column("lead")
         column = self._column(choice.role)
-        cell = {column: choice.cell} if column else {lead: f"{record.cells[lead]}（{choice.name}）"}
+        if column:
+            cell = {column: choice.cell(self._language)}
+        else:
+            cell = {lead: record.cells[lead] + choice.ref.citation_in(self._language)}
         return replace(record, cells={**record.cells, **cell})
 
     def _without(self, record: Record, choice: LinkChoice) -> Record:
         lead = self._column("lead")
         column = self._column(choice.role)
-        cells = {**record.cells, lead: record.cells[lead].replace(f"（{choice.name}）", "")}
+        cells = {**record.cells, lead: without_citation(record.cells[lead], choice.ref)}
         if column:
-            refs = map(str, read_refs(cells[column]) if choice.role == "link" else ())
-            cells[column] = "；".join(ref for ref in refs if ref not in (choice.name, choice.key))
+            refs = read_refs(cells[column]) if choice.role == "link" else ()
+            kept = (ref for ref in refs if str(ref) not in (choice.name, choice.key))
+            cells[column] = link_cell(kept, self._language)
         return replace(record, cells=cells)

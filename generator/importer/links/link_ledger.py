@@ -43,13 +43,16 @@ def linkable_package(
     return with_staged(replace(package, resources=stored), staged, ())
 
 
-def offer_findings(ledger: ParsedTable, offers: Iterable[LinkOffer]) -> Iterator[CellFinding]:
+def offer_findings(ledger: ParsedTable, offers: Iterable[LinkOffer], language: str) -> Iterator[CellFinding]:
     """Yield the open guesses, as the command line shows them."""
     for offer in offers:
         record, choice = offer.record, offer.choice
         column = ledger.item.schema.name_of(choice.role)
         if column and offer.is_accepted is None and choice.is_likely:
             finding = Finding.of(
-                "sheet-link-likely", Place(record.file, record.row + 1), column=column, value=choice.cell
+                "sheet-link-likely",
+                Place(record.file, record.row + 1),
+                column=column,
+                value=choice.cell(language),
             )
             yield CellFinding(finding, record.sheet, is_routine=True)

@@ -253,7 +253,7 @@ def attach_files(
         if receipt.sha256 not in attached:
             attached.add(receipt.sha256)
             added.append(receipt)
-    if len(receipts_text((*cell.receipts, *added))) > CELL_LIMIT:
+    if len(receipts_text((*cell.receipts, *added), config.settings.language)) > CELL_LIMIT:
         return replace(outcome, findings=(Finding.of("attach-too-many", place, count=len(attached)),))
     outcome = _with_receipts(
         config, replace(outcome, invoices=invoices), cell, (*cell.receipts, *added), added
@@ -445,7 +445,7 @@ def _with_receipts(
         return replace(outcome, receipts=tuple(receipts))
     schema = cell.rows.schema
     rows = cell.rows.by_column()
-    rows[cell.index][cell.rows.column] = receipts_text(receipts)
+    rows[cell.index][cell.rows.column] = receipts_text(receipts, config.settings.language)
     # The column of receipts is written only while some row names a receipt.
     header = [name for name in cell.rows.header if name != cell.rows.column]
     reader = TableReader(schema, mappings=mappings_of(parse_record_path(outcome.display_path, config)))

@@ -99,7 +99,8 @@ def with_new_receipts(
     for index, row_changes in sorted(by_row.items()):
         record = records[index]
         receipts = _apply_changes(record.cells.get(column, ""), row_changes)
-        records[index] = replace(record, cells={**record.cells, column: receipts_text(receipts)})
+        cell = receipts_text(receipts, config.settings.language)
+        records[index] = replace(record, cells={**record.cells, column: cell})
         latest = {edit.receipt.sha256: edit for edit in row_changes}.values()
         if any(not edit.is_taken and edit.words != row_words(schema, record.cells) for edit in latest):
             findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))

@@ -6,15 +6,17 @@ from collections.abc import Iterable, Mapping, Sequence
 from decimal import Decimal
 
 from generator.compare.changes.rows.text_table import cell_number
+from generator.core.language.languages import ENGLISH
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.table import Table
 from generator.privacy.detectors.placeholders import has_masked_name
 from generator.read.grids.row_data.row_records import Record
+from generator.subjects.finance.citations import bracketed_refs
 
 Cells = Mapping[str, str]
 # What the desk may have added to a summary.
-CITATION = lazy_regex(r"（(\w+ [A-Za-z0-9-]+)）")
+_CITATION = lazy_regex(r"（\w+ [A-Za-z0-9-]+）")
 
 
 def rows_by_day(tables: Iterable[Table]) -> dict[str, list[Cells]]:
@@ -24,6 +26,19 @@ def rows_by_day(tables: Iterable[Table]) -> dict[str, list[Cells]]:
         for index, day in enumerate(table.texts.get(table.schema.name_of("date") or "", ())):
             rows.setdefault(day, []).append({name: column[index] for name, column in table.texts.items()})
     return rows
+
+
+def added_citations(summary: str) -> list[str]:
+    """Return the citations in a summary that have the form in which an import adds them."""
+    english = (ref.citation_in(ENGLISH) for ref in bracketed_refs(summary))
+    written = [*_CITATION.findall(summary), *(text for text in english if text in summary)]
+    return list(dict.fromkeys(written))
+
+
+def _without_added_citations(summary: str) -> str:
+    for citation in added_citations(summary):
+        summary = summary.replace(citation, "")
+    return summary
 
 
 def rows_like(
@@ -38,7 +53,7 @@ def rows_like(
     money = [name for role in ("income", "expense") if (name := schema.name_of(role))]
 
     def summary(cells: Cells) -> str:
-        return CITATION.sub("", cells.get(lead, ""))
+        return _without_added_citations(cells.get(lead, ""))
 
     def amounts(cells: Cells) -> list[Decimal]:
         return [cell_number(cells.get(name, "")) for name in money]

@@ -31,6 +31,7 @@ from generator.read.registers.party_file import (
     entry_keys,
     fit_lines,
     former_lines,
+    names_to_store,
     parties_path,
     party_content,
     read_party_lines,
@@ -126,7 +127,13 @@ def keep_parties(
     former = _by_number(former_lines(lines), old_keys, keys)
     # Rows without names get a line too, so that a later import can tell when equal rows have moved.
     new_lines = (
-        _line(key, named.get(at, NOBODY), stored.last.get(at, NOBODY), former.get(at, NOBODY))
+        _line(
+            key,
+            named.get(at, NOBODY),
+            stored.last.get(at, NOBODY),
+            former.get(at, NOBODY),
+            config.settings.language,
+        )
         for at, key in enumerate(keys)
         if key.amount
     )
@@ -312,15 +319,12 @@ def _without_numbers(name: str) -> str:
     return "" if detect(bare) else bare
 
 
-def _line(key: EntryKey, parties: Parties, last: Parties, earlier: Parties) -> PartyLine:
+def _line(key: EntryKey, parties: Parties, last: Parties, earlier: Parties, language: str) -> PartyLine:
     """Return a row's line, without its summary if that would tell of a person's illness or welfare."""
-    former = Parties(*map(_replaced, parties, last, earlier))
+    cells = [names_to_store(*names, language) for names in zip(parties, last, earlier, strict=True)]
+    parties = Parties(*(name for name, _former in cells))
+    former = Parties(*(names for _name, names in cells))
     is_telling = detect_row(
         [(HEADER[2], key.summary), *zip(HEADER[4:] * 2, (*parties, *former), strict=True)]
     )
     return PartyLine(key._replace(summary="") if is_telling else key, parties, former=former)
-
-
-def _replaced(name: str, last: str, earlier: str) -> str:
-    names = (*earlier.split("；"), "" if last == name else last)
-    return "；".join(dict.fromkeys(filter(None, names)))

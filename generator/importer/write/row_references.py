@@ -13,6 +13,9 @@ from generator.check.arithmetic.cross_table import CrossTotal, Reference
 from generator.core.values.item import DisclosureItem, ThingRule
 from generator.core.values.resource import Package, Resource
 from generator.core.values.spoken_references import reference_in
+from generator.subjects.finance.citations import citation_pattern, written_citations
+
+_KEY = re.compile("[A-Za-z0-9-]+")
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,6 +68,9 @@ def _citations(resource: Resource, item: str, things: ThingRule) -> Iterator[tup
             yield from ((index, key) for index, key in enumerate(texts.get(rule.column, ())) if key)
     # A summary table only repeats the ledger's words.
     if things.cited and not resource.item.has_check(CrossTotal):
-        pattern = re.compile(rf"[（(]{re.escape(things.cited)} ?([A-Za-z0-9-]+)[）)]")
-        for column in (column for column in texts.values() if things.cited in "\n".join(column)):
-            yield from ((index, key) for index, text in enumerate(column) for key in pattern.findall(text))
+        words = (things.cited,)
+        pattern = citation_pattern(words)
+        for column in (column for column in texts.values() if pattern.search("\n".join(column))):
+            for index, text in enumerate(column):
+                keys = (citation.key for citation in written_citations(text, words))
+                yield from ((index, key) for key in keys if _KEY.fullmatch(key))

@@ -17,13 +17,14 @@ _CITATION_OR_SUBMISSION = re.compile(re.escape(BRANCH).encode() + rb"[^\s/]+-\d{
 
 
 class CitedIds:
-    """Recognises citations of the objects ``ids``.
+    """Recognises citations of the objects ``ids``. An erased citation is replaced by ``mark``.
 
     Files contain amounts and voucher numbers, so a run of decimal digits is a citation only in a message.
     """
 
-    def __init__(self, ids: Iterable[str]) -> None:
+    def __init__(self, ids: Iterable[str], mark: str = REMOVED) -> None:
         self._ids = sorted(ids)
+        self._mark = mark
 
     def occur_in(self, text: bytes, *, is_message: bool) -> bool:
         """Return whether ``text`` cites one of the objects, even in a submission's name."""
@@ -38,7 +39,7 @@ class CitedIds:
                 return match[0]
             new = successor(cited)
             if new is None:
-                return REMOVED.encode(_encoding_of(text))
+                return self._mark.encode(_encoding_of(text))
             return new[: len(match[0])].encode()
 
         return _CITATION_OR_SUBMISSION.sub(replacement, text)

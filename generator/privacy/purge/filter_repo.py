@@ -59,6 +59,7 @@ def rewrite_refs(
     request = json.dumps(
         {
             "values": patterns.values,
+            "mark": patterns.mark,
             "files": files,
             "spared": spared,
             "citable": citable,
@@ -105,7 +106,7 @@ class _Filter:
         self._files = files
         self._spared = spared
         self._citable = citable
-        self._cited_ids = CitedIds(citable)
+        self._cited_ids = CitedIds(citable, patterns.mark)
         self._written: set[str] = set()
         self._taken_names: dict[str, str] = {}
         self._edits: dict[str, tuple[str, str]] = {}
@@ -171,7 +172,7 @@ class _Filter:
 if __name__ == "__main__":
     arguments = json.load(sys.stdin)
     history_filter = _Filter(
-        ValuePatterns(tuple(arguments["values"])),
+        ValuePatterns(tuple(arguments["values"]), arguments["mark"]),
         tuple(arguments["files"]),
         frozenset(arguments.get("spared", ())),
         arguments.get("citable", {}),

@@ -172,9 +172,10 @@ def purge_history(
     left = find_values(root, request.patterns, request.files, extract_texts)
     is_clean = left.is_empty and before.gone.isdisjoint(stored_objects(root))
     objects = before.gone | edited | unmapped
-    replaced = CitedIds([*commits, *objects, *site_commits])
+    mark = request.patterns.mark
+    replaced = CitedIds([*commits, *objects, *site_commits], mark)
     redact = request.patterns.removed_from_text
-    edited_paths = map(redact, _edited_paths(staying, edited, CitedIds(citable)))
+    edited_paths = map(redact, _edited_paths(staying, edited, CitedIds(citable, mark)))
     record = PurgeRecord(
         day=request.day,
         kind=request.kind,

@@ -18,10 +18,10 @@ from typing import Any
 
 from generator.core.git.ssh_signatures import PURGE, Signer, Verdict, verify_signature
 from generator.core.language import _
+from generator.core.values.erased_marks import split_at_erased_marks
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import PURGES
 from generator.privacy.purge.id_digest import id_digest
-from generator.privacy.purge.value_patterns import REMOVED
 
 ALLOWED = "site_config/allowed_signers"
 # Releases up to 0.6.0 wrote the first format.
@@ -92,7 +92,7 @@ def is_named(path: str, name: str) -> bool:
 
 def name_pattern(name: str) -> str:
     """Return a regular expression for the paths at or below ``name``; an erased value matches any text."""
-    pattern = ".+".join(map(re.escape, name.rstrip("/").split(REMOVED)))
+    pattern = ".+".join(map(re.escape, split_at_erased_marks(name.rstrip("/"))))
     return f"{pattern}(?:/.+)?"
 
 

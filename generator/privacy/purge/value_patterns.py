@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from itertools import takewhile
 
-from generator.core.values.table import ERASED
+from generator.core.values.erased_marks import ERASED, erased_mark
 from generator.read.formats.decode_text import UTF_8, encoded_like, readings
 
 REMOVED = ERASED
@@ -57,9 +57,10 @@ class ValueTooShortError(ValueError):
 
 @dataclass(frozen=True)
 class ValuePatterns:
-    """The normalised values to remove; they stay in memory and are never shown."""
+    """The normalised values to remove; they stay in memory and are never shown. ``mark`` replaces them."""
 
     values: tuple[str, ...]
+    mark: str = REMOVED
 
     @classmethod
     def of(cls, texts: Iterable[str]) -> ValuePatterns:
@@ -74,6 +75,11 @@ class ValuePatterns:
                 raise ValueTooShortError
             values.append(value)
         return cls(tuple(sorted(set(values))))
+
+    def for_county(self, language: str) -> ValuePatterns:
+        """Return the patterns with the mark of a county's ``language``, unless that mark contains a value."""
+        mark = erased_mark(language)
+        return self if self.occur_in_text(mark) else ValuePatterns(self.values, mark)
 
     def occur_in(self, content: bytes) -> bool:
         """Return whether a value occurs in ``content``, in any spelling and any encoding."""
@@ -105,7 +111,7 @@ class ValuePatterns:
             chunks = []
             end = 0
             for match in self._matches(content, encoding):
-                chunks += [content[end : match.start()], _replacement(match, encoding)]
+                chunks += [content[end : match.start()], _replacement(match, encoding, self.mark)]
                 end = match.end()
             if end:
                 content = b"".join([*chunks, content[end:]])
@@ -183,10 +189,10 @@ def _encodings_of(content: bytes) -> tuple[str, ...]:
     return ("utf-8",)
 
 
-def _replacement(match: re.Match[bytes], encoding: str) -> bytes:
+def _replacement(match: re.Match[bytes], encoding: str, mark: str) -> bytes:
     """Return what stands for a value; tabs within one line stay, since they may separate a table's cells."""
     found = match[0].decode(encoding, "replace")
-    return (REMOVED + ("" if "\n" in found else "\t" * found.count("\t"))).encode(encoding)
+    return (mark + ("" if "\n" in found else "\t" * found.count("\t"))).encode(encoding)
 
 
 def _is_inside_character(match: re.Match[bytes], encoding: str) -> bool:

@@ -14,6 +14,7 @@ from pathlib import Path
 
 from generator.compare.versions.county_erasures import ErasureNote, county_erasures
 from generator.core.config.county_language import county_language
+from generator.core.config.staff_language import staff_language
 from generator.core.git.init_repository import author_options
 from generator.core.git.proved_authors import KEY, UNKNOWN, Push, authors_by_path, logged_name
 from generator.core.git.queries import resolve_commit
@@ -21,6 +22,7 @@ from generator.core.git.remote.remote_sync import remote_of, upstream_branch, wi
 from generator.core.git.run_git import git_failure, git_output, git_text, try_git
 from generator.core.git.ssh_signatures import Signer
 from generator.core.language import WordedError, _
+from generator.core.language.languages import ENGLISH
 from generator.core.system.atomic_write import remove_leftovers, write_atomic
 from generator.core.values.finding import HaltError, SetupError
 from generator.core.values.log_signatures import NAME as SIGNATURES
@@ -217,7 +219,8 @@ def _with_signer_and_reason(entry: LogEntry, root: Path, note: ErasureNote) -> L
     except SetupError:
         return entry
     by = {f"{PURGES}/{note.path.name}": f"{KEY}{logged_name(record.signer)}"} if verdict.holds else {}
-    reason = f"{record.role}：{record.reason}"
+    colon = ": " if staff_language(root) == ENGLISH else "："
+    reason = f"{record.role}{colon}{record.reason}"
     # Scan the reason for personal data here: no git hook scans the private repository, and nothing can ever
     # be removed from the log.
     is_personal = note.kind == LogKind.LISTS_PURGE and any(leak.is_error for leak in scan_message(reason))

@@ -11,8 +11,8 @@ from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.atomic_write import write_atomic
+from generator.core.values.erased_marks import has_erased_mark
 from generator.core.values.receipt import SHA256
-from generator.core.values.table import ERASED
 from generator.read.folders.find_files import INVOICES
 from generator.read.formats.invoices.invoice import FIELDS, Invoice
 from generator.read.formats.invoices.invoice_text import amount_in, day_in
@@ -50,7 +50,7 @@ def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:
     damaged = set()
     for _line, row in named_cells(content, _HEADER) or ():
         digest, number, day, total, net, buyer, seller, doubts = (
-            "" if ERASED in cell else cell for cell in row
+            "" if has_erased_mark(cell) else cell for cell in row
         )
         figures = day_in(day), amount_in(total), amount_in(net)
         if any(cell and figure is None for cell, figure in zip((day, total, net), figures, strict=True)):

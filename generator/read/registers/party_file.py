@@ -15,7 +15,10 @@ from decimal import Decimal
 from pathlib import Path
 from typing import NamedTuple
 
-from generator.core.values.table import ERASED, Table
+from generator.core.language.languages import ENGLISH
+from generator.core.language.narrow_marks import is_without_chinese
+from generator.core.values.erased_marks import has_erased_mark
+from generator.core.values.table import Table
 from generator.read.folders.stored_files import PARTIES_SUFFIX
 from generator.read.formats.cells.amounts import is_nothing, read_amount
 from generator.read.formats.cells.date_parser import read_stored_day
@@ -29,6 +32,7 @@ HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
 # The columns for the former payee, handler and approver, whose names a later import replaced. They are
 # written only if a name was replaced.
 _FORMER = ("原对方", "原经办人", "原审批人")
+_ENGLISH_MARKS = str.maketrans({"、": ", ", "（": " (", "）": ")"})
 
 
 class Parties(NamedTuple):
@@ -75,7 +79,7 @@ def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
 
 def party_name(text: str) -> str:
     """Normalise a name to one line without a formula prefix; return "" for a dash or an erased name."""
-    return "" if is_nothing(text) or ERASED in text else " ".join(text.split()).lstrip("=+-@ ")
+    return "" if is_nothing(text) or has_erased_mark(text) else " ".join(text.split()).lstrip("=+-@ ")
 
 
 def joined_names(place: int, names: Iterable[str]) -> str:
@@ -125,10 +129,37 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
         day = None
     amount = read_amount(money)
     key = EntryKey(number, day, summary, amount.number if amount else None)
-    former = Parties(
-        *("；".join(filter(None, map(party_name, "".join(own).split("；")))) for own in texts[8:])
-    )
+    former = Parties(*(_tidy_former_names("".join(own)) for own in texts[8:]))
     return PartyLine(key, Parties(payee or payer, handler, approver), line, former)
+
+
+def _tidy_former_names(cell: str) -> str:
+    separator = _former_separator(cell)
+    return separator.join(filter(None, map(party_name, cell.split(separator))))
+
+
+def _former_separator(cell: str) -> str:
+    return "；" if "；" in cell else "; "
+
+
+def names_to_store(name: str, last: str, former: str, language: str) -> tuple[str, str]:
+    """Return the cells for a party and its ``former`` names, when an import gives ``name`` after ``last``.
+
+    An English county gets English punctuation. A name that differs only in that respect is not replaced.
+    """
+    is_english = language == ENGLISH
+    if is_english:
+        name = _with_english_marks(name)
+        if name == _with_english_marks(last):
+            return last, former
+    names = (*former.split(_former_separator(former)), "" if last == name else last)
+    separator = "; " if is_english else "；"
+    return name, separator.join(dict.fromkeys(filter(None, names)))
+
+
+def _with_english_marks(names: str) -> str:
+    """Return the result of ``joined_names`` with English punctuation, unless a name is Chinese."""
+    return names.translate(_ENGLISH_MARKS) if is_without_chinese(names) else names
 
 
 def party_content(lines: Iterable[PartyLine], stored: bytes, county_language: str) -> bytes:

@@ -11,10 +11,11 @@ from typing import TYPE_CHECKING, Any
 
 from generator.core.language import N_, _, translate_message
 from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.erased_marks import has_erased_mark, split_at_erased_marks
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.mapped_item import mapped_schema
-from generator.core.values.table import ERASED, Table
+from generator.core.values.table import Table
 from generator.read.formats.cells.amounts import long_decimal, number_form
 from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator.read.formats.cells.quoting import is_long_number, quoted, quoted_heading
@@ -189,7 +190,7 @@ class TableReader:
             if not problems:
                 problems = list(self._number_findings(field, text, value, place))
             findings.extend(problems or self._damage(field, text, place))
-            is_accepted = value is not None and not problems and ERASED not in text
+            is_accepted = value is not None and not problems and not has_erased_mark(text)
             if self.allows_partial_matches and is_accepted and _breaks_pattern(field, text):
                 findings.append(as_note(self._finding("pattern", field, text, place)))
             yield None if problems else value
@@ -210,10 +211,10 @@ class TableReader:
         is_unchecked = value is not None and "pattern" not in violated
         if is_unchecked and not self.allows_partial_matches and _breaks_pattern(field, text):
             violated += ("pattern",)
-        if not violated or ERASED not in text or field.type != "string":
+        if not violated or not has_erased_mark(text) or field.type != "string":
             return value, violated
         # Check the maximum length as if the erased text had two characters, the shortest that can be erased.
-        _value, shortened = self._validator.read_cell(field.name, text.replace(ERASED, "xx"))
+        _value, shortened = self._validator.read_cell(field.name, "xx".join(split_at_erased_marks(text)))
         waived = {"minLength", *({"maxLength"} - set(shortened))}
         # A primary key must still match its pattern, because pages and other records refer to the row by it.
         waived |= set() if field.name in self.schema.primary_key else {"pattern"}

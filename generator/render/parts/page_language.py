@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from generator.core.config.settings import Settings
 from generator.core.language.languages import ENGLISH
-from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.language.translate import current_language
 from generator.core.values.item import TableSchema
 from generator.core.values.names import Names, names_in
@@ -38,4 +37,4 @@ def page_names(schema: TableSchema | None = None) -> Names:
 
 def with_page_punctuation(note: str) -> str:
     """Return a record's note with the punctuation of the page's language."""
-    return with_narrow_marks(note) if is_english_page() else note
+    return page_names().note(note)

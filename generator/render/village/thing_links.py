@@ -10,6 +10,7 @@ from operator import itemgetter
 from markupsafe import escape
 
 from generator.core.language import _, pgettext, translate_term
+from generator.core.language.languages import ENGLISH
 from generator.core.values.resource import Resource, publishable
 from generator.core.values.table import Table
 from generator.render.answers.remarks.in_force import standing_of
@@ -20,6 +21,7 @@ from generator.render.parts.html_tables import format_cell
 from generator.render.parts.links import ListLink
 from generator.render.parts.number_text import has_bare_columns, in_unit, ledger_figure, plain_amount
 from generator.render.renderer import relative_link_function
+from generator.subjects.finance.citations import Ref
 
 _AMOUNT_ROLES = ("income", "expense", "amount", "closing")
 
@@ -54,23 +56,25 @@ def linked_cells(
         html = [str(escape(format_cell(field, value))) for value in table.written_words(column)]
         for index, things in rows.items():
             for thing in things.values():
-                html[index] = _linked(html[index], thing, link(village_data.thing_url(thing.id)))
+                target = link(village_data.thing_url(thing.id))
+                html[index] = _linked(html[index], thing, target, village_data.config.settings.language)
         cells[column] = html
     return cells
 
 
-def _linked(text: str, thing: Thing, target: str) -> str:
+def _linked(text: str, thing: Thing, target: str, language: str) -> str:
     """Return ``text``, which is escaped, with a link to ``thing`` in or behind it."""
     if text.startswith("<a") and text.endswith("</a>"):
         return text  # no link stands within another
     key = str(escape(thing.key))
-    for space in (" ", ""):
-        name = f"{thing.rule.cited}{space}{key}"
+    ref = Ref(thing.rule.cited, key)
+    english = ref.written_in(ENGLISH)
+    for name in (str(ref), f"{ref.word}{key}", english, english[:1].upper() + english[1:]):
         if thing.rule.cited and name in text:
             return text.replace(name, f'<a href="{target}">{name}</a>', 1)
     if text in (key, escape(thing.title)):
         return f'<a href="{target}">{text}</a>'
-    return f'{text} <a href="{target}">{thing.rule.cited} {key}</a>'
+    return f'{text} <a href="{target}">{ref.written_in(language)}</a>'
 
 
 def things_named(village_data: VillageData, resource: Resource) -> tuple[ListLink, ...]:

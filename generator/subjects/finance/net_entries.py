@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.plain_text import plain
-from generator.subjects.finance.citations import VOUCHER, Ref, bracketed_refs, read_refs
+from generator.subjects.finance.citations import VOUCHER, Ref, bracketed_refs, names_voucher, read_refs
 from generator.subjects.finance.rows import LedgerEntry, Reversal
 
 _MONTH = lazy_regex(r"(20\d\d)[-./年](\d\d?)月?\s*")
@@ -54,7 +54,7 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     entry, it stays negative. Unclassified entries count as one category, in which the same word is preferred.
     A reversal without a category prefers an unclassified entry, but fits any.
     """
-    if not any(entry.amount < 0 or VOUCHER in entry.link for entry in entries):
+    if not any(entry.amount < 0 or names_voucher(entry.link) for entry in entries):
         return entries
     found = [replace(entry) for entry in entries]
     vouchers = Vouchers(found)
@@ -93,7 +93,7 @@ def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
 
 
 def _last_alike(undo: LedgerEntry, earlier: Sequence[LedgerEntry]) -> list[LedgerEntry]:
-    if undo.amount >= 0 or VOUCHER in undo.link:
+    if undo.amount >= 0 or names_voucher(undo.link):
         return []
     ours = _refs(undo)
     candidates = []

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.core.values.table import ZERO
-from generator.subjects.finance.citations import VOUCHER
+from generator.subjects.finance.citations import names_voucher
 from generator.subjects.finance.net_entries import likeness
 from generator.subjects.finance.rows import LedgerEntry
 
@@ -57,7 +57,7 @@ def refunds_in(written: Sequence[LedgerEntry], net: Sequence[LedgerEntry]) -> li
 
 def _is_sure(undo: LedgerEntry, original: LedgerEntry, alike: Sequence[LedgerEntry]) -> bool:
     """Return whether ``undo`` cites a voucher, or fits only ``original`` by its date and its category."""
-    if VOUCHER in undo.link:
+    if names_voucher(undo.link):
         return True
     candidates = [one for one in alike if one.day <= undo.day]
     if undo.has_category:

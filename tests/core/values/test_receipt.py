@@ -57,3 +57,13 @@ def test_a_written_receipt_reads_back(named: dict[str, str]):
 
 def test_the_store_spreads_its_files_over_folders():
     assert stored_name(A, "jpg") == f"0a/{A}.jpg"
+
+
+@pytest.mark.parametrize(("language", "separator"), [("", "；"), ("en", "; ")])
+def test_receipts_are_separated_in_the_countys_language_and_read_back(language: str, separator: str):
+    receipts = (Receipt("Invoice; page 1", "a" * 64), Receipt("Receipt", "b" * 64))
+
+    cell = receipts_text(receipts, language)
+
+    assert f"{'a' * 64}{separator}Receipt" in cell
+    assert read_receipts(cell) == receipts

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from generator.core.git.remote.push_outcome import Outcome
-from generator.core.values.table import ERASED
+from generator.core.values.erased_marks import ERASED
 from generator.desk.pages.views.submission_view import submission_slug
 from generator.desk.stores.county_cache import CountyCache
 from generator.desk.submission_service import (

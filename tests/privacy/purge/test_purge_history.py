@@ -527,3 +527,8 @@ def test_modules_lying_in_the_repository_are_never_imported(repository: Repo):
     repository.commit(a=PHONE)
 
     assert clean(repository).is_clean
+
+
+@pytest.mark.parametrize(("value", "mark"), [("Cy Marsh", "(erased)"), ("Rased", REMOVED)])
+def test_an_english_county_has_an_english_mark_unless_that_contains_the_value(value: str, mark: str):
+    assert ValuePatterns.of([value]).for_county("en").removed_from_text(f"to {value}") == f"to {mark}"

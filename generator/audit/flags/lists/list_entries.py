@@ -9,9 +9,10 @@ from decimal import Decimal
 from generator.check.books.village_books import Books
 from generator.check.phrases.household_names import group_of, head_of
 from generator.core.values.batch_name import BatchKind
+from generator.core.values.erased_marks import ENGLISH_ERASED, ERASED
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of, spelt_name
-from generator.core.values.table import ERASED, ZERO
+from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额")
@@ -73,6 +74,6 @@ def _entries(resource: Resource) -> Iterator[ListEntry]:
     usual = "亩" if scheme_of(resource) == "farmland" else ""
     cells = zip(*(table.values.get(column, empty) for column in _COLUMNS), strict=True)
     for at, (group, name, quantity, unit, rate, amount) in enumerate(cells):
-        if name and name != ERASED:
+        if name and name not in (ERASED, ENGLISH_ERASED):
             household = group_of(group or ""), head_of(name)
             yield ListEntry(resource, at, household, quantity or ZERO, unit or usual, rate, amount or ZERO)

@@ -13,7 +13,7 @@ from generator.check.arithmetic.number_rules import Budget
 from generator.compare.changes.rows.file_diff import FileChanges, TableChange
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.core.values.item import DisclosureItem, TableSchema
-from generator.core.values.receipt import ROLE, SEPARATOR
+from generator.core.values.receipt import ROLE, receipt_entries
 
 _LAYOUTS = ("register", "project", "roster")
 # These checks make a row affect other rows or periods, so a table with any of them cannot be updated row by
@@ -81,7 +81,7 @@ def only_reports_progress(item: DisclosureItem | None, changes: FileChanges) -> 
 
 def adds_receipts(schema: TableSchema, cell: CellChange) -> bool:
     """Return whether a change adds receipts to a cell, and keeps all existing receipts and captions."""
-    before, after = (set(text.split(SEPARATOR)) - {""} for text in (cell.before, cell.after))
+    before, after = (set(receipt_entries(text)) - {""} for text in (cell.before, cell.after))
     return cell.column == schema.name_of(ROLE) and before < after
 
 

@@ -104,7 +104,8 @@ def state(village: str) -> Response:
             (one for one in books.ledger.net_entries if _name(one) == request.form.get("entry")), None
         )
         choices = link_choices(books, entry) if entry else ()
-        cells = {one.role: one.cell for one in choices if one.name in chosen}
+        language = books.config.settings.language
+        cells = {one.role: one.cell(language) for one in choices if one.name in chosen}
         if entry is None or len(cells) != len(chosen):
             raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}
@@ -114,7 +115,7 @@ def state(village: str) -> Response:
             before | cells,
             by=role,
             day=books.as_of,
-            language=books.config.settings.language,
+            language=language,
         )
         if content is None:
             raise BadFormError(

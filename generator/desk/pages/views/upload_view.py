@@ -30,6 +30,7 @@ from generator.read.formats.cells.grid import Grid, parse_cell_name
 from generator.read.formats.cells.row_words import Role, answer_word
 from generator.read.grids.cell_findings import TO_CORRECT, CellFinding
 from generator.read.grids.row_data.row_records import Record
+from generator.subjects.finance.citations import without_citation
 
 PAGE_FINDINGS = 40
 OPEN_CATEGORIES = ("sheet-category-unsure", UNCONFIRMED_INCOME)
@@ -303,5 +304,5 @@ def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, 
         if is_here and (key := (record.row + 1, *guess)) in guesses:
             summary = record.cells[lead]
             for offer in (offer for offer in table.links if offer.is_accepted and offer.is_of(record)):
-                summary = summary.replace(f"（{offer.choice.name}）", "")
+                summary = without_citation(summary, offer.choice.ref)
             yield record, summary, guesses[key]

@@ -12,10 +12,14 @@ from generator.core.values.item import DisclosureItem
 from generator.core.values.names import names_in
 from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT
 from generator.read.formats.cells.row_words import ANSWERS
+from generator.subjects.finance.citations import ENGLISH_WORDS
 
 _OWN_TOPICS = ("行", "标题", "表头", "写法", "隐藏的列", "关联", "决议", "救助名单")
 _OWN_ANSWERS = (*ANSWERS, "照收", "无", "公示")
 _JOINER = ":"
+# The answers on these topics are references such as 合同 2024-03, and a wording may end with one.
+_LINK_TOPICS = ("关联", "决议")
+_LINK_WORDS = {**ENGLISH_WORDS, "决议": "resolution"}
 
 
 class AnswerNames:
@@ -31,6 +35,7 @@ class AnswerNames:
         for field in fields:
             answers |= {word: names.stored_cell(field, word) for word in field.constraints.get("enum", ())}
         self._answers = _distinct(answers)
+        self._link_words = _LINK_WORDS if names.is_english else {}
 
     def written(self, topic: str, answer: str) -> tuple[str, str]:
         """Return a topic and its answer as the file has them."""
@@ -41,6 +46,21 @@ class AnswerNames:
         """Return the topic and the answer from which ``written`` made these."""
         own = _JOINER.join(_word_named(word, self._topics) for word in topic.split(_JOINER))
         return own, answer if own == topic else _word_named(answer, self._answers)
+
+    def written_reference(self, topic: str, text: str) -> str:
+        """Return a wording or an answer on ``topic`` with its reference as the file has it."""
+        return _with_reference_word(text, self._link_words) if topic in _LINK_TOPICS else text
+
+    def meant_reference(self, topic: str, text: str) -> str:
+        """Return the text from which ``written_reference`` made ``text``."""
+        own_words = {name: word for word, name in self._link_words.items()}
+        return _with_reference_word(text, own_words) if topic in _LINK_TOPICS else text
+
+
+def _with_reference_word(text: str, words: Mapping[str, str]) -> str:
+    summary, bar, reference = text.rpartition("|")
+    word, space, key = reference.partition(" ")
+    return f"{summary}{bar}{words.get(word, word)}{space}{key}"
 
 
 def _distinct(names: Mapping[str, str]) -> dict[str, str]:

@@ -118,7 +118,8 @@ class SavedAnswers:
         for written, answers in section.entries():
             for wording in answers.names():
                 topic, answer = names.meant(written, answers.text(wording, ""))
-                topics.setdefault(topic, {})[wording] = answer
+                own_wording = names.meant_reference(topic, wording)
+                topics.setdefault(topic, {})[own_wording] = names.meant_reference(topic, answer)
         return topics
 
 
@@ -145,7 +146,8 @@ def _to_yaml(answers: Mapping[tuple[str, str, str], str], config: CountyConfig) 
     last = ("", "")
     for (item, topic, wording), answer in sorted(answers.items()):
         named_topic, named_answer = names[item].written(topic, answer)
-        quoted = [json.dumps(text, ensure_ascii=False) for text in (named_topic, wording, named_answer)]
+        texts = (names[item].written_reference(topic, text) for text in (wording, named_answer))
+        quoted = [json.dumps(text, ensure_ascii=False) for text in (named_topic, *texts)]
         lines += [f"{item}:"] if item != last[0] else []
         lines += [f"  {quoted[0]}:"] if (item, topic) != last else []
         lines.append(f"    {quoted[1]}: {quoted[2]}")

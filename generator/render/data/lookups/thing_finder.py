@@ -19,7 +19,7 @@ from generator.core.values.resource import Resource, without_lists
 from generator.core.values.spoken_references import is_sayable, row_references
 from generator.core.values.table import Table
 from generator.render.parts.number_text import in_unit, plain_amount
-from generator.subjects.finance.citations import citation_pattern, read_refs
+from generator.subjects.finance.citations import citation_pattern, read_refs, written_citations
 from generator.subjects.finance.rows import Row
 
 # The permanent identity of a thing: its item, and its key within that item.
@@ -221,16 +221,15 @@ class Things:
 
     def label_and_thing(self, text: str) -> tuple[str, Thing | None]:
         """Return ``text`` without its bracketed citations of things, and the first thing cited."""
-        pattern = citation_pattern(tuple(self._item_by_word)) if self._item_by_word else None
         label = text
         things = []
-        if pattern:
-            for match in pattern.finditer(text):
-                key = (self._item_by_word[match[1]], match[2])
+        if self._item_by_word:
+            for citation in written_citations(text, tuple(self._item_by_word)):
+                key = (self._item_by_word[citation.word], citation.key)
                 thing = self.by_id.get(key)
-                # 「（合同 已到期）」 cites nothing.
-                if thing is not None or is_sayable(match[2]):
-                    label = label.replace(match[0], "").strip()
+                # 「（合同 已到期）」 cites nothing, and "(project 2026)" may be prose.
+                if thing is not None or (is_sayable(citation.key) and citation.word in citation.text):
+                    label = label.replace(citation.text, "").strip()
                     # Without a year, a key that several things have had proves none of them.
                     things.append(thing if len(self._by_key.get(key, ())) == 1 else None)
         return label, things[0] if things else None
@@ -261,16 +260,17 @@ class Things:
                 items = (name for word, name in self._item_by_word.items() if ref.word in ("", word))
                 if len(keys := [(name, ref.key) for name in items if (name, ref.key) in self._by_key]) == 1:
                     yield column, index, keys[0]
-        pattern = citation_pattern(tuple(self._item_by_word))
+        words = tuple(self._item_by_word)
+        pattern = citation_pattern(words)
         for field in table.schema.fields:
             texts = table.texts.get(field.name, ())
             if field.type != "string" or "enum" in field.constraints or not pattern.search("\n".join(texts)):
                 continue
             for index, text in enumerate(texts):
-                for match in pattern.finditer(text):
+                for citation in written_citations(text, words):
                     # The column overrules what the words cite of the same kind.
-                    if all(ref.word != match[1] for ref in links.get(index, ())):
-                        yield field.name, index, (self._item_by_word[match[1]], match[2])
+                    if all(ref.word != citation.word for ref in links.get(index, ())):
+                        yield field.name, index, (self._item_by_word[citation.word], citation.key)
 
     def _is_key(self, item: str, column: str) -> bool:
         rules = (r.item.things for r, _table in self._public_tables if r.item.name == item)

@@ -23,7 +23,7 @@ from generator.desk.web.form_input import text_field
 from generator.importer.links.link_choices import link_word
 from generator.subjects.finance.citations import Ref
 
-_NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）)")
+_NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）| \([^()]+\))")
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +59,7 @@ def thing_choice(
     if column is None or not others:
         return None
     tables = TablesSoFar(context.office, snapshot.config)
+    language = snapshot.config.settings.language
     words = "\n".join(fields.values())
     groups = []
     chosen = ""
@@ -70,12 +71,17 @@ def thing_choice(
             if rule is None or not rule.cited or not is_sayable(row[rule.key]):
                 continue
             name = row.get(other.schema.name_of("lead") or "", "")
-            citation = f"（{rule.cited} {row[rule.key]}）"
+            ref = Ref(rule.cited, row[rule.key])
+            citation = ref.citation_in(language)
             reference = join_texts(" ", (link_word(rule.cited), row[rule.key]))
-            choices.append(Choice(name + citation, _("{name} ({unit})").format(name=name, unit=reference)))
-            if not chosen and citation in fields.get(column, ""):
-                chosen = name + citation
-            elif name and name in words and citation[1:-1] not in words:
+            label = _("{name} ({unit})").format(name=name, unit=reference)
+            choices.append(Choice(name + citation, label))
+            written = [text for text in (citation, ref.citation_in("")) if text in fields.get(column, "")]
+            if not chosen and written:
+                # The choice keeps the record's own spelling, so that choosing another thing replaces it.
+                chosen = name + written[0]
+                choices[-1] = Choice(chosen, label)
+            elif name and name in words and str(ref) not in words and ref.written_in(language) not in words:
                 named.append(name)
         if choices:
             groups.append(ChoiceGroup(translate_term(other.title), tuple(choices)))
@@ -92,7 +98,10 @@ def choices_by_role(
     snapshot = context.snapshot()
     package = context.package_of(village)
     books = Books(package, snapshot.config, context.day(snapshot))
-    things = {str(thing.ref): _link_title(thing.ref, thing.name) for thing in things_of(books).all}
+    language = snapshot.config.settings.language
+    things = {
+        thing.ref.written_in(language): _link_title(thing.ref, thing.name) for thing in things_of(books).all
+    }
     # Also those that still wait for approval.
     tables = TablesSoFar(context.office, snapshot.config)
     for other in filter(is_kept_by_row, table_items(snapshot)):
@@ -100,7 +109,8 @@ def choices_by_role(
             continue
         for _draft, row in tables.rows(village, other):
             ref = Ref(rule.cited, row[rule.key])
-            things.setdefault(str(ref), _link_title(ref, row.get(other.schema.name_of("lead") or "", "")))
+            name = row.get(other.schema.name_of("lead") or "", "")
+            things.setdefault(ref.written_in(language), _link_title(ref, name))
     changeable = dict.fromkeys(
         one.item.name for one in package.resources if one.item.schema.name_of("changes")
     )
