@@ -108,12 +108,21 @@ def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about(
 
 
 @pytest.mark.parametrize(
-    "row", ["||结余|150", "3|一组|管理费|150", "||机动|150", "3|一组|王某顺（玉米）|150"]
+    ("row", "code"),
+    [
+        ("||结余|150", "sheet-row-doubt"),
+        ("||机动|150", "sheet-row-doubt"),
+        ("3|一组|管理费|150", "sheet-not-household"),
+        ("3|一组|王某顺（玉米）|150", "sheet-not-household"),
+    ],
 )
-def test_a_row_that_is_no_further_household_is_asked_about(row: str):
+def test_a_row_that_is_no_further_household_is_asked_about_once(row: str, code: str):
     rows = ("序号|组|户主|金额", "1|一组|田大明|550", "2|一组|王长顺|660", row.replace("某", "长"))
 
-    assert lines(sheet(LIST, *rows), "sheet-not-household") == [5]
+    report = sheet(LIST, *rows)
+
+    assert lines(report, code) == [5]
+    assert len(errors(report)) == 1
 
 
 @pytest.mark.parametrize("row", ["3|一组|张有余|150", "3|一组|阿木布|150", "|一组|李小兰|150"])
