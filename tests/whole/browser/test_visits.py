@@ -126,6 +126,14 @@ def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str)
     assert phone.cookies() == []
 
 
+def wait_until_nothing_is_sent(page: Page, sent: list[tuple[str, int]]) -> None:
+    """Wait for half a quiet second. Playwright's "networkidle" never comes once sw.js is checked again."""
+    count = None
+    while count != len(sent):
+        count = len(sent)
+        page.wait_for_timeout(500)
+
+
 @pytest.mark.soak
 @pytest.mark.parametrize("url", KINDS)
 def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, sample: Path, url: str):
@@ -143,7 +151,7 @@ def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, 
 
         sent.clear()
         page.goto(address + "qingshi/finance/2026-08/")
-        page.wait_for_load_state("networkidle")
+        wait_until_nothing_is_sent(page, sent)
         second = sum(size for _path, size in sent)
         print(f"/{url}: {first} bytes, then {second}")
         assert 0 < second <= SECOND_PAGE, sent
