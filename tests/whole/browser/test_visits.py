@@ -152,6 +152,7 @@ def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, 
         sent.clear()
         page.goto(address + "qingshi/finance/2026-08/")
         wait_until_nothing_is_sent(page, sent)
-        second = sum(size for _path, size in sent)
+        # The browser checks sw.js at a time of its own choosing, and not for this page.
+        second = sum(size for path, size in sent if path != "/sw.js")
         print(f"/{url}: {first} bytes, then {second}")
         assert 0 < second <= SECOND_PAGE, sent
