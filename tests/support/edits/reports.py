@@ -154,8 +154,8 @@ def corrections_page(county: EditedCounty) -> Report:
 
 
 def listed_corrections(county: EditedCounty) -> int:
-    """Return the number of entries on the corrections page."""
-    return _article(county, "corrections").count('<div class="fix"')
+    """Return the number of cards on the corrections page. A change that only follows is inside a card."""
+    return _article(county, "corrections").count('<div class="mistake ')
 
 
 def searched_corrections(county: EditedCounty) -> int:
