@@ -64,6 +64,7 @@ class WorklistGroups:
         self._worklist = worklist
         self._language = edition.language
         self._prefix = edition.prefix
+        self._moved_pages = edition.moved_pages
         self._to = TranslatedAddresses() if edition.prefix else Addresses()
         renderer = Renderer(config.root / "site_config" / "theme", context.cache)
         with use_language(self._language):
@@ -162,7 +163,14 @@ class WorklistGroups:
         return "".join(self._keys[id(question)] for question in questions)
 
     def _group(self, name: str, inputs: object, make: Callable[[], Iterable[LazyFile]]) -> PageGroup:
-        return PageGroup(self._prefix + name, digest_of(self._setup, repr(inputs)), make)
+        key = digest_of(self._setup, repr(inputs))
+        return PageGroup(self._prefix + name, key, partial(self._with_moved_pages, make))
+
+    def _with_moved_pages(self, make: Callable[[], Iterable[LazyFile]]) -> Iterator[LazyFile]:
+        for path, content in make():
+            yield path, content
+            if path.endswith(".html"):
+                yield from ((file.path, partial(bytes, file.content)) for file in self._moved_pages([path]))
 
     def _lazy(self, url: str, make: Callable[[], Page], section: str = "") -> LazyFile:
         return self._prefix + url, partial(self._rendered, make, section)

@@ -118,3 +118,20 @@ def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_l
     build(root)
     assert [path for path in tree(root / "site-audit") if path.startswith("en/")] == []
     assert "hreflang" not in front(root)
+
+
+def test_an_english_only_county_has_english_at_the_top_and_its_former_addresses_lead_there(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    settings = root / "site_config/county.yaml"
+    settings.write_text(f"{settings.read_text('utf-8')}\nlanguage: en\nlanguages: [en]\n", "utf-8")
+    build(root)
+    audit = root / "site-audit"
+    names = [name for name in tree(audit) if name.endswith(".html") and not name.startswith("en/")]
+
+    assert "Village audit (internal)" in front(root)
+    assert {"index.html", "corrections/index.html", "flags/village-qingshi.html"} <= set(names)
+    for name in names:
+        former = audit / "en" / name
+        target, script = re.findall(r'(?:canonical" href|src)="([^"]+)"', former.read_text("utf-8"))
+        assert (former.parent / target).resolve() == (audit / name).resolve()
+        assert (former.parent / script).is_file()

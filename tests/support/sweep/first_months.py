@@ -150,3 +150,4 @@ def _read_english_only_site(recorder: Recorder) -> None:
     recorder.commit("Publish in English only")
     recorder.run("cunwu build", note="English only")
     recorder.read_folder("English site", recorder.county / "site")
+    recorder.read_folder("English audit site", recorder.county / "site-audit")

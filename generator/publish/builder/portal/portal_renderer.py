@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -103,11 +104,14 @@ class PortalRenderer:
         site = edition.localised(site)
         if edition.prefix:
             page_groups = [prefixed_group(page_group, edition.prefix) for page_group in page_groups]
+        page_groups = [_with_moved_pages(page_group, edition) for page_group in page_groups]
         return [self._group(page_group, site, edition.language) for page_group in page_groups]
 
     def _audit_assets(self, editions: Sequence[AuditEdition]) -> tuple[File, ...]:
         config = self._page_renderer.config
         assets = (*self._assets, *linked_files(config.theme, [config.extra["audit_style"]]))
+        if editions[0].has_moved_pages:
+            assets += (MOVED_SCRIPT,)
         languages = [edition.language for edition in editions if edition.language]
         if not languages:
             return assets
@@ -172,6 +176,17 @@ class PortalRenderer:
 
         context = self._context
         return write_downloads(self._config, context.site, context.work, context.as_of)
+
+
+def _with_moved_pages(page_group: CachedPageGroup, edition: AuditEdition) -> CachedPageGroup:
+    """Return a group of the audit site with the files that lead to its pages from below en/."""
+
+    def make() -> list[LazyPage | File]:
+        entries = list(page_group.make())
+        urls = (entry[0] for entry in entries if not isinstance(entry, File))
+        return [*entries, *edition.moved_pages(urls)]
+
+    return replace(page_group, make=make)
 
 
 def _content(file: File) -> bytes:
