@@ -18,6 +18,7 @@ from typing import NamedTuple
 from generator.core.language.languages import ENGLISH
 from generator.core.language.narrow_marks import is_without_chinese
 from generator.core.values.erased_marks import has_erased_mark
+from generator.core.values.names import names_in
 from generator.core.values.table import Table
 from generator.read.folders.stored_files import PARTIES_SUFFIX
 from generator.read.formats.cells.amounts import is_nothing, read_amount
@@ -175,12 +176,15 @@ def former_lines(lines: Sequence[PartyLine]) -> list[PartyLine]:
     return [PartyLine(x.key, x.former, x.line) for x in lines] if any(any(x.former) for x in lines) else []
 
 
-def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine]) -> bytes:
-    """Return the CSV file ``ledger`` with columns for the parties appended; ``table`` is its parsed form."""
+def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine], language: str) -> bytes:
+    """Return the CSV file ``ledger`` with the parties under headings in ``language``.
+
+    ``table`` is the parsed form of ``ledger``.
+    """
     named = fit_lines(lines, entry_keys(table))[0]
     head, *rows = filter(None, csv.reader(io.StringIO(ledger.decode("utf-8-sig"), newline="")))
     body = ((*row, *named.get(at, Parties())) for at, row in enumerate(rows))
-    return format_csv([(*head, *HEADER[4:]), *body]).encode()
+    return format_csv([(*head, *names_in(language).columns(HEADER[4:])), *body]).encode()
 
 
 def entry_keys(table: Table) -> list[EntryKey]:

@@ -341,7 +341,7 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
         if named := parties.get(display_path):
             table = read_csv(sheet, display_path, TableReader(location.item.schema))[0]
             lines = read_party_lines(named.ours, location.period.start.year) or ()
-            sheet = with_party_columns(sheet, table, lines)
+            sheet = with_party_columns(sheet, table, lines, snapshot.config.settings.language)
         title = in_county_language(context.root, location.title)
         files.append((f"{title}.csv", sheet))
         sheets[f"{title}.csv", title] = hints
