@@ -95,7 +95,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         files[IGNORE_FILE] = ignore_rules(engine.language, commits_lists=True)
     files[LOCK] = engine.lock(files).content()
     catalogue = shipped_catalogue(() if answers is None else FIRST_ITEMS)
-    files |= editor_files(catalogue.latest())
+    files |= editor_files(catalogue.latest(), language=engine.language)
     values = {"engine": engine.version, "private": private}
     if answers is None:
         files |= sample_files()

@@ -12,6 +12,7 @@ from typing import Any
 
 from generator.admin.county.template_files import template_text
 from generator.core.language import _
+from generator.core.language.languages import SOURCE
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.read.documents.document_keys import main_list
 from generator.read.formats.cells.compounds import keys_of
@@ -27,12 +28,15 @@ _DAY = r"^(?![0-9]{4})|^[0-9]{4}[^0-9]*(0?[1-9]|1[0-2])[^0-9]+(0?[1-9]|[12][0-9]
 
 
 def editor_files(
-    items: Iterable[DisclosureItem], content: str = "content", settings: bytes = b"{}"
+    items: Iterable[DisclosureItem], content: str = "content", settings: bytes = b"{}", language: str = SOURCE
 ) -> dict[str, bytes]:
-    """Return the editor's files for ``items``, by path. The county's own choices in ``settings`` are kept."""
+    """Return the editor's files for ``items``, by path. The county's own choices in ``settings`` are kept.
+
+    ``language`` is the language of the help for the county's settings.
+    """
     schemas = {}
     patterns = {}
-    for name, schema in json.loads(template_text("settings_schemas.json")).items():
+    for name, schema in json.loads(template_text("settings_schemas.json", language)).items():
         path = f"{FOLDER}/settings/{name}.json"
         schemas[path] = schema
         patterns[path] = [schema.pop("file").replace("@content@", content)]

@@ -202,7 +202,7 @@ def editor_steps(config: CountyConfig) -> Iterator[UpgradeStep]:
     root = config.root
     content = config.display_path(config.settings.content)
     items = config.described_items(_folder_names(config.settings.content))
-    files = editor_files(items, content, _read_if_present(root / SETTINGS) or b"{}")
+    files = editor_files(items, content, _read_if_present(root / SETTINGS) or b"{}", config.settings.language)
     present = (path.relative_to(root).as_posix() for path in (root / FOLDER).rglob("*.json"))
     for path in sorted({*present, *files}):
         before = _read_if_present(root / path)

@@ -98,3 +98,10 @@ def test_own_settings_of_the_editor_stay():
     assert (merged["editor.tabSize"], merged["yaml.schemas"]["own.json"]) == (2, "a.yaml")
     assert merged["yaml.schemas"][f"{FOLDER}/election.json"][0] == "records/**/election/*.yaml"
     assert editor_files(sample_config().catalogue.latest(), "content", commented)[SETTINGS] == commented
+
+
+def test_the_help_for_an_english_countys_settings_is_english():
+    files = editor_files((), language="en")
+
+    assert b"The county's name" in files[f"{FOLDER}/settings/county.json"]
+    assert [path for path, content in files.items() if not content.isascii()] == []

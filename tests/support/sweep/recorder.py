@@ -16,7 +16,7 @@ from tests.support.sweep.readable_text import UNREAD_SUFFIXES, chinese_words, re
 
 # The built-in schemas identify columns by their Chinese names. The editor's schemas are made from them.
 _SCHEMA_FILES = ("schemas/*.yaml", ".vscode/cunwu/*")
-_ENGLISH_SCHEMAS = "schemas/en/"
+_ENGLISH_SCHEMAS = ("schemas/en/", ".vscode/cunwu/settings/")
 # Program code serves both languages.
 _PROGRAM_FILES = ("ci/*.whl", "ci/*.sh", "*.js", "*.css")
 # What git and the publishing script need in order to run without the settings of this machine.
