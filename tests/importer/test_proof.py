@@ -514,3 +514,20 @@ def test_stated_totals_prove_a_table_without_balances(heading: str, rows: str, i
 
     assert [sums.result for sums in table.verdict.tallies] == [90, 30]
     assert table.is_proved == is_proved
+
+
+def test_a_figure_is_compared_with_the_balance_carried_from_the_previous_period():
+    report = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING))])
+
+    assert errors(report) == []
+    assert report.placed[0].verdict.witnesses == (Witness.GIVEN,)
+
+
+def test_a_closing_balance_for_a_ledger_without_an_opening_asks_for_the_opening():
+    rows = ("日期|摘要|收入|支出", "2016-03-09|捐款|2000|", "2016-03-21|买书||1890")
+
+    report = sheet(
+        LEDGER.replace("2026年10月", "2016年3月"), *rows, figures=[GivenFigure(Decimal("23334.60"))]
+    )
+
+    assert errors(report) == [":sheet-opening-unknown"]

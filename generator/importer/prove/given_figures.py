@@ -17,6 +17,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import DraftRegisterLine
 from generator.importer.staging.verdict import GivenFigure, TableSums, Witness, money
+from generator.read.folders.find_files import LEDGER
 from generator.read.grids.cell_findings import CellFinding
 
 
@@ -40,6 +41,9 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
         elif _is_total_of(figure, matching):
             for table, index in matching:
                 _compare(table, index, replace(figure, amount=table.verdict.tallies[index].result))
+        elif not figure.names and len(tables) == 1 and _lacks_opening(tables[0], figure):
+            balance = tables[0].draft.item.schema.ledger_columns.balance
+            _hold(tables[0], "sheet-opening-unknown", column=balance)
         elif not any(table.state == ImportState.HELD for table in tables):
             choices = _("; ").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
             for table in tables:
@@ -58,6 +62,17 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable, root: Path) -> 
     with county_language(root):
         text = _("Outstanding items: {reason}").format(reason=_("; ").join(reasons))
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)
+
+
+def _lacks_opening(table: ImportedTable, figure: GivenFigure) -> bool:
+    """Return whether ``figure`` can only be the closing balance of a ledger whose opening is unknown.
+
+    The tallies of such a ledger are its income and its expenses, and the figure is neither of them.
+    """
+    tallies = table.verdict.tallies
+    if table.draft.item.name != LEDGER or not tallies:
+        return False
+    return all(sums.opening is None and sums.result != figure.amount for sums in tallies)
 
 
 def _is_total_of(figure: GivenFigure, tallies: Sequence[tuple[ImportedTable, int]]) -> bool:
