@@ -145,3 +145,17 @@ def test_a_column_for_both_sides_keeps_payers_and_payees(root: Path, heading: st
     put(root, (_RENT[0], "丁养殖户,,,"), (_DITCH[0], "甲施工队,,,"), named=f"{heading},经办人,报销人,审批人")
 
     assert [line.split(",")[4] for line in stored(root)] == ["丁养殖户", "甲施工队"]
+
+
+def test_a_payee_of_income_that_is_not_stored_is_reported(root: Path) -> None:
+    codes = put(root, (_RENT[0], "Rural Bank,,,"), (_DITCH[0], "Acme,,,"), named="Payee,经办人,报销人,审批人")
+
+    assert codes == {"sheet-parties-kept", "sheet-parties-own"}
+    assert [line.split(",")[4] for line in stored(root)] == ["", "Acme"]
+
+
+def test_the_heading_that_the_note_advises_keeps_the_payer(root: Path) -> None:
+    codes = put(root, (_RENT[0], "Rural Bank,,,"), named="Counterparty,经办人,报销人,审批人")
+
+    assert codes == {"sheet-parties-kept"}
+    assert [line.split(",")[4] for line in stored(root)] == ["Rural Bank"]

@@ -210,7 +210,8 @@ def draft_table(
     for record_step in RECORD_STEPS:
         table_rows.findings += record_step(reading)
     if parties:
-        table_rows.records = list(with_parties(reading, parties))
+        table_rows.records, notes = with_parties(reading, parties, reporter)
+        table_rows.findings += notes
     # The title of a list of people only names its scheme.
     if not item.is_private:
         row_titles = titles_of(sheet.file, (grid.name, *titles, *first.titles))

@@ -475,6 +475,16 @@ CELL_MEANINGS: dict[str, Wording] = {
         "warning",
         example="账.xlsx | count=12",
     ),
+    "sheet-parties-own": Wording(
+        N_(
+            "In {count} of the rows (this is the first), the payee of income or the payer of an expense was not stored, because that is normally the village itself. If it is the other party, head the column “Counterparty” and import again"
+        ),
+        N_(
+            "If the column names the other party of both income and expenses, head it “Counterparty”; otherwise no action is needed"
+        ),
+        "warning",
+        example="账.xlsx 第 4 行 | count=1",
+    ),
     "sheet-parties-unkept": Wording(
         N_(
             "The sheet's payees, handlers and approvers were not kept: they must not be public, and this machine has no private folder"

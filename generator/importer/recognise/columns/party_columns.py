@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
 
 from generator.core.language import _
@@ -10,6 +9,7 @@ from generator.importer.recognise.item_reading import ItemReading
 from generator.read.formats.cells.grid import Grid, column_name
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.party_headings import PAYEE, PAYER, PLACES, party_headed
+from generator.read.grids.cell_findings import CellFinding, FindingFactory
 from generator.read.grids.columns.column_plan import ColumnPlan
 from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.layouts.ditto_marks import DITTO_MARKS
@@ -40,8 +40,13 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
     return {column: party for (_rank, party), column in found}
 
 
-def with_parties(reading: ItemReading, columns: dict[int, int]) -> Iterator[Record]:
-    """Yield each record with its parties; merged cells and ditto marks repeat the name above."""
+def with_parties(
+    reading: ItemReading, columns: dict[int, int], reporter: FindingFactory
+) -> tuple[list[Record], list[CellFinding]]:
+    """Return the records with their parties; merged cells and ditto marks repeat the name above.
+
+    A note reports the rows that have no other party because their only name is taken for the village's own.
+    """
     grid = reading.grid
     names: dict[int, list[str]] = {}
     for column in columns:
@@ -54,14 +59,25 @@ def with_parties(reading: ItemReading, columns: dict[int, int]) -> Iterator[Reco
             if text and not is_repeated:
                 above = "" if party_headed(text) else party_name(text)
             names[column].append(above if text or is_repeated else "")
+    records = []
+    rows_left_out = []
     for record in reading.records:
         block = reading.plan.blocks[record.block]
         parties = dict[int, list[str]]()
+        has_own_name = False
         # The other party of an income is who paid it: its 收款人 is the village's own cashier.
         is_income = bool(record.cells.get(reading.item.schema.name_of("income") or ""))
         for column, party in columns.items():
             if block.first <= column <= block.last and 0 <= record.row < len(grid.rows):
                 is_ours = party == (PAYEE if is_income else PAYER)
+                has_own_name |= is_ours and bool(names[column][record.row])
                 name = "" if is_ours else names[column][record.row]
                 parties.setdefault(PLACES[party], []).append(name)
-        yield replace(record, parties={at: joined_names(at, own) for at, own in parties.items()})
+        joined = {at: joined_names(at, own) for at, own in parties.items()}
+        records.append(replace(record, parties=joined))
+        if has_own_name and not joined[PLACES[PAYEE]]:
+            rows_left_out.append(record.row)
+    if not rows_left_out:
+        return records, []
+    note = reporter.finding("sheet-parties-own", rows_left_out[0], count=len(rows_left_out))
+    return records, [replace(note, is_routine=True)]
