@@ -1,12 +1,18 @@
-"""The portal's tutorial for clerks: six steps through the web app, each with a screenshot."""
+"""The portal's tutorial for clerks: six steps through the web app.
+
+The screenshots show the desk in Chinese, so the English page has only the text.
+"""
 
 from __future__ import annotations
 
 from functools import cache
 from pathlib import Path
 
+from generator.core.config.settings import Settings
 from generator.core.language import N_, _, translate_message
+from generator.core.language.languages import ENGLISH
 from generator.core.values.site import File, Page
+from generator.render.parts.page_language import is_english_page
 from generator.render.renderer import Renderer
 
 # No item can have this address: names of items have no hyphen.
@@ -114,7 +120,9 @@ def how_page(renderer: Renderer, section: str) -> Page:
         }
         for step, text, name, alt_text in _STEPS
     ]
-    content = renderer.content("how.html.j2", HOW, title=title, steps=steps)
+    content = renderer.content(
+        "how.html.j2", HOW, title=title, steps=steps, has_pictures=not is_english_page()
+    )
     return Page(
         HOW,
         title,
@@ -122,6 +130,11 @@ def how_page(renderer: Renderer, section: str) -> Page:
         content,
         section=section,
     )
+
+
+def site_pictures(settings: Settings) -> tuple[File, ...]:
+    """Return the pictures that a county's site needs: none if its only edition is English."""
+    return () if settings.languages == (ENGLISH,) else how_pictures()
 
 
 def how_pictures() -> tuple[File, ...]:

@@ -43,7 +43,7 @@ from generator.render.parts.pagination import VILLAGE_KINDS, is_paged, villages_
 from generator.render.parts.place_names import county_title, place_name
 from generator.render.parts.qr_code import qr_svg
 from generator.render.portal.county_site_changes import county_site_changes
-from generator.render.portal.desk_tutorial_page import how_page, how_pictures
+from generator.render.portal.desk_tutorial_page import how_page, site_pictures
 from generator.render.portal.dictionary_pages import (
     DICTIONARY,
     KIND_TITLES,
@@ -299,7 +299,7 @@ def _downloads(config: CountyConfig, downloads: Downloads, renderer: Renderer) -
 
 def _static_files(config: CountyConfig, used: Sequence[str]) -> tuple[File, ...]:
     words = words_file(config.everyday_words, is_english_only=is_english_only(config.settings))
-    return (*dictionary_files(config, used), *how_pictures(), words)
+    return (*dictionary_files(config, used), *site_pictures(config.settings), words)
 
 
 def _feed_groups(

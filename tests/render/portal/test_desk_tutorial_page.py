@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import io
+from dataclasses import replace
 
 import pytest
 from PIL import Image
 
+from generator.core.config.translations import load_language
+from generator.core.language import use_language
 from generator.core.values.site import Site
-from generator.render.portal.desk_tutorial_page import HOW, how_page, how_pictures
+from generator.render.portal.desk_tutorial_page import HOW, how_page, how_pictures, site_pictures
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from tests.support.pages.drawing import page_at
@@ -80,3 +83,17 @@ def test_the_page_says_where_keys_lie_and_that_the_line_to_a_telephone_is_open(p
     assert "AppData\\Local\\cunwu" in text
     assert "线路没有加密" in text
     assert "编制和审核不能是同一个身份" in " ".join(page.texts("p"))
+
+
+def test_the_english_page_neither_shows_nor_mentions_the_chinese_pictures(renderer: Renderer):
+    with use_language(load_language(ROOT, "en")):
+        content = how_page(renderer, "").content
+
+    assert "6. Someone else reviews it" in content
+    assert "<img" not in content
+    assert "picture" not in content
+
+
+@pytest.mark.parametrize(("languages", "count"), [(("en",), 0), (("en", "zh-Hans"), 6), ((), 6)])
+def test_only_a_site_with_a_page_that_shows_the_pictures_has_them(config, languages, count: int):
+    assert len(site_pictures(replace(config.settings, languages=languages))) == count
