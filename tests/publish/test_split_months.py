@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 
 import pytest
@@ -81,4 +82,7 @@ def test_a_part_keeps_its_address_when_it_is_joined_to_the_month(county: ShownCo
     county.write(f"{FINANCE}/2026-03.csv", HEAD + EARLY + LATE)
     county.publish()
 
-    assert "付电费" in county.served("finance/2026-03--2/index.html")
+    assert re.search(
+        'id="moved-to" href="[^"]*/finance/2026-03/"', county.served("finance/2026-03--2/index.html")
+    )
+    assert "付电费" in county.served("finance/2026-03/index.html")

@@ -12,7 +12,7 @@ from generator.audit.flags.red_flag import RedFlag, title_with_amount
 from generator.check.books.village_books import Books
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.corrections.correction_kinds import Correction
-from generator.compare.row_history.row_lives import lives_by_row
+from generator.compare.corrections.row_lives import lives_by_row
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, id_of_subject, short_digest
 from generator.core.values.resource import Resource, publishable

@@ -105,7 +105,12 @@ class RowOrigins:
 def origins_of(change: RecordChange, changes: Iterable[RecordChange]) -> Iterator[str]:
     """Yield the keys of the other ``changes`` whose rows may have moved into the file of ``change``."""
     for other in changes:
-        if other is not change and (other.key in change.sources or change.subject in other.successors):
+        if other is change:
+            continue
+        is_named = other.key in change.sources or change.subject in other.successors
+        # Only ledgers name their sources. Other tables exchange rows within one period.
+        is_beside = (other.subject.name, other.subject.period) == (change.subject.name, change.subject.period)
+        if is_named or (is_beside and other.is_by_book and change.kept_rows and not change.sources):
             yield other.key
 
 

@@ -24,6 +24,7 @@ from generator.compare.changes.rows.row_updates import (
 )
 from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.changes.rows.text_table import ZERO, CompareProblem
+from generator.compare.corrections.regroupings import Regrouping
 from generator.compare.versions.public_versions import PublicVersion, is_same_record
 from generator.core.language import N_, _
 from generator.core.values.row_references import PageName, PageReferences
@@ -184,12 +185,21 @@ class Correction:
     meanings: tuple[Meaning, ...] = ()
     withheld: frozenset[str] = field(default=frozenset(), repr=False)
     file_digest: str = ""
-    # The paths of the records from which rows came.
+    # The paths of the other records that had, or now have, some of the corrected rows.
     sources: tuple[str, ...] = ()
     # True if rows only moved into or out of the file, which is not a correction.
     is_rearranged: bool = False
     # True if only a schema, a mapping or words.csv changed. The log decides whether the page changed too.
     is_reread: bool = False
+    # The number of the publication or commit among those that changed the village, oldest first.
+    position: int = 0
+    # The file that was corrected, if its rows have since moved to ``path``. ``subject`` describes that file.
+    former_path: str = ""
+
+    @property
+    def edited_path(self) -> str:
+        """Return the path of the file in which the correction was made."""
+        return self.former_path or self.path
 
     @property
     def decision(self) -> Decision | None:
@@ -381,6 +391,8 @@ class CorrectionHistory:
     for_auditors: tuple[Correction, ...] = ()
     # The references of the pages whose rows were renumbered, moved or deleted after publication.
     references: Mapping[PageName, PageReferences] = field(default_factory=dict)
+    # The publications that joined, split or renamed files, oldest first.
+    regroupings: tuple[Regrouping, ...] = ()
 
     @property
     def is_known(self) -> bool:

@@ -22,6 +22,7 @@ from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.published_corrections import read_corrections, with_log
 from generator.compare.corrections.record_corrections import Correction
 from generator.compare.corrections.register_corrections import corrected_lines, with_register
+from generator.compare.corrections.regroupings import present_path
 from generator.compare.corrections.shown_corrections import with_shown
 from generator.compare.corrections.site_changes import listed_changes
 from generator.compare.versions.history_index import read_timeline
@@ -163,6 +164,7 @@ def read_county_corrections(
             _key(resource.unique_path, village): (resource.title, resource.path)
             for resource in package.resources
         }
+        titles = _without_regrouped(titles, found, village, config)
         new += [
             NewRecord(village, title, path, published[key])
             for key, (title, path) in titles.items()
@@ -175,6 +177,22 @@ def read_county_corrections(
     title = config.settings.county_name
     of_site = tuple(listed_changes(site_changes, config.root))
     return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow, of_site)
+
+
+def _without_regrouped(
+    titles: dict[str, tuple[str, str]], history: CorrectionHistory, village: Village, config: CountyConfig
+) -> dict[str, tuple[str, str]]:
+    """Return the ``titles`` and paths of the records as they were first published, before any regrouping."""
+    first_published = dict(titles)
+    # Go back in time, because a file may have been regrouped several times.
+    for regrouping in reversed(history.regroupings):
+        for path in regrouping.origins:
+            first_published.pop(_key(logged_path(config.root, path), village), None)
+        for path in regrouping.successors:
+            title = shown_subject(path, config).title
+            present = present_path(path, regrouping.position, history.regroupings)
+            first_published[_key(logged_path(config.root, path), village)] = title, present
+    return first_published
 
 
 def _unread(package: Package, timeline: Timeline, config: CountyConfig) -> Iterator[str]:

@@ -25,6 +25,7 @@ from generator.compare.corrections.erasures import (
 from generator.compare.corrections.followed_sums import with_followed_sums
 from generator.compare.corrections.former_titles import with_former_titles
 from generator.compare.corrections.masked_corrections import without_masked
+from generator.compare.corrections.moved_corrections import with_present_paths
 from generator.compare.corrections.moved_tables import with_moved_tables
 from generator.compare.corrections.past_before_log import last_edit, last_posting
 from generator.compare.corrections.published_states import PublishedStates
@@ -206,7 +207,7 @@ def read_corrections(
         first_days |= {
             file.resource.path: public[name][0].day for name, file in present.items() if public.get(name)
         }
-    return CorrectionHistory(
+    history = CorrectionHistory(
         entries,
         has_history=bool(timeline.head),
         is_shallow=timeline.is_shallow,
@@ -223,6 +224,7 @@ def read_corrections(
         withheld=withheld,
         followers=tuple(one for one in found if one.only_carries),
         references=row_register.references(),
+        regroupings=tuple(row_register.regroupings),
         rereads=tuple(one for one in masked if one.is_reread),
         moves={
             (after.line, record_of(after.path)): record_of(before.path)
@@ -231,6 +233,7 @@ def read_corrections(
             if after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
         },
     )
+    return with_present_paths(history, {one.path for one in package.resources if not one.is_withheld})
 
 
 def harmless_first_line(

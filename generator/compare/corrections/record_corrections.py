@@ -78,7 +78,8 @@ def corrections_of(
         moments.setdefault(key, [])
     found: list[Correction] = []
     refiled: set[str] = set()
-    for moment, village in sorted(moments, key=lambda key: _order(key[0], moments[key])):
+    in_order = sorted(moments, key=lambda key: _order(key[0], moments[key]))
+    for position, (moment, village) in enumerate(in_order):
         # A file whose rows had moved to another file was not withdrawn, and returns as a new one.
         steps = [
             replace(one, old=None) if one.file.path in refiled else one for one in moments[moment, village]
@@ -86,7 +87,7 @@ def corrections_of(
         refiled.difference_update(step.file.path for step in steps)
         own_states = states if states and states.folder == village else None
         own_register = register if own_states else None
-        made = list(_Moment(moment, steps, own_states, read).corrections(own_register))
+        made = list(_Moment(moment, steps, own_states, read).corrections(own_register, position))
         if isinstance(moment, str) and not any(is_entered(correction.changes) for _step, correction in made):
             # Before the log began, each commit is a correction of its own.
             changes = {correction.path: correction.changes for _step, correction in made}
@@ -129,7 +130,9 @@ class _Moment:
         further = states.further_steps(moment, steps) if states else ()
         self._steps = {step.file.path: step for step in (*steps, *further)}
 
-    def corrections(self, register: ReferenceRegister | None) -> Iterator[tuple[FileStep, Correction]]:
+    def corrections(
+        self, register: ReferenceRegister | None, position: int
+    ) -> Iterator[tuple[FileStep, Correction]]:
         """Yield each step that changed something, with its correction."""
         before = VillageState({path: step.old for path, step in self._steps.items() if step.old})
         after = VillageState({path: step.new for path, step in self._steps.items() if step.new})
@@ -138,7 +141,7 @@ class _Moment:
         result = compare_village(before, after)
         if register is not None and self._steps:
             day = max(step.correction.day for step in self._steps.values())
-            register.follow(result.unmasked, self._moment, day)
+            register.follow(result.unmasked, self._moment, day, position)
         for index, change in enumerate(result.unmasked):
             step = self._steps[change.key]
             correction: Correction | None
@@ -147,7 +150,7 @@ class _Moment:
             else:
                 correction = self._correction(step, change)
             if correction is not None:
-                yield step, self._with_reasons(correction, step, change)
+                yield step, self._with_reasons(replace(correction, position=position), step, change)
 
     def _correction(self, step: FileStep, change: RecordChange) -> Correction | None:
         correction = replace(

@@ -16,6 +16,7 @@ from generator.compare.changes.record_change import RecordChange
 from generator.compare.changes.row_origins import FiledRow, RowOrigins, origins_of
 from generator.compare.changes.rows.text_table import EMPTY, CompareProblem
 from generator.compare.changes.village_state import RecordVersion
+from generator.compare.corrections.regroupings import Regrouping, regrouping_of
 from generator.compare.stored.counted_rows import CountedPublications
 from generator.core.values.row_references import PageName, PageReferences, ReferredRow
 from generator.core.values.spoken_references import comparable_key
@@ -54,18 +55,21 @@ class ReferenceRegister:
         self._logged = logged
         # A page is here only once its rows have moved.
         self._pages: dict[PageName, _Page] = {}
+        self.regroupings: list[Regrouping] = []
 
     @cached_property
     def _counted(self) -> CountedPublications:
         return CountedPublications(self._logged)
 
-    def follow(self, changes: Sequence[RecordChange], moment: int | str, day: date) -> None:
+    def follow(self, changes: Sequence[RecordChange], moment: int | str, day: date, position: int) -> None:
         """Apply the ``changes`` of one log entry or commit. Call this for the oldest one first."""
         of_tables = [change for change in changes if _is_of_public_table(change)]
         for change in of_tables:
             if change.before and isinstance(change.before.tables, CompareProblem):
                 # Across a version that cannot be read, nobody knows which row was which.
                 self._pages.pop(_page_name(change.before), None)
+        if regrouping := regrouping_of(of_tables, position):
+            self.regroupings.append(regrouping)
         moving = [change for change in of_tables if self._moves_rows(change, of_tables)]
         if not moving:
             return

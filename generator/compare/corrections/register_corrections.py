@@ -130,7 +130,7 @@ def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival)
     candidates = [
         index
         for index, entry in enumerate(entries)
-        if entry.path == path
+        if path in (entry.path, entry.edited_path)
         and entry.kind
         in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
         and ((entry.after is not None and entry.after.line == line) or arrival.commit in entry.commits)

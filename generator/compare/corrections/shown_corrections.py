@@ -118,7 +118,9 @@ def with_shown(
             record for record, aspects in line.shown.items() if aspects and not is_held_back(aspects)
         }
     rereads = {(one.path, line_of(one)): one for one in history.rereads}
-    explained = (_with_reread(one, rereads.get((one.path, line_of(one)))) for one in corrections.entries)
+    explained = (
+        _with_reread(one, rereads.get((one.edited_path, line_of(one)))) for one in corrections.entries
+    )
     altering = altering_templates(lines)
     transitions = (replace(transition, altering=altering) for transition in corrections.transitions)
     of_records, site_changes = split_site_changes(explained, transitions, history.rereads)

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import TypeVar
 from urllib.parse import unquote, urlsplit
 
+from generator.compare.corrections.row_lives import RowLife
 from generator.compare.diff.book_titles import title_with_book
-from generator.compare.row_history.row_lives import RowLife
 from generator.core.language import WordedError, _
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County

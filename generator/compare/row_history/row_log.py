@@ -14,6 +14,7 @@ from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.correction_phrases import author_text
 from generator.compare.corrections.moved_tables import with_moved_tables
 from generator.compare.corrections.published_corrections import read_histories
+from generator.compare.corrections.row_lives import RowLife, cells_by_column, follow_records, row_identity
 from generator.compare.diff.book_titles import title_with_book
 from generator.compare.diff.diff_phrases import refusal_text
 from generator.compare.row_history.asked_rows import (
@@ -28,7 +29,6 @@ from generator.compare.row_history.asked_rows import (
 from generator.compare.row_history.committed_changes import committed_changes
 from generator.compare.row_history.record_log import ChangeDict, record_changes
 from generator.compare.row_history.referred_rows import asked_reference, row_referred_to
-from generator.compare.row_history.row_lives import RowLife, cells_by_column, follow_records, row_identity
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import Timeline, VillageHistory
 from generator.core.config.county_config import CountyConfig

@@ -14,7 +14,7 @@ from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.rows.text_table import are_readable
 from generator.compare.corrections.correction_kinds import Correction, RowPlace, row_place
 from generator.compare.corrections.correction_phrases import reason_text
-from generator.compare.row_history.row_lives import RowLife, current_rows, follow_rows
+from generator.compare.corrections.row_lives import RowLife, current_rows, follow_rows
 from generator.core.language import _
 from generator.core.values.resource import Resource, publishable
 from generator.privacy.detectors.detect_personal_data import office_lines
@@ -74,7 +74,9 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
             yield CORRECTIONS, (*record, number, *details, *what, int(not correction.is_waiting))
         if changes:
             # Rows are traced by all their cells, but their versions get only the cells in ``listed``.
-            histories.setdefault(correction.path, []).append((_with_withdrawn_rows(correction), listed))
+            histories.setdefault(correction.edited_path, []).append(
+                (_with_withdrawn_rows(correction), listed)
+            )
     numbers = count(1)
     for path, history in histories.items():
         for row in _version_rows(history[::-1], published.get(path), tables):
@@ -144,7 +146,7 @@ def _version_rows(
 
 def _origin(oldest: Correction) -> str:
     """Return the start of a record's row ids: its name and log entry before its first correction."""
-    path = oldest.before.path if oldest.before else oldest.path
+    path = oldest.before.path if oldest.before else oldest.edited_path
     entry = int(oldest.before.line) if oldest.before else 0
     name = "/".join(PurePosixPath(canonical_path(path)).with_suffix("").parts[-3:])
     return f"{name}#{entry}"

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.row_lives import RowLife, current_rows, follow_regrouped, lives_by_row
 from generator.compare.corrections.row_sentences import sentence_count
 from generator.compare.diff.diff_phrases import column_lines
-from generator.compare.row_history.row_lives import RowLife, lives_by_row
 from generator.core.values.resource import Resource
 from generator.core.values.spoken_references import row_references
 from generator.core.values.table import Table
@@ -20,11 +20,18 @@ def corrected_rows(
     village_data: VillageData, resource: Resource, table: Table, part: str = ""
 ) -> dict[int, RowLife]:
     """Return, by index, the history of each row of ``table`` that changed or was added after publication."""
+    regrouped = village_data.once(_regrouped_lives)
+    if resource.path in regrouped:
+        return current_rows(regrouped[resource.path], table, part)
     corrections = own_corrections(village_data, resource.path)
     # Across a version that cannot be compared, nobody knows which row was which.
     if not corrections or resource.item.is_private or any(one.changes.refusal for one in corrections):
         return {}
     return lives_by_row(reversed(corrections), table, part)
+
+
+def _regrouped_lives(village_data: VillageData) -> dict[str, list[RowLife]]:
+    return follow_regrouped(village_data.corrections.entries, village_data.corrections.regroupings)
 
 
 def row_fragment(village_data: VillageData, resource: Resource, correction: Correction) -> str:

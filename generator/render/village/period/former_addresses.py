@@ -1,14 +1,17 @@
-"""Finds the addresses that records had before their files were renamed or joined within a period."""
+"""Finds the addresses that records had before their files were renamed or joined."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from generator.compare.corrections.correction_kinds import Correction
+from generator.compare.corrections.regroupings import present_path
 from generator.core.values.period import read_stem
 from generator.core.values.resource import BOOK_SLUG, Resource
+from generator.privacy.file_names import path_hits
 from generator.read.folders.stored_files import record_stem
 from generator.render.data.village_data import VillageData
+from generator.render.feeds.correction_reasons import offices_of
 
 
 def former_addresses(village_data: VillageData) -> Iterator[tuple[str, Resource]]:
@@ -24,13 +27,16 @@ def former_addresses(village_data: VillageData) -> Iterator[tuple[str, Resource]
 
 
 def _present_record(village_data: VillageData, correction: Correction, former_stem: str) -> Resource | None:
-    """Return the corrected record, or else the first of its period. Lists of persons are never copied."""
+    """Return the record with the rows, or else the first of its period. Lists of persons are never copied."""
     period, slug = read_stem(former_stem)
-    # A slug in free words may have been renamed because it had a person's name.
-    if slug and not (slug.isdecimal() or slug.startswith(BOOK_SLUG)):
+    # A file may have been renamed because its suffix was personal data.
+    if slug and not slug.startswith(BOOK_SLUG) and path_hits(slug, offices_of(village_data)):
         return None
-    records = village_data.items.get(correction.subject.name, ())
-    files = [one for one in records if one.period == period and not one.item.is_private]
+    records = [one for one in village_data.items.get(correction.subject.name, ()) if not one.item.is_private]
+    path = present_path(correction.path, correction.position, village_data.corrections.regroupings)
+    if path != correction.path:
+        return next((one for one in records if one.path == path), None)
+    files = [one for one in records if one.period == period]
     own = [one for one in files if one.path == correction.path]
     if own or not correction.is_rearranged:
         return next(iter(own), None)

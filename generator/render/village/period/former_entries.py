@@ -8,7 +8,7 @@ from markupsafe import Markup
 
 from generator.core.language import _
 from generator.core.values.resource import Resource
-from generator.core.values.row_references import ReferredRow
+from generator.core.values.row_references import PageName, ReferredRow
 from generator.core.values.spoken_references import reference_of, row_keys, row_references
 from generator.core.values.table import Table
 from generator.render.data.lookups.question_replies import row_anchor
@@ -18,6 +18,11 @@ from generator.render.renderer import relative_link_function
 
 # The styles show a notice while the address names it.
 _NOTICE = Markup('<p class="fix former-entry" role="status" id="{}" hidden>{} <a href="{}">{}</a></p>\n')
+# cunwu.js follows the link at once.
+_MOVED_NOTICE = Markup(
+    '<p class="fix former-entry" role="status" id="{}" hidden>{} <a href="{}" data-forward>{}</a></p>\n'
+)
+_SIGNPOST = Markup('<h1>{title}</h1>\n{notices}<p><a id="moved-to" href="{address}">{title}</a></p>\n')
 # A row of the page has this notice's anchor, so cunwu.js moves the notice into that row.
 _ROW_NOTICE = Markup(
     '<p class="fix former-entry" role="status" data-row="{}" hidden>{} <a href="{}">{}</a></p>\n'
@@ -39,23 +44,44 @@ def former_entries(village_data: VillageData, resource: Resource, url: str, keys
     anchored = set(keys)
     notices = []
     for reference, meant in page.given.items():
-        is_on_page = (meant.page, meant.reference) == (own, reference) and not meant.deleted
-        row = page.earlier.get(reference) if is_on_page else meant
+        row = page.earlier.get(reference) if _is_on_page(meant, own, reference) else meant
         if row is None:
             continue
-        address, label = _way_to(village_data, row)
         if reference in anchored:
+            address, label = _way_to(village_data, row)
             text = _("The entries were renumbered. An older link to this number meant another entry.")
             notices.append(_ROW_NOTICE.format(row_anchor(reference), text, link(address), label))
         else:
-            notices.append(_NOTICE.format(row_anchor(reference), _fate(row), link(address), label))
+            notices.append(_notice(village_data, url, reference, row))
     return Markup("").join(notices)
 
 
-def _fate(row: ReferredRow) -> str:
+def signpost(village_data: VillageData, resource: Resource, url: str, title: str) -> Markup:
+    """Return content for the former address ``url`` that leads each old link to its entry.
+
+    The result is empty if a copy of the page of ``resource`` does that, because the rows kept their anchors.
+    """
+    own = (resource.item.name, resource.stem)
+    page = village_data.corrections.references.get((resource.item.name, url.split("/")[-2]))
+    if page is None or all(_is_on_page(row, own, reference) for reference, row in page.given.items()):
+        return Markup()
+    notices = (_notice(village_data, url, reference, row) for reference, row in page.given.items())
+    address = relative_link_function(url, village_data.prefix)(village_data.resource_url(resource))
+    return _SIGNPOST.format(title=title, notices=Markup("").join(notices), address=address)
+
+
+def _is_on_page(row: ReferredRow, page: PageName, reference: str) -> bool:
+    return (row.page, row.reference) == (page, reference) and not row.deleted
+
+
+def _notice(village_data: VillageData, url: str, reference: str, row: ReferredRow) -> Markup:
+    """Return the notice that the page at ``url`` shows for a reference whose row is not there."""
+    address, label = _way_to(village_data, row)
+    target = relative_link_function(url, village_data.prefix)(address)
     if row.deleted:
-        return _("The entry in this link was deleted on {day}.").format(day=day(row.deleted))
-    return _("The entry in this link has moved.")
+        text = _("The entry in this link was deleted on {day}.").format(day=day(row.deleted))
+        return _NOTICE.format(row_anchor(reference), text, target, label)
+    return _MOVED_NOTICE.format(row_anchor(reference), _("The entry in this link has moved."), target, label)
 
 
 def _way_to(village_data: VillageData, row: ReferredRow) -> tuple[str, str]:

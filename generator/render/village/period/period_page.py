@@ -20,7 +20,7 @@ from generator.render.parts.links import ListLink
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.period.former_addresses import former_addresses
-from generator.render.village.period.former_entries import former_entries
+from generator.render.village.period.former_entries import former_entries, signpost
 from generator.render.village.period.period_view import PeriodView, period_view, record_variables
 from generator.render.village.period.whole_period import as_whole_period
 
@@ -49,13 +49,14 @@ def former_period_pages(
     published: Mapping[str, ResourceFiles],
     pages: Sequence[Page],
 ) -> Iterator[Page]:
-    """Yield a copy of a record's page at each of its former addresses that none of ``pages`` has."""
+    """Yield a copy of a record's page, or links to it, at each former address that is not in ``pages``."""
     taken = {page.url for page in pages}
     for url, resource in former_addresses(village_data):
         if url not in taken:
             taken.add(url)
             page = _page_at(url, village_data, renderer, resource, published[resource.path])
-            yield replace(page, is_copy=True)
+            content = signpost(village_data, resource, url, page.title) or page.content
+            yield replace(page, content=content, is_copy=True)
 
 
 def _page_at(

@@ -10,7 +10,7 @@ from generator.compare.changes.rows.row_updates import are_progress, are_updates
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.corrections.cell_values import value_text
 from generator.compare.corrections.correction_phrases import reason_line, row_reason_text
-from generator.compare.row_history.row_lives import RowLife, RowVersion
+from generator.compare.corrections.row_lives import RowLife, RowVersion
 from generator.core.language import _, ngettext, pgettext, translate_term
 from generator.core.values.resource import UNREGISTERED, UNSTATED, Resource
 from generator.core.values.table import Table

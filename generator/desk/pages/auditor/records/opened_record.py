@@ -9,7 +9,7 @@ from generator.audit.flags.find_flags import completed
 from generator.audit.flags.flagged_rows import is_figure
 from generator.audit.flags.picked_rows import PickedRow, row_subjects
 from generator.check.books.parties import party_files
-from generator.compare.row_history.row_lives import follow_rows, lives_by_row
+from generator.compare.corrections.row_lives import follow_rows, lives_by_row
 from generator.compare.row_history.row_log import RowDict, row_dict
 from generator.core.git.queries import NO_VERSIONS
 from generator.core.values.flag import Flag

@@ -107,6 +107,9 @@
     var row = document.getElementById(location.hash.slice(1));
     if (row && row.matches(".folds tr")) (row.querySelector(".lead > details") || {}).open = true;
     if (row && row.matches("details")) row.open = true;
+    // An entry or a whole page may have moved to another file.
+    var moved = row ? row.matches(".former-entry") && row.querySelector("[data-forward]") : document.getElementById("moved-to");
+    if (moved) location.replace(moved.href);
     each(".former-entry[data-row]", function (notice) {
       if (row && row.id === notice.dataset.row) (row.querySelector(".lead") || row.cells[0]).append(notice);
     });

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -11,6 +11,7 @@ from generator.compare.changes.rows.file_diff import TableChange, compare_read
 from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.rows.text_table import Row, TextTable, normalise_number
 from generator.compare.corrections.correction_kinds import Correction, RowPlace, row_place
+from generator.compare.corrections.regroupings import Regrouping, RowMove
 from generator.compare.corrections.row_reasons import RowReason, RowReasons
 from generator.core.values.item import TableSchema
 from generator.core.values.table import Table
@@ -90,6 +91,36 @@ def follow_records(corrections: Iterable[Correction]) -> list[RowLife]:
     return [life for follower in followers.values() for life in follower.lives if life.versions]
 
 
+def follow_regrouped(
+    corrections: Sequence[Correction], regroupings: Sequence[Regrouping]
+) -> dict[str, list[RowLife]]:
+    """Return the histories of the corrected rows of regrouped files, by the file that had each row last.
+
+    ``corrections`` are the village's, in any order. A version's ``step`` is an index into them.
+    """
+    paths = {path for regrouping in regroupings for path in regrouping.paths}
+    steps: defaultdict[int, list[int]] = defaultdict(list)
+    for step, correction in enumerate(corrections):
+        if correction.edited_path in paths:
+            steps[correction.position].append(step)
+    by_position = {regrouping.position: regrouping for regrouping in regroupings}
+    followers = {path: _Follower() for path in sorted(paths)}
+    for position in sorted({*steps, *by_position}):
+        regrouping = by_position.get(position)
+        # A regrouping gives the rows other numbers, so their histories start again and are joined below.
+        former = {path: followers[path] for path in regrouping.paths} if regrouping else {}
+        followers |= {path: _Follower() for path in former}
+        for step in steps[position]:
+            correction = corrections[step]
+            if correction.changes.refusal or correction.is_replaced:
+                followers[correction.edited_path] = _Follower()
+            for table in correction.changes.tables:
+                followers[correction.edited_path].apply(table, correction, step)
+        for move in regrouping.moves if regrouping else ():
+            former[move.source].hand_over(move, followers[move.target])
+    return {path: [life for life in follower.lives if life.versions] for path, follower in followers.items()}
+
+
 def lives_by_row(corrections: Iterable[Correction], table: Table, part: str = "") -> dict[int, RowLife]:
     """Return the history of each corrected row of ``table``, by index; pass ``corrections`` oldest first."""
     return current_rows(follow_rows(corrections), table, part)
@@ -133,6 +164,26 @@ class _Follower:
         self._standing: dict[Hashable, list[RowLife]] = {}
         self._deleted: dict[Hashable, RowLife] = {}
         self._last_tables: dict[str, TextTable] = {}
+
+    def hand_over(self, move: RowMove, target: _Follower) -> None:
+        """Continue the history of a moved row, if it has one, in the follower of its new file."""
+        if not self.lives:
+            return
+        schema = self.lives[0].schema
+        known = self._standing.get(row_identity("", schema, move.cells))
+        if not known:
+            return
+        life = known.pop()
+        cells = {**life.last, **move.key}
+        standing = target._standing.setdefault(row_identity("", schema, cells), [])
+        if standing and schema.primary_key:
+            # The row was edited as it moved.
+            standing[0].versions[:0] = life.versions
+            standing[0].first = life.first
+        else:
+            life.last = cells
+            standing.append(life)
+            target.lives.append(life)
 
     def apply(self, table: TableChange, made: Correction, step: int) -> None:
         difference = table.difference
