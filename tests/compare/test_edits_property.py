@@ -65,6 +65,7 @@ MIXTURES = {
     "a book with a new owner has a new amount": [["rename_owners_file", "change_amount_in_named_file"]],
 }
 CARRIED_MIXTURES = {
+    "an entry moves to another month": [["move_to_other_month"]],
     "a statement repeats one mistake and has another": [["change_opening_balance", "change_statement"]],
     "an idle book is restated with a new amount": [["restate_idle_book", "change_amount"]],
     "a book is restated for its new owner": [["restate_idle_book"], ["rename_owners_file"]],

@@ -10,7 +10,7 @@ import unicodedata
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 
-from generator.compare.changes.meanings import Meaning
+from generator.compare.changes.meanings import EntriesArrived, Meaning
 from generator.compare.changes.rows.changed_parties import is_other_party
 from generator.compare.changes.rows.file_diff import TableChange, list_total_title
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
@@ -31,7 +31,7 @@ _AREA_UNITS = ("亩", "平方米")
 def amount_of(
     item: DisclosureItem | None,
     tables: Sequence[TableChange],
-    meanings: Iterable[Meaning] = (),
+    meanings: Sequence[Meaning] = (),
     opened: Decimal = ZERO,
     *,
     counts_balances: bool = True,
@@ -46,7 +46,9 @@ def amount_of(
     head = max((_head_amount(item, table) for table in tables), default=ZERO)
     progress = progress_columns(item)
     amount = max(head, sum((rows_amount(table, progress) for table in tables), opened))
-    if not amount and counts_balances:
+    # An entry that came from another period explains the balance, and is counted in that period.
+    has_arrivals = any(isinstance(meaning, EntriesArrived) for meaning in meanings)
+    if not amount and counts_balances and not has_arrivals:
         amount = sum(map(_balance_amount, tables), ZERO)
     return sum((meaning.amount for meaning in meanings), amount)
 
@@ -59,11 +61,21 @@ def is_joined_to_earlier(withdrawn: RecordPath, successors: Iterable[RecordPath]
 
 def has_uncounted_figures(item: DisclosureItem, tables: Iterable[TableChange]) -> bool:
     """Return whether figures changed that ``amount_of`` ignores, such as numbers in prose."""
-    labels = _non_money_columns(item)
+    labels = _non_money_columns(item) | _count_columns(item)
     # If all money columns are rates, ``amount_of`` counts nothing for an added or removed row. So treat those
     # columns like any other figures.
     money = _factors(item.all_fields) if _sums(item.all_fields) else {}
     return any(_is_uncounted(table, money, labels) for table in tables)
+
+
+def changes_counts(item: DisclosureItem, tables: Iterable[TableChange]) -> bool:
+    """Return whether a count, such as of households or votes, changed or was added or removed."""
+    counts = _count_columns(item)
+    return any(
+        cell.column in counts and _figures(cell.before) != _figures(cell.after)
+        for table in tables
+        for cell in _edited_cells(table)
+    )
 
 
 def has_money_columns(item: DisclosureItem) -> bool:
@@ -100,6 +112,19 @@ def _non_money_columns(item: DisclosureItem) -> set[str]:
         field.name
         for field in item.all_fields
         if field.type == "date" or field.role in roles or field.name in SERIAL
+    }
+
+
+def _count_columns(item: DisclosureItem) -> set[str]:
+    """Return the columns of whole numbers that are not money."""
+    # A number without a unit may be money, unless the schema has other columns for that.
+    has_money = has_money_columns(item)
+    return {
+        field.name
+        for field in item.all_fields
+        if field.type == "integer"
+        and (field.unit or field.role == "count" or has_money)
+        and not (money_factor(field.unit) or field.role in MONEY_ROLES or field.name in SERIAL)
     }
 
 
@@ -225,16 +250,21 @@ def _head_amount(item: DisclosureItem | None, table: TableChange) -> Decimal:
     return _largest(cells, money)
 
 
+def _edited_cells(table: TableChange) -> list[CellChange]:
+    """Return the cells that were edited by hand. Those of whole rows come without their years and months."""
+    manual = table.entered.own(table.difference) if table.entered.repeats else table.entered
+    whole = (cell for row in (*manual.added, *manual.removed) for cell in table.difference.cells_of(row))
+    undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)
+    return [*_head_cells(table)] or [*undated, *(cell for row in manual.changed for cell in row.cells)]
+
+
 def _is_uncounted(table: TableChange, money: Mapping[str, Decimal], labels: Container[str]) -> bool:
     """Return whether a table has changed figures that cannot be added up.
 
     These are numbers inside text, amounts that cannot be parsed, and added or removed money columns.
     """
-    manual = table.entered.own(table.difference) if table.entered.repeats else table.entered
     columns = table.difference.columns
-    whole = (cell for row in (*manual.added, *manual.removed) for cell in table.difference.cells_of(row))
-    undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)
-    for cell in [*_head_cells(table)] or [*undated, *(cell for row in manual.changed for cell in row.cells)]:
+    for cell in _edited_cells(table):
         if cell.column in money:
             if not are_readable(cell.before, cell.after):
                 return True

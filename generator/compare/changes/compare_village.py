@@ -97,6 +97,7 @@ def compare_village(before: VillageState, after: VillageState) -> VillageChanges
         for item in items:
             revise(_with_meanings(of_item(item), before, after))
             revise(_with_following_openings(of_item(item), before, after))
+            revise(_with_moved_entries(of_item(item)))
     return VillageChanges(with_withheld_texts([_settled(change) for change in changes.values()]))
 
 
@@ -213,6 +214,18 @@ def _with_following_openings(
 
         openings = FollowingOpenings(item.name, before, after)
         yield from (openings.marked(change) for change, step in zip(changes, steps, strict=True) if step.rows)
+
+
+def _with_moved_entries(changes: Sequence[RecordChange]) -> Iterable[RecordChange]:
+    """Return the changes of a ledger between whose periods an entry moved."""
+    item = changes[0].subject.item
+    assert item is not None
+    has_removals = any(table.entered.removed for change in changes for table in change.rows.tables)
+    if not (item.is_ledger and has_removals) or item.is_private:
+        return ()
+    from generator.compare.changes.moved_entries import with_moved_entries
+
+    return with_moved_entries(changes)
 
 
 def _with_money_meanings(change: RecordChange, before: VillageState, after: VillageState) -> RecordChange:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -38,6 +38,27 @@ class BookAdded:
     money_in: Decimal
     money_out: Decimal
     closing: Decimal | None
+
+
+@dataclass(frozen=True, slots=True)
+class EntriesLeft:
+    """``count`` of a ledger's removed entries are now in another ``period`` of their book."""
+
+    period: Period
+    count: int
+    names: tuple[str, ...] = ()
+    amount: Decimal = ZERO
+
+
+@dataclass(frozen=True, slots=True)
+class EntriesArrived:
+    """``count`` of a ledger's added entries were in another ``period``, whose record's key is ``source``."""
+
+    period: Period
+    count: int
+    source: str = field(repr=False)
+    names: tuple[str, ...] = ()
+    amount: Decimal = ZERO
 
 
 class CountedTotals(NamedTuple):
@@ -135,6 +156,8 @@ Meaning = (
     AccountRenamed
     | OwnerChanged
     | BookAdded
+    | EntriesLeft
+    | EntriesArrived
     | TotalsChanged
     | ColumnRedefined
     | ColumnRecounted

@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from decimal import Decimal
 from enum import StrEnum
+from typing import NamedTuple
 
 from generator.compare.changes.amounts import amount_of, is_joined_to_earlier
 from generator.compare.changes.meanings import Meaning
-from generator.compare.changes.rows.file_diff import FileChanges
+from generator.compare.changes.rows.file_diff import FileChanges, TableChange
 from generator.compare.changes.rows.row_updates import only_adds_receipts
-from generator.compare.changes.rows.table_diff import CellChange
+from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.village_state import RecordVersion
 from generator.core.values.flag import short_digest
 from generator.core.values.table import ZERO
@@ -43,6 +44,21 @@ class Cause(StrEnum):
     SCHEMA = "schema"
 
 
+class ListedRow(NamedTuple):
+    """A ``row`` that was added to or removed from a ``table`` of the record with this ``key``."""
+
+    key: str
+    table: TableChange
+    row: RowAt
+
+
+class MovedEntry(NamedTuple):
+    """An entry of a ledger in the period that it left, and in the one that it joined."""
+
+    old: ListedRow
+    new: ListedRow
+
+
 @dataclass(frozen=True, slots=True)
 class RecordChange:
     """The change of one record. ``before`` or ``after`` is None if that state has no such record.
@@ -64,6 +80,8 @@ class RecordChange:
     first_rows: FileChanges = field(default_factory=FileChanges)
     # The unedited rows of regrouped files, each paired with its former place. They may come from ``sources``.
     kept_rows: FileChanges = field(default_factory=FileChanges, repr=False)
+    # The added entries that were removed from another period.
+    moved_in: tuple[MovedEntry, ...] = field(default=(), repr=False)
     # The numbers that changed in cells which the site never showed. Text in such cells is never quoted.
     unshown: tuple[CellChange, ...] = ()
     # The keys of the records from which rows came.

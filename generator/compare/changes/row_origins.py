@@ -6,7 +6,7 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
-from generator.compare.changes.record_change import RecordChange
+from generator.compare.changes.record_change import ListedRow, RecordChange
 from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.plain_cells import CellFields
 from generator.compare.changes.rows.refiled_rows import row_content
@@ -60,6 +60,7 @@ class RowOrigins:
         self.new = {change.key: filed_rows(change.after) for change in changes}
         self.former: dict[FiledRow, FiledRow] = {}
         self._taken: set[FiledRow] = set()
+        self._old_lines = {change.key: _Lines(self._earlier_rows(change)) for change in changes}
         for change in changes:
             self._pair_in_file(change)
         # The comparison reports a row that moved between files as a part of neither, or of both.
@@ -67,10 +68,19 @@ class RowOrigins:
             others = (row for key in origins_of(change, changes) for row in self.old[key])
             self._pair_equal([*self.old[change.key], *others], self.new[change.key], _content)
 
+    def _earlier_rows(self, change: RecordChange) -> list[FiledRow]:
+        return [row for key in (change.key, *change.sources) for row in self.old.get(key, ())]
+
+    def _removed_row(self, listed: ListedRow) -> FiledRow | None:
+        lines = self._old_lines.get(listed.key)
+        return lines.find(listed.row, listed.table) if lines else None
+
     def _pair_in_file(self, change: RecordChange) -> None:
         own = self.old[change.key]
-        old = _Lines([*own, *(row for key in change.sources for row in self.old.get(key, ()))])
+        old = self._old_lines[change.key]
         new = _Lines(self.new[change.key])
+        for entry in change.moved_in:
+            self._pair(self._removed_row(entry.old), new.find(entry.new.row, entry.new.table))
         listed: set[FiledRow | None] = set()
         for table in (*change.rows.tables, *change.kept_rows.tables):
             for pair in table.difference.changed:

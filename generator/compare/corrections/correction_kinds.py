@@ -14,10 +14,11 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from generator.compare.changes.decisions import Decision, decision_of
-from generator.compare.changes.meanings import BookAdded, Meaning, RefusedBySchema
+from generator.compare.changes.meanings import BookAdded, EntriesArrived, Meaning, RefusedBySchema
 from generator.compare.changes.rows.file_diff import FileChanges, TableChange, is_entered
 from generator.compare.changes.rows.row_updates import (
     are_updates,
+    has_own_edits,
     is_kept_by_row,
     only_adds_receipts,
     only_reports_progress,
@@ -324,6 +325,14 @@ class Correction:
     def only_carries(self) -> bool:
         """Return whether no row was edited, and only the balances followed an earlier period."""
         return self.only_follows and not is_entered(self.changes)
+
+    @property
+    def only_receives_from(self) -> list[str]:
+        """Return the paths of the periods whose entries moved here; none if anything else changed too."""
+        sources = [meaning.source for meaning in self.meanings if isinstance(meaning, EntriesArrived)]
+        if not sources or len(sources) < len(self.meanings) or self.opened or has_own_edits(self.changes):
+            return []
+        return sources
 
     @property
     def is_renamed(self) -> bool:

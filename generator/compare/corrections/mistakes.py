@@ -10,7 +10,7 @@ from generator.compare.corrections.followers import line_of
 
 
 class Mistake(NamedTuple):
-    """A correction, and its ``repeats``: those that are listed, but only follow it."""
+    """A correction, and its ``repeats``: those that are listed, but only follow it or receive its entries."""
 
     correction: Correction
     repeats: list[Correction]
@@ -21,13 +21,13 @@ def mistakes_of(corrections: Sequence[Correction]) -> list[Mistake]:
     mistakes = [Mistake(correction, []) for correction in corrections]
     kept = []
     for mistake in mistakes:
-        correction = mistake.correction
-        candidates = mistakes if correction.follows else ()
-        cause = next((other for other in candidates if _is_cause(other.correction, correction)), None)
+        cause = _cause_of(mistake.correction, mistakes)
         if cause is None:
             kept.append(mistake)
         else:
-            cause.repeats.append(correction)
+            # A statement may follow a ledger that only received an entry from another period.
+            first = _cause_of(cause.correction, mistakes) or cause
+            first.repeats.append(mistake.correction)
     return kept
 
 
@@ -39,6 +39,19 @@ def without_repeats(corrections: Sequence[Correction]) -> list[Correction]:
 def count_mistakes(corrections: Sequence[Correction]) -> int:
     """Return the number of mistakes. The progress of a plan is listed with them, but is not one."""
     return sum(not correction.is_progress for correction in without_repeats(corrections))
+
+
+def _cause_of(repeat: Correction, mistakes: Sequence[Mistake]) -> Mistake | None:
+    if sources := repeat.only_receives_from:
+        of_sources = (other for other in mistakes if other.correction.path in sources)
+        return next((other for other in of_sources if _are_simultaneous(other.correction, repeat)), None)
+    candidates = mistakes if repeat.follows else ()
+    return next((other for other in candidates if _is_cause(other.correction, repeat)), None)
+
+
+def _are_simultaneous(first: Correction, second: Correction) -> bool:
+    """Return whether one publication made both corrections or, before the log began, one commit."""
+    return line_of(first) == line_of(second) and (bool(line_of(first)) or first.commits == second.commits)
 
 
 def _is_cause(cause: Correction, repeat: Correction) -> bool:

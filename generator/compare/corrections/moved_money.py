@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from generator.compare.changes.amounts import (
     amount_of,
+    changes_counts,
     changes_measures,
     has_money_columns,
     has_uncounted_figures,
@@ -93,6 +94,14 @@ def is_list_rewritten(correction: Correction) -> bool:
         return bool(correction.changes.tables)
     is_of_rows = correction.kind in (CorrectionKind.CHANGED, CorrectionKind.PUT_BACK)
     return is_of_rows and NIL not in shown.names and not {"money", "cells", UNSEALED}.isdisjoint(shown.names)
+
+
+def is_recounted(correction: Correction) -> bool:
+    """Return whether a published count changed, such as of households or votes. A count is not money."""
+    item = correction.subject.item
+    if item is None or correction.is_undone:
+        return False
+    return changes_counts(item, (*correction.changes.tables, *correction.gone.tables))
 
 
 def is_remeasured(correction: Correction) -> bool:

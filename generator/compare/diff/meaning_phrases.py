@@ -13,6 +13,8 @@ from generator.compare.changes.meanings import (
     ColumnRecounted,
     ColumnRedefined,
     EnteredOffice,
+    EntriesArrived,
+    EntriesLeft,
     LeftOffice,
     Meaning,
     OwnerChanged,
@@ -57,6 +59,18 @@ def _sentence(meaning: Meaning, names: list[str]) -> str:
         )
     if isinstance(meaning, BookAdded):
         return _added_book(meaning, " ".join(map(book_name, filter(None, names))))
+    if isinstance(meaning, EntriesLeft):
+        wording = ngettext(
+            "{count} entry was moved to {period}", "{count} entries were moved to {period}", meaning.count
+        )
+        return wording.format(count=meaning.count, period=meaning.period.title)
+    if isinstance(meaning, EntriesArrived):
+        wording = ngettext(
+            "{count} entry was moved here from {period}",
+            "{count} entries were moved here from {period}",
+            meaning.count,
+        )
+        return wording.format(count=meaning.count, period=meaning.period.title)
     if isinstance(meaning, ColumnRedefined):
         wording = _("A column has another name or unit: {old} → {new}")
         return wording.format(old=_column(*names[:2]), new=_column(*names[2:]))

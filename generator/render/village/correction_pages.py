@@ -17,6 +17,8 @@ from generator.compare.changes.meanings import (
     BookAdded,
     ColumnRecounted,
     ColumnRedefined,
+    EntriesArrived,
+    EntriesLeft,
     OwnerChanged,
     RefusedBySchema,
     TotalsChanged,
@@ -69,6 +71,8 @@ _MOST_ROWS = 60
 # would now and then read as a telephone number, and the scan for personal data would stop the publication.
 _DIGITS = 8
 _OF_FIGURES = (
+    EntriesLeft,
+    EntriesArrived,
     TotalsChanged,
     OwnerChanged,
     BookAdded,

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from generator.compare.changes.amounts import has_uncounted_figures
+from generator.compare.changes.amounts import changes_counts, has_uncounted_figures
 from generator.compare.changes.compare_village import VillageChanges, compare_village
 from generator.compare.changes.meanings import Meaning
 from generator.compare.changes.record_change import ChangeKind
@@ -220,6 +220,75 @@ def test_the_number_of_a_group_is_not_an_uncounted_figure(config: CountyConfig):
     changes = compared(config, {first: BANK + gravel, second: CASH}, {first: BANK, second: CASH + gravel})
 
     (change,) = (one for one in changes.records if one.amount)
+    assert not has_uncounted_figures(change.subject.item, change.rows.tables)
+
+
+NEXT_MONTH = "finance/2026-11.csv"
+CANAL = "2026-10-20,修水渠,,3200,\n"
+LATER_CANAL = "2026-11-02,修水渠,,3200,\n"
+
+
+def november(opening: int, rows: str = "") -> str:
+    return f"{HEAD}2026-11-01,上月结转,,,{opening}\n2026-11-01,电费,,75,\n{rows}"
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["to a later period", "to an earlier period"])
+def test_an_entry_that_moves_to_another_period_counts_once(config: CountyConfig, step: int):
+    early = {MONTH: BANK, NEXT_MONTH: november(56800)}
+    late = {MONTH: BANK.replace(CANAL, ""), NEXT_MONTH: november(60000, LATER_CANAL)}
+
+    changes = compared(config, *(early, late)[::step])
+
+    assert [change.amount for change in changes.records][::step] == [3200, 0]
+    assert named(changes)[::step] == [("EntriesLeft",), ("EntriesArrived",)]
+
+
+@pytest.mark.parametrize(
+    ("added", "amount"),
+    [
+        (LATER_CANAL * 2, 9600),
+        (LATER_CANAL.replace("修水渠", "修路"), 6400),
+        (LATER_CANAL.replace("3200", "3201"), 6401),
+    ],
+    ids=["twice", "with another description", "with another amount"],
+)
+def test_an_entry_without_exactly_one_equal_has_not_moved(config: CountyConfig, added: str, amount: int):
+    after = {MONTH: BANK.replace(CANAL, ""), NEXT_MONTH: november(60000, added)}
+
+    changes = compared(config, {MONTH: BANK, NEXT_MONTH: november(56800)}, after)
+
+    assert (named(changes), changes.amount) == ([], amount)
+
+
+def test_an_equal_entry_of_another_book_has_not_moved(config: CountyConfig):
+    other = "finance/2026-11 三组.csv"
+    after = {GROUP: BANK.replace(CANAL, ""), other: november(9000, LATER_CANAL)}
+
+    changes = compared(config, {GROUP: BANK, other: november(9000)}, after)
+
+    assert (named(changes), changes.amount) == ([], 6400)
+
+
+def test_moving_ten_times_the_entries_costs_at_most_eleven_times_the_calls(config: CountyConfig):
+    def calls(count: int) -> int:
+        rows = "".join(f"2026-10-21,材料{number},,{number + 1},\n" for number in range(count))
+        before = {MONTH: BANK + rows, NEXT_MONTH: november(9000)}
+        after = {MONTH: BANK, NEXT_MONTH: november(9000, rows.replace("2026-10", "2026-11"))}
+        return calls_of(lambda: compared(config, before, after).amount)
+
+    calls(1)
+
+    assert calls(200) <= 11 * calls(20)
+
+
+def test_a_number_of_households_is_a_count_and_not_an_uncounted_figure(config: CountyConfig):
+    name = "subsidy_totals/2026Q3.csv"
+    totals = "补贴项目,户数,金额\n高龄津贴,12,3600\n"
+
+    [change] = compared(config, {name: totals}, {name: totals.replace("12,3600", "11,3300")}).records
+
+    assert change.amount == 300
+    assert changes_counts(change.subject.item, change.rows.tables)
     assert not has_uncounted_figures(change.subject.item, change.rows.tables)
 
 

@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
+from generator.audit.flags.corrections.changed_records import VanishedRows
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator.audit.flags.corrections.correction_cases import CorrectionCase
 from generator.audit.flags.stored.former_flags import former_flags
 from generator.compare.corrections.mistakes import count_mistakes, mistakes_of
 from generator.compare.corrections.moved_money import moved_money
@@ -122,6 +124,35 @@ def test_followers_that_the_register_declares_are_listed_under_their_cause(count
     [mistake] = mistakes_of(entries)
 
     assert (len(entries), len(mistake.repeats), count_mistakes(entries)) == (3, 2, 1)
+
+
+def move_gravel(county: County, *others: str) -> None:
+    """Publish a payment in September, and then move it to October, which also gains the ``others``."""
+    repair = "20,修渠,村集体,银行,维修养护,,320.00,"
+    gravel = "21,碎石,村集体,银行,维修养护,,50.00,"
+    county.change(
+        "2026-10-09", {SECOND_PART: ledger(repair, gravel), OCTOBER: october(250), STATEMENT: statement(370)}
+    )
+    later = ledger("1,上月结转,村集体,银行,上月结转,,,300.00", gravel, *others).replace("2026-09", "2026-10")
+    county.change("2026-10-11", {SECOND_PART: ledger(repair), OCTOBER: later, STATEMENT: statement(320)})
+
+
+def test_an_entry_that_moves_to_another_period_is_one_mistake_on_two_pages(county: County):
+    move_gravel(county)
+    entries = [entry for entry in county.book().corrections.entries if entry.day.day > 9]
+
+    [mistake] = mistakes_of(entries)
+
+    assert mistake.correction.path.endswith(SECOND_PART)
+    assert any(repeat.path.endswith(OCTOBER) for repeat in mistake.repeats)
+    assert sum(map(moved_money, entries)) == 50
+    assert not VanishedRows().marks(CorrectionCase(mistake.correction, None, None, None))
+
+
+def test_a_period_that_receives_an_entry_counts_with_only_its_own_mistake(county: County):
+    move_gravel(county, "22,电费,村集体,银行,维修养护,,7.00,")
+
+    assert sorted(county.mistakes()) == [(SECOND_PART, 50), (OCTOBER, 7)]
 
 
 def test_the_flags_that_were_raised_on_followers_can_keep_their_answers(county: County):

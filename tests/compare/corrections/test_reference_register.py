@@ -116,6 +116,16 @@ def test_a_link_leads_on_to_an_entry_that_moved_to_another_file(ledger: Ledger):
     assert opened(ledger.content()) == FIRST | moved
 
 
+def test_a_link_leads_on_to_an_entry_that_moved_to_another_period(ledger: Ledger):
+    october = f"{HEAD}2026-10-02,换灯泡,,66\n"
+    ledger.county.put("finance/2026-10.csv", october)
+    ledger.correct()
+    ledger.county.put("finance/2026-10.csv", f"{october}2026-10-03,买油漆,,930\n")
+    ledger.correct("结转 扫帚 涵管")
+
+    assert opened(ledger.content()) == FIRST | {"004": "2026-10/#n002"}
+
+
 def test_a_table_that_returns_without_a_row_keeps_the_links_of_the_others(ledger: Ledger):
     (ledger.county.root / SEPTEMBER).unlink()
     ledger.correct()

@@ -163,6 +163,10 @@ class Clerk:
         entry = self._entry(lambda one: one.book in ("bank", "cash"))
         entry.book = "cash" if entry.book == "bank" else "bank"
 
+    def move_to_other_month(self) -> None:
+        entry = self._entry(lambda one: one.book == "bank" and one.month in (SEPTEMBER, OCTOBER))
+        entry.month = OCTOBER if entry.month == SEPTEMBER else SEPTEMBER
+
     def rename_owners_file(self) -> None:
         if NAMED_BOOK in self.village.books:
             self.village.books[NAMED_BOOK].owner = "Group 3"
@@ -250,7 +254,9 @@ class Clerk:
 
 # This edit takes two commits: the second removes the number again, before anything is published.
 LEAK = "with_phone_number"
-EDITS = tuple(name for name in vars(Clerk) if not name.startswith("_"))
+# An entry that is edited while it moves is deleted and added, so only known mixtures have this edit.
+_MOVE = "move_to_other_month"
+EDITS = tuple(name for name in vars(Clerk) if not name.startswith("_") and name != _MOVE)
 # Half of the mixtures take only these edits, which can meet in one file or row.
 _LEDGER_EDITS = (
     *("change_amount", "change_description", "change_category", "add_row", "delete_row"),

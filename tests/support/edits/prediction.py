@@ -165,7 +165,15 @@ def _entry_changes(before: Village, after: Village) -> Iterator[Change]:
         # The mapped ledger has a page of its own, and a withdrawn ledger has no page.
         has_page = entry.book != MAPPED_BOOK and entry.book in after.books
         month = f"finance/{entry.month}"
-        if change := _entry_change(before, after, key):
+        old = before.entries.get(key, entry)
+        if old.month != entry.month:
+            # The entry counts once, in the month that it left. Both months list the row.
+            left = f"finance/{old.month}"
+            amounts = (entry.amount,)
+            yield Change(
+                key, amounts, amounts, page=month, is_of_row=True, is_removal=True, listed_under=(left,)
+            )
+        elif change := _entry_change(before, after, key):
             page = month if has_page and change.is_public else ""
             yield replace(change, page=page, listed_under=(month,))
 

@@ -7,6 +7,7 @@ from decimal import Decimal
 from generator.audit.flags.corrections.correction_cases import CorrectionCase
 from generator.audit.flags.corrections.correction_flag import CorrectionFlag, is_unexplained_edit
 from generator.check.figures import money
+from generator.compare.changes.meanings import EntriesLeft
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.moved_money import moved_money
 from generator.core.language import N_, NP_, _
@@ -38,11 +39,11 @@ class VanishedRows(CorrectionFlag):
     least: Decimal = Decimal(100)
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether the record or one of its rows was removed."""
+        """Return whether the record or one of its rows was removed, and not moved to another period."""
         correction = case.correction
-        return correction.kind == CorrectionKind.REMOVED or (
-            correction.shown is None and any(table.entered.removed for table in correction.changes.tables)
-        )
+        removed = sum(len(table.entered.removed) for table in correction.changes.tables)
+        moved = sum(meaning.count for meaning in correction.meanings if isinstance(meaning, EntriesLeft))
+        return correction.kind == CorrectionKind.REMOVED or (correction.shown is None and removed > moved)
 
 
 class BackDatedRows(CorrectionFlag):
@@ -74,7 +75,7 @@ class BackDatedRows(CorrectionFlag):
             name = table.schema.name_of("date")
             names = table.difference.columns.names
             if name in names:
-                days = (row.cells[names.index(name)] for row in table.entered.added)
+                days = (row.cells[names.index(name)] for row in table.entered.own(table.difference).added)
                 if any(day and day < case.posted_from.isoformat() for day in days):
                     return True
         return False

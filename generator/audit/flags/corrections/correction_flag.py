@@ -19,6 +19,7 @@ from generator.compare.corrections.correction_kinds import Correction, Correctio
 from generator.compare.corrections.moved_money import (
     has_uncounted,
     is_list_rewritten,
+    is_recounted,
     is_remeasured,
     may_hide_money,
     moved_money,
@@ -39,9 +40,9 @@ def is_unexplained_edit(correction: Correction) -> bool:
 class CorrectionFlag(RedFlag):
     """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
 
-    That page lists every mark. A flag is raised only where money may have moved: without a reason, by at
-    least ``least`` 元, with an area, a quantity or a rate, or within a list of persons. Its question joins
-    that of a rule which this one ``yields_to``.
+    That page lists every mark. A flag is raised only where money or a count may have changed: without a
+    reason, by at least ``least`` 元, with an area, a quantity or a rate, or within a list of persons. Its
+    question joins that of a rule which this one ``yields_to``.
     """
 
     key: ClassVar[str]
@@ -78,7 +79,7 @@ class CorrectionFlag(RedFlag):
             return False
         if not is_unexplained_edit(correction):
             return self.may_be_large(correction)
-        return bool(moved_money(correction)) or may_hide_money(correction)
+        return bool(moved_money(correction)) or may_hide_money(correction) or is_recounted(correction)
 
     def may_be_large(self, correction: Correction) -> bool:
         """Return whether a correction moved ``least`` 元, or a sum that has no known limit."""
@@ -182,7 +183,8 @@ def is_restated(correction: Correction) -> bool:
 
 def _moved(correction: Correction) -> str:
     if not (amount := abs(moved_money(correction))):
-        return _("amount unknown")
+        is_only_count = is_recounted(correction) and not may_hide_money(correction)
+        return _("no money involved") if is_only_count else _("amount unknown")
     is_open = is_list_rewritten(correction) or has_uncounted(correction)
     return (_("at least ¥{amount} involved") if is_open else _("¥{amount} involved")).format(
         amount=money(amount)

@@ -155,6 +155,13 @@ def row_content(fields: CellFields, row: Sequence[str]) -> str:
     return _key("", _stated_cells(fields, row))
 
 
+def undated_entry(fields: CellFields, row: Sequence[str]) -> str:
+    """Return a text that is equal for entries which differ only in date and number; "" for any other row."""
+    cells = [cell for cell in _stated_cells(fields, row) if cell[0].role not in ("date", "voucher")]
+    is_entry = any(field.role in ("income", "expense") for field, _text in cells)
+    return _key("", cells) if is_entry else ""
+
+
 def _stated_cells(fields: CellFields, row: Sequence[str]) -> _Cells:
     """Return a row without what depends on its place in a file: its number, and an entry's balance."""
     cells = [
