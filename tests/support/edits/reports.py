@@ -167,7 +167,8 @@ def searched_corrections(county: EditedCounty) -> int:
 
 def audited_corrections(county: EditedCounty) -> int:
     """Return the number of corrections that the audit site lists."""
-    page = (county.public.root / "site-audit/corrections/index.html").read_text("utf-8")
+    english = (county.public.root / "site-audit" / county.pages).parent
+    page = (english / "corrections/index.html").read_text("utf-8")
     [count] = _AUDITED.findall(page)
     return int(count)
 
