@@ -129,6 +129,8 @@ def write_set_up(folder: Path, source: Path = ROOT, *, is_varied: bool = False) 
     settings.pop("languages", None)
     # Compared with, but not exceeded by, the sums that are made up.
     settings["thresholds"] = dict.fromkeys(("cash_limit", "large_expense"), "1000000")
+    # A list shows its rows only if the county has confirmed its scheme.
+    settings["subsidies"] = [*settings.get("subsidies", ()), "disabled"]
     if is_varied:
         settings["languages"] = ["zh-Hans", "en"]
     else:
