@@ -228,6 +228,7 @@ def test_lists_inside_the_county_become_an_empty_folder_even_if_staged(script: M
 @pytest.mark.soak
 def test_a_county_with_lists_in_its_history_is_refused(script: ModuleType, county: Path):
     keep_lists_inside(county)
+    run_git(county, "add", "--force", "lists")
     commit_all(county)
     shutil.rmtree(county / "lists")
     commit_all(county)

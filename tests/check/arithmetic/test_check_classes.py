@@ -85,5 +85,7 @@ def test_only_a_few_modules_read_checks_as_they_are_written():
         "read/record_path.py",  # only compares them, to see whether a schema was edited
         "subjects/finance/balances.py",  # is below the checks, and reads how a table keeps its balances
         "render/village/shown_aspects.py",  # the publication log holds a digest of the YAML
+        "compare/corrections/site_or_record.py",  # only compares them, to see whether figures may change
+        "admin/county/po_export.py",  # offers the text of each rule's basis for translation
         "render/portal/dictionary_pages.py",  # lists a rule's columns in the written order
     }
