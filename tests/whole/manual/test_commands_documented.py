@@ -86,7 +86,8 @@ def test_no_page_shows_a_command_or_an_option_that_does_not_exist(commands: dict
         if not found and not of_group:
             strange.append((page, line))
         for path in found[:1]:
-            options = set(_OPTION.findall(line)) - {"--help"}
+            # Every command takes these two.
+            options = set(_OPTION.findall(line)) - {"--help", "--lang"}
             strange += [(page, path, option) for option in options - options_told(commands[path])]
 
     assert strange == []

@@ -77,12 +77,12 @@ ENGLISH_LEDGERS = {
     # The release removed the accounts' numbers, and named the accounts by their order in each file.
     ("ash", "2026-09"): """
         日期 账户 摘要 收入 支出 结余
-        2026-09-01 银行 Opening balance - - 52000
+        2026-09-01 Bank Opening balance - - 52000
         2026-09-01 Bank(2) Opening balance - - 10000
         2026-09-20 Bank(2) Paper - 30 9970""",
     ("ash", "2026-10"): """
         日期 账户 摘要 收入 支出
-        2026-10-20 银行 Stamps - 70""",
+        2026-10-20 Bank Stamps - 70""",
 }
 
 
