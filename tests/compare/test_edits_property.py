@@ -54,6 +54,7 @@ MIXTURES = {
         ["split_by_owner"],
         ["convert_ledger"],
     ],
+    "a book is converted before it is joined": [["convert_ledger"], ["split_by_account"]],
     "three rearrangements": [["join_files", "reorder_mapping"], ["convert_ledger"]],
     "a renamed account has a new amount": [["rename_account"], ["change_amount"]],
     "a leak is removed during a split": [["with_phone_number", "split_by_account"]],

@@ -305,20 +305,24 @@ def _former_names(
         return
 
     names = {record_key(record): record for record in present}
+    # Keys leave out the format, because a book's file may have been converted since it was published.
+    known_keys = {*names, *map(record_key, logged)}
 
     def named(path: str) -> str:
         books = (record_of(book_path(path)), record_of(short_book_path(path)))
-        # A book's file may have changed its format since.
-        known = (book for book in books if book in logged or record_key(book) in names)
+        known = (book for book in books if record_key(book) in known_keys)
         return next(known, record_of(path))
 
     for path, versions in timeline.by_path.items():
         name = names.get(record_key(named(path)))
+        # A deleted file may have the same canonical name as a record, without being that record's file.
+        if name is None or timeline.of(present[name].path) is not versions:
+            continue
         for version in versions:
             former = named(version.path)
             # Older logs also list a duplicate file for the same period, which never had a page. Do not join
             # its versions to those of a record that is logged itself.
-            if former in gone and name and (name == named(path) or name not in logged):
+            if former in gone and (name == named(path) or name not in logged):
                 yield former, name
     # Git shows no renaming if the file in the new format was committed before the old one was deleted.
     for former in sorted(gone):
