@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 
 SEPTEMBER, OCTOBER, NOVEMBER = "2025-09", "2025-10", "2025-11"
@@ -58,6 +59,13 @@ class Filing:
     second_part: int = 32
     # Whether each book that continues in the second part states its balance there.
     opens_second_part: bool = False
+
+    def reopened_books(self, month: str, entries: Iterable[Entry]) -> set[str]:
+        """Return the books that state a balance in the second part of ``month``."""
+        if not self.opens_second_part:
+            return set()
+        later = (entry for entry in entries if entry.month == month and entry.day >= self.second_part)
+        return {entry.book for entry in later if entry.book in COLUMN_BOOKS}
 
 
 @dataclass

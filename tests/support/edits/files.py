@@ -125,10 +125,7 @@ def _openings(village: Village) -> Iterator[tuple[str, str, int]]:
         yield key, book.month, 1
         yield from ((key, month, 1) for month in village.filings if (key, month) in village.brought_forward)
     for month, filing in village.filings.items():
-        later = (
-            one for one in village.entries.values() if one.month == month and one.day >= filing.second_part
-        )
-        books = {entry.book for entry in later} if filing.opens_second_part else ()
+        books = filing.reopened_books(month, village.entries.values())
         yield from ((key, month, filing.second_part) for key in COLUMN_BOOKS if key in books)
 
 

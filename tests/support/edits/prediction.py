@@ -149,6 +149,12 @@ def _restated_balances(before: Village, after: Village) -> Iterator[Change]:
     for book, month in sorted(before.brought_forward ^ after.brought_forward):
         is_removal = (book, month) in before.brought_forward
         yield Change(f"balance of {book} in {month}", is_removal=is_removal, is_public=False)
+    # A book's opening row in a second part comes with its first entry there, and goes with its last.
+    for month, filing in before.filings.items():
+        old = filing.reopened_books(month, before.entries.values())
+        new = filing.reopened_books(month, after.entries.values())
+        for book in sorted(old ^ new):
+            yield Change(f"balance of {book} within {month}", is_removal=book in old, is_public=False)
 
 
 def _statement_changes(before: Village, after: Village) -> Iterator[Change]:
