@@ -158,6 +158,11 @@ class EmptyPeriod:
         """Return the line as it appears in the register."""
         return register_line_text(self.entry)
 
+    @property
+    def shown_register(self) -> str:
+        """Return that line for a report, in the county's language."""
+        return shown_line(self.entry)
+
 
 @dataclass(slots=True)
 class ImportReport:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.importer.import_results import ImportReport
+from generator.importer.reports.import_report import report_lines
 from generator.read.formats.csv_text import format_csv
 from tests.support.importer.making import text, xlsx
 from tests.support.importer.outcomes import errors, put, said, told
@@ -202,6 +203,7 @@ def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register
     assert errors(report) == []
     assert "sheet-nothing" in told(report)
     assert [one.register for one in report.nothing] == ["财务收支,2026-12,1,本期无,,,,,,,"]
+    assert "财务收支,2026-12,1,本期无" in "\n".join(report_lines(report, is_dry=True))
 
 
 def test_a_category_is_chosen_row_by_row_beside_the_sheet():

@@ -41,7 +41,7 @@ from generator.importer.reports.document_report import (
     identity_facts,
 )
 from generator.importer.reports.import_readings import read_back_lines
-from generator.importer.staging.register_entry import proposed_line, shown_line
+from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
 from generator.read.documents.document_yaml import named_field
@@ -84,7 +84,7 @@ def _report_values(report: ImportReport, language: str) -> dict[str, object]:
                 "village": empty.draft.village.slug,
                 "item": empty.draft.item.name,
                 "period": empty.draft.period.text,
-                "register": shown_line(empty.entry),
+                "register": empty.shown_register,
                 "registered": empty.is_registered,
             }
             for empty in report.nothing
