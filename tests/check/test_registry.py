@@ -33,6 +33,7 @@ NOT_CHECKS = {
     # They select among the findings that a table already has.
     "continuity.left_behind",
     "meetings.shortfalls",
+    "stated_balances.disagreement",
 }
 
 
