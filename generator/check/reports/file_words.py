@@ -24,8 +24,8 @@ from generator.core.values.item import Field, TableSchema
 from generator.read.formats.cells.normalise_label import listed_word
 
 _PLAIN_WORDS = lazy_regex(r"[A-Za-z_ .'/#-]{1,40}")
-# The placeholders that already quote the file, and the one for a type, such as "a date".
-_NOT_NAMES = ("value", "text", "typed", "expected")
+# The placeholders that already quote the file, and those for a type ("a date") and for changed balances.
+_NOT_NAMES = ("value", "text", "typed", "expected", "change")
 
 
 class FileWords:
