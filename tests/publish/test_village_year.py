@@ -61,6 +61,7 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
     files, why_moved, masked = {}, {}, set()
     reader = Reader(county.site)
     purposes = set()
+    published = set()
     for step in plan_year(seed):
         print(step)  # a failure shows the history that led to it
         county.take(step)
@@ -73,6 +74,7 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         if step.kind != Kind.PUBLISH:
             continue
         model.publish(files, why_moved)
+        published |= {month.file for month in model.pages}
 
         assert_shows(county.site, model)
         reader.assert_finds_every_amount()
@@ -93,15 +95,17 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         county.take(step)
 
         refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
+        joined = {path for refiling in refilings if refiling.name == "join" for path in refiling.files}
+        joined &= published
         for path, content in refiled.items():
             stem = path.removesuffix(".csv")
             parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
             page = county.site / stem.removeprefix("content/qingxi/")
-            if not parts:
-                assert page.exists() == (content is not None), path
-            elif path in shown:
-                # A published month whose file is renamed or split keeps its address.
+            if path in joined or (parts and path in shown):
+                # A published month whose file is renamed, split or joined keeps its address.
                 assert page.exists(), path
+            elif not parts:
+                assert page.exists() == (content is not None), path
         reader.assert_finds_every_amount()
         assert served.files_naming(county.site, removed) == []
     assert_proved(county)
