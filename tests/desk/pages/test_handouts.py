@@ -109,6 +109,7 @@ def test_the_picture_s_words_follow_the_site_s_main_language(
     assert (b': "Scan for the whole page"' in script) is is_english
 
 
+@in_county(lean_git_county)
 def test_an_account_gets_only_its_own_villages(desk: Desk):
     clerk = desk.person("clerk", ZHUYUAN)
 
