@@ -67,6 +67,6 @@ def test_accounts_may_be_merged_but_another_ledger_with_other_money_continues_no
 
 def test_no_first_day_is_named_beside_earlier_figures(county):
     data = county.book()
-    assert data.first_day > date(2024, 1, 31)
+    assert data.first_day("finance") > date(2024, 1, 31)
 
-    assert no_year_before(data, Period.parse("2024-01")) == "2023年同期没有完整的账，不能比。"
+    assert no_year_before(data, "finance", Period.parse("2024-01")) == "2023年同期没有完整的账，不能比。"

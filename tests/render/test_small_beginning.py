@@ -1,8 +1,10 @@
-"""A new county begins with the law's items; one that chose none keeps all of them in its lists."""
+"""A new county begins with the four subjects; one that chose none keeps all of them in its lists."""
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
+from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
@@ -15,6 +17,8 @@ from tests.support.new_counties import QINGXI, init_county
 
 pytestmark = pytest.mark.slow
 
+FOUR_SUBJECTS = ["finance", "subsidy", "election", "village_rules"]
+
 
 @pytest.fixture(scope="module")
 def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
@@ -24,14 +28,29 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return root
 
 
-def test_a_new_county_lists_the_items_of_the_law_first_and_every_other_after_them(county: Path):
+def test_a_new_county_lists_the_four_subjects_first_and_every_other_item_after_them(county: Path):
     config = load_config(county)
 
     (title, chosen), *others = config.item_groups(config.catalogue.latest())
 
-    assert (title, len(chosen), chosen[0].name) == ("", 15, "finance")
-    assert sum(len(items) for _title, items in others) == len(config.catalogue.versions) - 15
-    assert {"consultation", "audit_result"} <= {item.name for item in chosen}
+    assert (title, [item.name for item in chosen]) == ("", FOUR_SUBJECTS)
+    assert sum(len(items) for _title, items in others) == len(config.catalogue.versions) - 4
+
+
+def test_the_line_in_the_comment_makes_the_statutory_items_due(county: Path):
+    settings = (county / "site_config/county.yaml").read_text("utf-8")
+    edited = re.sub(r"\nitems: .*", "", settings).replace("\n# items: ", "\nitems: ")
+
+    due = load_config(county, proposed=edited.encode()).settings.items
+
+    assert len(due) == 15
+    assert {*FOUR_SUBJECTS, "consultation", "audit_result", "cadre_pay"} <= set(due)
+
+
+def test_a_village_that_is_added_later_is_not_overdue_on_its_first_day(county: Path):
+    checked = cunwu("check", "--root", county, "--format", "json")
+
+    assert (checked.returncode, "period-" in checked.stdout) == (0, False)
 
 
 def test_a_county_that_chose_no_items_keeps_its_categories(county: Path):
@@ -49,7 +68,7 @@ def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: 
     settings = root / "site_config/county.yaml"
     settings.write_text(settings.read_text("utf-8").replace("\nitems:", "\n# items:"), "utf-8")
 
-    cunwu("build", "--root", root, "--as-of", "2026-10-20")
+    cunwu("build", "--root", root, "--as-of", str(date.today() + timedelta(days=150)))
 
     calendar = (root / "site/shan/calendar/index.html").read_text(encoding="utf-8")
     assert "该公开、还没公开" in calendar

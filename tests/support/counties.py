@@ -86,7 +86,7 @@ def lean(root: Path) -> Path:
         name for name in read_yaml(text).value.get("thresholds", ()) if f"threshold: {name}" not in rules
     }
     lines = [
-        line for line in text.splitlines(keepends=True) if not line.startswith("items: [finance, subsidy, w")
+        line for line in text.splitlines(keepends=True) if not line.startswith("items: [finance, subsidy, e")
     ]
     settings.write_text(
         "".join(line for line in lines if not any(f"{name}:" in line for name in unused)), "utf-8"

@@ -19,7 +19,8 @@ from tests.support.publish.published import publish_twice
 def empty_county(tmp_path: Path) -> Path:
     """Return a county as ``cunwu init`` leaves it, with 青石村 added and not yet committed."""
     root = init_county(tmp_path / "county", *QINGXI)
-    done = cunwu("new-village", "qingxi", "qingshi", "青石村", "999901201000", "--root", root)
+    village = ("qingxi", "qingshi", "青石村", "999901201000")
+    done = cunwu("new-village", *village, "--first-month", "2026-08", "--root", root)
     assert done.returncode == 0, done.stderr
     return root
 

@@ -47,8 +47,8 @@ BUCKET_CLIENT = "ci/bucket.txt"
 ENGINE = "ci/engine.txt"
 SETTINGS = "site_config/county.yaml"
 _LOCKS = {REQUIREMENTS: "run.lock", INSTALLER: "installer.lock", BUCKET_CLIENT: "bucket.lock"}
-# What a new county begins with; docs/guides/new-county.md gives the article of law for each.
-FIRST_ITEMS = (*BASIC_ITEMS, "village_rules")
+# The items that are due in a new county: the four subjects.
+FIRST_ITEMS = ("finance", "subsidy", "election", "village_rules")
 _SCRIPTS = ".sh"
 _DEMO_NAME = N_("Shifan County (demonstration data)")
 
@@ -116,6 +116,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
             "profile": answers.profile or '""',
             "private": _quoted(private),
             "items": ", ".join(FIRST_ITEMS),
+            "statutory_items": ", ".join(dict.fromkeys((*FIRST_ITEMS, *BASIC_ITEMS))),
             "categories": _categories_setting(engine.language),
             "start": answers.start.isoformat(),
         }
@@ -133,12 +134,19 @@ def place_files(
     catalogue: Catalogue,
     first_day: date | None = None,
     language: str = SOURCE,
+    *,
+    added_on: date | None = None,
 ) -> dict[str, bytes]:
     """Return the first files of townships and villages, by their paths below the content folder.
 
-    The villages owe no period that begins before ``first_day``.
+    The villages owe no period that begins before ``first_day``. Without it, ``added_on`` is the date on which
+    they join a county that began earlier.
     """
-    since = f'valid_from: "{first_day}"\n' if first_day else ""
+    since = ""
+    if first_day:
+        since = f'valid_from: "{first_day}"\n'
+    elif added_on:
+        since = f'added_on: "{added_on}"\n'
     register = empty_register(catalogue.register.schema, language).decode()
     files = {}
     for township in townships:

@@ -154,7 +154,7 @@ def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
         end = ends.get(village.slug)
         if village.slug not in ends:
             reason = _("It could not be checked this time, so no rules were applied to it.")
-        elif worklist.as_of - (end or village.valid_from or date.min) <= _SILENCE:
+        elif worklist.as_of - (end or village.valid_from or village.added_on or date.min) <= _SILENCE:
             continue
         elif end is None:
             reason = _("There is no monthly ledger for the rules to check.")

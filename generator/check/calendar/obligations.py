@@ -238,12 +238,27 @@ def first_day_of(village: Village, config: CountyConfig) -> date:
     return max(config.settings.disclosure_start, village.valid_from or date.min)
 
 
+def first_owed_day(package: Package, config: CountyConfig, item: str) -> date:
+    """Return the date from which a village owes the periods of ``item``.
+
+    A village that was added later begins with that month, or with the item's first record if that is earlier.
+    """
+    village = package.village
+    earliest = first_day_of(village, config)
+    if village.added_on is None:
+        return earliest
+    starts = [village.added_on.replace(day=1)]
+    starts += (resource.period.start for resource in package.of_item(item))
+    starts += (_nil_period(line).start for line in nil_lines(package, item))
+    return max(earliest, min(starts))
+
+
 def _required_periods(
     package: Package, config: CountyConfig, as_of: date, only: Container[str] | None = None
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
-    start = first_day_of(village, config)
     for name, versions in (one for one in config.kept_items() if only is None or one[0] in only):
+        start = first_owed_day(package, config, name)
         for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
             period = Period.holding(start, kind)
             if period.start < start:

@@ -45,7 +45,7 @@ from generator.core.config.strict_yaml.yaml_edit import with_values
 from generator.core.git.hooks.install_diff_driver import driver_commands
 from generator.core.git.hooks.install_hooks import missing_hooks_warning
 from generator.core.git.init_repository import require_recent_git
-from generator.core.language import N_, _, for_user, ngettext, translate_message
+from generator.core.language import N_, _, for_user, join_texts, ngettext, translate_message
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.system.verbose import log_step
 from generator.read.folders.find_files import walk_county
@@ -322,14 +322,9 @@ def _setting_path(path: Path, folder: Path) -> str:
 
 
 def _print_required_items(config: CountyConfig) -> None:
-    say(_("Every village is expected to publish these items, and its pages show any that are overdue:"))
-    for name in config.settings.items:
-        say(f"  {name:<18} " + config.catalogue.versions[name][-1].shown_title)
-    say(
-        _("To change the list, edit items in {file}. Run cunwu items to see all that you can choose.").format(
-            file=SETTINGS
-        )
-    )
+    titles = (config.catalogue.versions[name][-1].shown_title for name in config.settings.items)
+    text = _("These items are due: {items}. {file} shows how to add the other statutory items.")
+    say(text.format(items=join_texts(N_(", "), titles), file=SETTINGS))
 
 
 def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None) -> None:

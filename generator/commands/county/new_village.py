@@ -13,7 +13,7 @@ from generator.admin.county.init_answers import FOLDER, AnswerError, VillageAnsw
 from generator.admin.county.plan_villages import VillagePlan, plan_additions
 from generator.admin.county.village_list import read_village_list
 from generator.commands.arguments import resolve_township
-from generator.commands.common_options import root_option
+from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.county_language import county_language
@@ -52,7 +52,9 @@ villages_option = click.option(
     "--first-month",
     type=click.DateTime(["%Y-%m"]),
     metavar="MONTH",
-    help=N_("The first month to disclose, such as 2026-09; earlier periods are not treated as overdue"),
+    help=N_(
+        "The first month to disclose, such as 2026-09; by default, this month, or that of an earlier record"
+    ),
 )
 @click.option(
     "--commit/--no-commit",
@@ -131,7 +133,16 @@ def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillageP
 def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: date | None) -> list[Path]:
     """Write the plan's files and return their paths; removes them again if the county cannot read them."""
     content = config.settings.content
-    files = place_files(plan.townships, plan.villages, config.catalogue, first_day, config.settings.language)
+    today = effective_date(None, config.settings.as_of)
+    is_late_start = config.settings.disclosure_start < today.replace(day=1)
+    files = place_files(
+        plan.townships,
+        plan.villages,
+        config.catalogue,
+        first_day,
+        config.settings.language,
+        added_on=today if is_late_start else None,
+    )
     folders = dict.fromkeys((content / name).parent for name in files)
     for folder in folders:
         if folder.exists():

@@ -25,7 +25,8 @@ class Village:
 
     ``slug`` is the permanent address, ``code`` the 12-digit division code, ``folder`` the path of its
     records below a content root, ``township`` the folder of its township ("" for the county).
-    ``households`` is the number of households, or None if it is not stated.
+    ``households`` is the number of households, or None if it is not stated. ``added_on`` is the date on
+    which the village joined a county that had begun earlier.
     """
 
     slug: str
@@ -42,6 +43,7 @@ class Village:
     successors: tuple[str, ...] = ()
     households: int | None = None
     former_names: tuple[str, ...] = ()
+    added_on: date | None = None
 
     def is_open_on(self, day: date) -> bool:
         """Return whether the village exists on ``day``; a closed village owes nothing more."""

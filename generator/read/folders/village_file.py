@@ -45,6 +45,7 @@ def read_village(
             former_names=section.texts("former_names"),
             former_codes=_split_texts(section, "former_codes"),
             valid_from=section.day("valid_from"),
+            added_on=section.day("added_on"),
             valid_to=section.day("valid_to"),
             successors=_split_texts(section, "successors"),
             households=section.integer("households", 0) or None,

@@ -89,8 +89,10 @@ def waiting_notice(tables: Sequence[Resource]) -> str:
 
 def _gaps(village_data: VillageData, coverage: Coverage, end: date) -> Iterator[Period]:
     """Yield the recent months before ``end`` that the village owed, and skipped after its first table."""
-    first = min((one.period.start for one in coverage.published), default=end)
-    start = max(first, village_data.first_day, end - _RECENT)
+    if not coverage.published:
+        return
+    first = min(coverage.published, key=lambda table: table.period.start)
+    start = max(first.period.start, village_data.first_day(first.item.name), end - _RECENT)
     # A statement that the sums do not count is still a published account of its months.
     statements = item_coverage(village_data, STATEMENTS)
     for year in range(start.year, end.year + 1):

@@ -124,7 +124,8 @@ def year_gaps(
     empty = months_of(period for coverage in coverages for period in coverage.empty_in(last.end.year))
     until = max({last.end.month, *empty})
     earlier = (Period.holding(date(last.end.year, month, 1), last.kind) for month in range(1, until))
-    owed = months_of(one for one in earlier if one.start >= village_data.first_day)
+    first_day = village_data.first_day(counted[0].item.name)
+    owed = months_of(one for one in earlier if one.start >= first_day)
     if held:
         yield awaiting_remark([one.title for one in held])
     known = months_of(resource.period for resource in (*counted, *held)).union(empty)

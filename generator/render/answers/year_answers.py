@@ -120,7 +120,7 @@ def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple
     coverage = counted_books(village_data, item) if item == LEDGER else ledgers
     months = ledgers.months(year)
     if not months <= coverage.summable_months(months & coverage.complete_months(year - 1), [year - 1]):
-        remark = no_year_before(village_data, ledgers.files(year)[0].period)
+        remark = no_year_before(village_data, item, ledgers.files(year)[0].period)
         before = ledgers.files(year - 1)
         # What last year's books do have is told, unless it would need remarks of its own.
         if ledgers.held_in(year - 1) or not before or remarks_on(village_data, before):

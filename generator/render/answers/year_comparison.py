@@ -88,11 +88,12 @@ def _changed_entities(coverage: Coverage, year: int, other: int, month: int) -> 
     return now ^ before
 
 
-def no_year_before(village_data: VillageData, first: Period) -> str:
+def no_year_before(village_data: VillageData, item: str, first: Period) -> str:
     """Return why the year that begins with the period ``first`` has nothing to be compared with."""
-    if date(first.start.year - 1, first.start.month, 1) < village_data.first_day <= first.end:
+    first_day = village_data.first_day(item)
+    if date(first.start.year - 1, first.start.month, 1) < first_day <= first.end:
         return _("Disclosure began on {day}, so there is no previous year to compare with yet.").format(
-            day=day(village_data.first_day)
+            day=day(first_day)
         )
     return _(
         "The accounts for the same period of {year} are missing or incomplete, "

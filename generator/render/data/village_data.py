@@ -14,7 +14,7 @@ from typing import Any, TypeVar, TypeVarTuple
 
 from generator.check.bank_marks.standing_marks import Reconciled, reconciled_pages
 from generator.check.books.village_books import Books
-from generator.check.calendar.obligations import Obligation, first_day_of
+from generator.check.calendar.obligations import Obligation, first_owed_day
 from generator.check.check_village import CheckedVillage
 from generator.compare.changes.rows.redaction import without_names
 from generator.compare.corrections.correction_kinds import (
@@ -106,10 +106,9 @@ class VillageData:
     # The subsidy schemes, the most recently paid first.
     schemes: list[Scheme] = field(default_factory=list, repr=False, compare=False)
 
-    @property
-    def first_day(self) -> date:
-        """Return the day from which the village owes its periods."""
-        return first_day_of(self.village, self.config)
+    def first_day(self, item: str) -> date:
+        """Return the day from which the village owes the periods of ``item``."""
+        return first_owed_day(self.checked_village.package, self.config, item)
 
     def has_come(self, day: date) -> bool:
         """Return whether it is ``day`` or later. Pages ask here, so that they are built again on that day."""

@@ -70,10 +70,6 @@ def test_a_new_county_has_four_schemas_and_knows_every_item_law_and_code(county:
     assert config.profile.national == sample.profile.national
 
 
-def test_village_rules_are_among_the_first_items(county: Repo):
-    assert "village_rules" in load_config(county.root).settings.items
-
-
 def test_a_county_s_file_wins_over_the_built_in_one(county: Repo):
     changed(copy_built_in(county.root, MEETING), MEETING, ("title: 会议决策", "title: 村里的会"))
 

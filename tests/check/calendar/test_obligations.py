@@ -151,6 +151,28 @@ def test_a_new_village_owes_from_its_first_full_period(tmp_path: Path):
 
 
 @pytest.mark.parametrize(
+    ("file", "owed"),
+    [
+        ("", ["2026-04"]),
+        ("finance/2026-02.csv", ["2026-03", "2026-04"]),
+        ("election/2026-01-10.yaml", ["2026-04"]),
+    ],
+)
+def test_a_village_that_was_added_later_owes_from_that_month_or_the_items_first_record(
+    tmp_path: Path, file: str, owed: list[str]
+):
+    village = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nadded_on: "2026-04-20"\n'
+    root = written(county_at(tmp_path), "content/dong/he/village.yaml", village)
+    if file:
+        written(root, f"content/dong/he/{file}", "日期,摘要,收入,支出\n2026-02-01,期初余额,100,\n")
+
+    obligations = verdict_on(root, date(2026, 5, 20)).checked_villages["he"].obligations
+
+    missing = [obligation.period.text for obligation in obligations if obligation.resource is None]
+    assert sorted(missing) == owed
+
+
+@pytest.mark.parametrize(
     ("posted", "on", "days", "is_short", "is_running"),
     [
         ("2026-02-10,2026-02-24", "2026-02-24", 15, False, True),

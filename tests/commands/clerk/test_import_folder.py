@@ -148,7 +148,8 @@ def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_pa
 def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(place: Path, tmp_path: Path):
     county = copy_whole(place, tmp_path / "built") / "county"
     shutil.rmtree(county / "content/qingxi/qingxi-qingshi")
-    cunwu("new-village", "qingxi", "zhuyuan", "竹园村", "999921100202", "--root", county)
+    village = ("qingxi", "zhuyuan", "竹园村", "999921100202")
+    cunwu("new-village", *village, "--first-month", "2026-08", "--root", county)
 
     cunwu("build", "--root", county, "--as-of", "2026-10-20")
 

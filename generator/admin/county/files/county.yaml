@@ -30,9 +30,10 @@ log_signatures: optional
 #   project_decision: "50000"
 #   tender: "100000"
 #   cash_limit: "5000"
-# 各村先公开这些项目：日历只催它们，填报台把它们排在前面。别的项目交了表就公开；
-# 要各村都交的，把代号加在这里（cunwu items 列出全部）。删去下面这一行就是全部都催。
+# 各村必须公开的项目，只有它们会逾期。别的项目交了表就公开（cunwu items 列出全部）。
 items: [@items@]
+# 国家法律还要求公开别的项目。要各村都交，就用下面这一行换掉上面那一行：
+# items: [@statutory_items@]
 @categories@
 # 村民可以打电话问的县级单位；只写单位，不写个人。
 contacts: []

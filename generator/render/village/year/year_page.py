@@ -459,7 +459,8 @@ def against_last_year(village_data: VillageData, year: LedgerYear, years: Sequen
     before = next((other for other in years if other.year == year.year - 1), None)
     comparison = compare_with_last_year(village_data, year.coverage, year.year)
     if not comparison.common:
-        finding = no_year_before(village_data, year.summaries[0].resource.period)
+        first = year.summaries[0].resource
+        finding = no_year_before(village_data, first.item.name, first.period)
         return LastYear((finding,), links=_bill_line(village_data, before))
     if not comparison.months:
         return LastYear((not_compared(year.coverage, year.year),), links=_bill_line(village_data, before))
