@@ -111,11 +111,16 @@ class ShownAmounts:
     def following_cells(self, item: DisclosureItem, version: PublicVersion) -> set[tuple[str, int]]:
         """Return (column, line number) of each cell that equalled its computed value when published."""
         table, amounts = self._as_published(item, version, version.line)
-        return {
-            (name, table.lines[row])
-            for (name, row), amount in amounts.items()
-            if amount is not None and table.column(name)[row] == amount
-        }
+        agreeing = set()
+        own = set()
+        for (name, row), amount in amounts.items():
+            cell = name, table.lines[row]
+            if amount is not None and table.column(name)[row] == amount:
+                agreeing.add(cell)
+            else:
+                own.add(cell)
+        # A total that the reader added always agrees, and has the line number of the row above it.
+        return agreeing - own
 
     def _lines_showing(self, version: PublicVersion, following: PublicVersion) -> list[int]:
         """Return the numbers of the log entries under which ``version`` was public, until ``following``."""

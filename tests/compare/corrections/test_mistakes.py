@@ -39,6 +39,13 @@ def statement(repairs: int, other: int = 380) -> str:
     )
 
 
+def statement_without_totals(other: int) -> str:
+    return (
+        "类别,项目,金额\n上期结余,上期结余,1000.00\n"
+        f"支出,修渠用款,320.00\n支出,杂项用款,{other}.00\n本期结余,本期结余,{680 - other}.00\n"
+    )
+
+
 def posting(item: str, stem: str) -> str:
     return LINE.replace("财务收支,2026-09", f"{item},{stem}")
 
@@ -109,6 +116,15 @@ def test_a_statement_counts_with_only_its_own_mistake(county: County, repairs: i
     county.change("2026-10-11", files)
 
     assert sorted(county.mistakes()) == [(SECOND_PART, 90), (STATEMENT, amount)]
+
+
+def test_a_line_above_a_total_that_the_reader_adds_is_a_mistake_of_its_own(tmp_path: Path):
+    county = County(Public(tmp_path / "county"))
+    county.change("2026-10-09", {STATEMENT: statement_without_totals(380)})
+
+    county.change("2026-10-11", {SECOND_PART: second_part(230), STATEMENT: statement_without_totals(387)})
+
+    assert sorted(county.mistakes()) == [(SECOND_PART, 90), (STATEMENT, 7)]
 
 
 def test_followers_that_the_register_declares_are_listed_under_their_cause(county: County):
