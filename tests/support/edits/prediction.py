@@ -111,8 +111,10 @@ def predict_by_commit(states: Sequence[Village]) -> Prediction:
     steps = [predict(before, after) for before, after in pairwise(states)]
     changes = tuple(change for step in steps for change in step.changes)
     untouched = set.intersection(*(set(step.untouched) for step in steps))
+    # A row that is deleted after its file was joined to another is an ordinary deletion, and is quoted.
+    withheld = tuple(text for step in steps for text in step.withheld)
     whole = predict(states[0], states[-1])
-    return replace(whole, changes=changes, untouched=tuple(sorted(untouched)))
+    return replace(whole, changes=changes, untouched=tuple(sorted(untouched)), withheld=withheld)
 
 
 def _shown(village: Village, entry: Entry) -> _ShownEntry:
