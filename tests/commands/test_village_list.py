@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 import subprocess
+from dataclasses import replace
+from datetime import date
 from pathlib import Path
 
 import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from generator.admin.county.plan_villages import listed_county, plan_villages
+from generator.admin.county.init_answers import TownshipAnswer
+from generator.admin.county.plan_villages import VillagePlan, listed_county, plan_villages
 from generator.admin.county.village_list import ListError, read_village_list
 from generator.core.config.county_config import load_config
+from generator.core.values.village import Village
 from generator.read.folders.find_files import walk_county
 from tests.support.cli import cunwu
 
 COUNTY = "999921000000"
+WILLOW = Village("willow", "Willow Village", "999921100201", "village", "north", "north/willow")
 HEADER = "乡镇,村名,区划代码\n"
 PLAIN = f"{HEADER}清溪镇,青石村,999921100201\n清溪镇,桥头社区,999921100001\n白云乡,王村,999921200201\n"
 THREE = [
@@ -108,6 +113,50 @@ def test_an_official_name_becomes_the_one_that_villagers_use(tmp_path: Path, off
     (village,) = planned(listed(tmp_path, f"{HEADER}清溪镇,{official},999921100201\n"))
 
     assert village == ("qingxi", slug, name, "999921100201", kind)
+
+
+@pytest.mark.parametrize(
+    ("typed", "name"),
+    [
+        ("Maple Creek Village", "Maple Creek Village"),
+        (" Maple \u00a0Creek ", "Maple Creek"),
+        ("St. Mary's Green", "St. Mary's Green"),
+        ("Río Frío 2", "Río Frío 2"),
+        ("North Vale Farm", "North Vale Farm"),
+        ("王\u3000村", "王村"),
+    ],
+)
+def test_a_name_is_kept_as_it_was_typed(tmp_path: Path, typed: str, name: str):
+    path = listed(tmp_path, f"Township,Village name,Code\nNorth Vale,{typed},9999 2110 0201\n")
+
+    plan = plan_villages(read_village_list(path), COUNTY)
+
+    assert [village.name for village in plan.villages] == [name]
+    assert [township.name for township in plan.townships] == ["North Vale"]
+
+
+def plan_beside(stored: Village, tmp_path: Path, row: str) -> VillagePlan:
+    """Return what a row adds to a county whose one township was stored without its space."""
+    rows = read_village_list(listed(tmp_path, f"township,name,code\nNorth Vale,{row}\n"))
+    return plan_villages(rows, COUNTY, [TownshipAnswer("NorthVale", "999921100000", "north")], [stored])
+
+
+@pytest.mark.parametrize("name", ["Willow Village", "willow village", "WillowVillage"])
+def test_a_second_current_village_of_one_name_is_refused(tmp_path: Path, name: str):
+    with pytest.raises(ListError, match="已经有一个Willow Village"):
+        plan_beside(WILLOW, tmp_path, f"{name},999921100202")
+
+
+def test_the_name_of_a_dissolved_village_is_free(tmp_path: Path):
+    dissolved = replace(WILLOW, valid_to=date(2026, 6, 30))
+
+    assert len(plan_beside(dissolved, tmp_path, "Willow Village,999921100202").villages) == 1
+
+
+def test_a_village_that_was_stored_without_its_spaces_is_not_added_again(tmp_path: Path):
+    stored = replace(WILLOW, name="WillowVillage")
+
+    assert plan_beside(stored, tmp_path, "Willow Village,999921100201") == VillagePlan()
 
 
 def test_villages_that_sound_alike_are_distinguished_by_their_townships(tmp_path: Path):

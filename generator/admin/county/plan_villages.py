@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from generator.admin.county.init_answers import (
@@ -27,9 +27,10 @@ from generator.admin.county.village_list import (
 )
 from generator.core.config.settings import Settings
 from generator.core.language import _, ngettext
-from generator.core.values.village import Village
+from generator.core.values.village import Township, Village
 from generator.read.folders.find_files import RESERVED_SLUGS, County
 from generator.read.folders.own_addresses import own_folders
+from generator.read.formats.cells.plain_text import plain
 
 # Where the digits of the township, the county and the city end in a division code.
 _LEVELS = (9, 6, 4)
@@ -40,6 +41,7 @@ _ENDING = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查)")
 _VIRTUAL = "虚拟"
 # Shorter addresses are kept for languages: en, bo.
 _SHORTEST = 3
+_KINDS = ("village", "community")
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +72,7 @@ def plan_villages(
 
     ``reserved`` are the addresses of its languages and own pages. Raises ListError with every problem.
     """
+    rows = _with_known_spellings(rows, townships)
     problems: list[str] = []
     notes = [
         row.problem(
@@ -159,7 +162,59 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
         (village,) = plan_additions([row], county, settings).villages
     except ListError as error:
         raise AnswerError(error.problems[0]) from None
+    if other := _township_by_code(code, above, county):
+        text = _("The code {code} belongs to {other}, not to {township}. Check the code and the township")
+        raise AnswerError(text.format(code=code, other=other.name, township=above.name))
     return village
+
+
+def _township_by_code(code: str, chosen: Township, county: County) -> Township | None:
+    """Return the other township that a village's code points to; None if the code fits ``chosen``."""
+    # Villages often keep their codes when townships merge.
+    own_codes = [chosen.code, *(v.code for v in county.villages if v.township == chosen.folder)]
+    for township in county.townships:
+        if _lies_in(code, township.code) and not any(_lies_in(own, township.code) for own in own_codes):
+            return township
+    return None
+
+
+def name_problem(name: str, township: str, county: County, own_slug: str = "") -> str:
+    """Return why a village in the folder ``township`` cannot have ``name``, or "" if it can."""
+    township_name = next((above.name for above in county.townships if above.folder == township), township)
+    others = (village for village in _current_villages(county.villages, township) if village.slug != own_slug)
+    return _namesake_problem(name, township_name, others)
+
+
+def _namesake_problem(name: str, township: str, neighbours: Iterable[Village | VillageAnswer]) -> str:
+    """Return why ``name`` is taken among the current ``neighbours`` in a township, or "" if it is free."""
+    for neighbour in neighbours:
+        if plain(neighbour.name) == plain(name):
+            text = _(
+                "{township} already has a {name}, with the code {code}. "
+                "If they are two villages, give them different names"
+            )
+            return text.format(township=township, name=neighbour.name, code=neighbour.code)
+    return ""
+
+
+def _current_villages(villages: Iterable[Village], township: str) -> list[Village]:
+    """Return the villages and communities in the folder ``township`` that have no closing date."""
+    return [
+        village
+        for village in villages
+        if village.township == township and village.kind in _KINDS and village.valid_to is None
+    ]
+
+
+def _with_known_spellings(rows: Sequence[ListRow], townships: Sequence[TownshipAnswer]) -> list[ListRow]:
+    """Return ``rows`` with each known township spelt as the county has it, whatever its case and spaces."""
+    spellings = {plain(township.name): township.name for township in townships}
+    respelt = []
+    for row in rows:
+        name = spellings.get(plain(row.name), row.name) if _is_office(row) else row.name
+        township = spellings.get(plain(row.township), row.township)
+        respelt.append(replace(row, name=name, township=township))
+    return respelt
 
 
 def _parent(code: str) -> str:
@@ -274,7 +329,11 @@ def _township_code(
 
 def _name_and_kind(row: ListRow, township: str) -> tuple[str, str]:
     """Return what villagers call a village, and its kind: 上营社区居民委员会 is the community 上营社区."""
-    name = row.name.removeprefix(township) if len(row.name) > len(township) + 1 else row.name
+    name = row.name
+    # Only an official name repeats its township. In "Northvale Farm", the word is part of the name.
+    is_official = TOWNSHIP_NAME.fullmatch(township) or VILLAGE_NAME.fullmatch(name)
+    if is_official and len(name) > len(township) + 1:
+        name = name.removeprefix(township)
     name = re.sub(r"\(原.*\)$", "", name)
     committee = ""
     if match := _COMMITTEE.fullmatch(name):
@@ -297,15 +356,18 @@ def _new_rows(
     problems: list[str],
 ) -> list[tuple[ListRow, VillageAnswer]]:
     """Return the villages that the county lacks; their ``slug`` is still what the list says."""
-    villages = [village for village in existing if village.kind in ("village", "community")]
-    codes = {(v.township, v.name): v.code for v in villages if v.valid_to is None}
+    villages = [village for village in existing if village.kind in _KINDS]
+    neighbours: dict[str, list[Village | VillageAnswer]] = {}
     new = []
     for row, township in rows:
         name, kind = _name_and_kind(row, township.name)
         owners = [village for village in villages if row.code in (village.code, *village.former_codes)]
-        if any(v.name in (name, row.name) and v.township == township.folder for v in owners):
+        spellings = (plain(name), plain(row.name))
+        if any(plain(v.name) in spellings and v.township == township.folder for v in owners):
             continue
-        other = codes.setdefault((township.folder, name), row.code)
+        if township.folder not in neighbours:
+            neighbours[township.folder] = [*_current_villages(villages, township.folder)]
+        others = (other for other in neighbours[township.folder] if other.code != row.code)
         if owners:
             text = _(
                 "The code {code} already belongs to {other} ({folder}). "
@@ -313,19 +375,15 @@ def _new_rows(
             )
             values = {"code": row.code, "other": owners[0].name, "folder": owners[0].folder}
             problems.append(row.problem("code", text.format(**values)))
-        elif other != row.code:
-            text = _(
-                "{township} already has a {name}, with the code {code}. "
-                "If they are two villages, give them different names"
-            )
-            problems.append(row.problem("name", text.format(township=township.name, name=name, code=other)))
+        elif problem := _namesake_problem(name, township.name, others):
+            problems.append(row.problem("name", problem))
         elif not _lies_in(row.code, county) and not _lies_in(row.code, township.code):
             text = _("The code {code} does not belong to this county, whose codes begin with {prefix}")
             problems.append(row.problem("code", text.format(code=row.code, prefix=_prefix(county))))
         else:
-            new.append(
-                (row, VillageAnswer(name, row.code, kind, township.folder, row.slug, row.household_count))
-            )
+            answer = VillageAnswer(name, row.code, kind, township.folder, row.slug, row.household_count)
+            neighbours[township.folder].append(answer)
+            new.append((row, answer))
     return new
 
 
@@ -357,7 +415,7 @@ def _short_slug(village: VillageAnswer) -> str:
 def _notes(
     villages: Sequence[VillageAnswer], rows: Sequence[ListRow], existing: Sequence[Village]
 ) -> Iterator[str]:
-    running = [v for v in existing if v.kind in ("village", "community") and v.valid_to is None]
+    running = [v for v in existing if v.kind in _KINDS and v.valid_to is None]
     slugs: dict[str, list[str]] = {}
     for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
         slugs.setdefault(name, []).append(slug)

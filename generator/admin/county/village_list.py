@@ -19,7 +19,7 @@ from generator.read.formats.cells.grid import Cell, Grid, Kind, column_name
 CODE = re.compile(r"[0-9]{12}")
 VILLAGE_NAME = re.compile(r".+(村|社区|嘎查|委会|委员会|[村居]委)")
 # Official names hold digits, brackets and 、; seven digits in a row may be somebody's number.
-PLACE_NAME = re.compile(r"(?=.*[^\W\d])(?!.*[0-9]{7})[\w(][\w·、()-]{0,39}")
+PLACE_NAME = re.compile(r"(?=.*[^\W\d])(?!.*(?:[0-9][ .]?){7})[\w(][\w·、()'’.,& -]{0,39}")
 TOWNSHIP_NAME = re.compile(r".+(镇|乡|街道|办事处|苏木)")
 _OF = "(所属|所在)?"
 _TOWNSHIP = "(?=.*[乡镇街])[乡镇街道办事处苏木场级]+"
@@ -201,11 +201,28 @@ def _text(cell: Cell) -> str:
 
 def plain_text(typed: str) -> str:
     """Return a name or code without what offices type around it; a home-made character stays."""
-    text = unicodedata.normalize("NFKC", typed)
-    # Offices space out names of two characters, and put an apostrophe before a code to keep its digits.
-    kept = (c for c in text if c.isprintable() or unicodedata.category(c) == "Co")
-    text = "".join(c for c in kept if not c.isspace()).lstrip("'")
+    normalised = unicodedata.normalize("NFKC", typed)
+    kept = (c for c in normalised if c.isprintable() or c.isspace() or unicodedata.category(c) == "Co")
+    # Offices put an apostrophe before a code to keep its digits.
+    text = _with_word_spaces("".join(kept)).lstrip("'")
     return re.sub(r'^="([0-9]+)"$|^([0-9]+)\.0+$', r"\1\2", text)
+
+
+def _with_word_spaces(text: str) -> str:
+    """Return ``text`` with one space between words, and without the spaces that are only layout.
+
+    Offices group the digits of a code, and space out short names in a script that has no word spaces.
+    """
+    words = text.split()
+    if not any(map(str.isalpha, text)):
+        return "".join(words)
+    joined = "".join(words[:1])
+    for word in words[1:]:
+        widths = {unicodedata.east_asian_width(joined[-1]), unicodedata.east_asian_width(word[0])}
+        if "W" not in widths:
+            joined += " "
+        joined += word
+    return joined
 
 
 def _is_entry(row: Sequence[str]) -> bool:

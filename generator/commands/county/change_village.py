@@ -8,6 +8,7 @@ from pathlib import Path
 
 import click
 
+from generator.admin.county.plan_villages import name_problem
 from generator.admin.county.reorganise_villages import (
     ChangeError,
     NewVillage,
@@ -106,7 +107,11 @@ def move(old: str, township: str, into: tuple[str, ...], first: date, root: Path
 def rename(old: str, name: str, code: str, root: Path) -> None:
     """Give a village another name, another code or both."""
     config = load_config(root)
-    village = resolve_village(walk_county(config), old)
+    county = walk_county(config)
+    village = resolve_village(county, old)
+    problem = name_problem(name, village.township, county, village.slug)
+    if problem and name.strip() != village.name:
+        raise click.UsageError(problem)
     try:
         files = renamed(config, village, name.strip(), code.strip())
     except ChangeError as error:

@@ -10,7 +10,7 @@ import click
 
 from generator.admin.county.create_repository import place_files
 from generator.admin.county.init_answers import FOLDER, AnswerError, VillageAnswer
-from generator.admin.county.plan_villages import VillagePlan, plan_additions
+from generator.admin.county.plan_villages import VillagePlan, name_problem, plan_additions
 from generator.admin.county.village_list import read_village_list
 from generator.commands.arguments import resolve_township
 from generator.commands.common_options import effective_date, root_option
@@ -127,6 +127,8 @@ def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillageP
     if not FOLDER.fullmatch(village.slug):
         finding = Finding.of("folder-name", Place(""), name=village.slug)
         raise click.UsageError(finding.message + _(". ") + finding.hint)
+    if problem := name_problem(village.name, village.township, county):
+        raise click.UsageError(problem)
     return VillagePlan(villages=(village,))
 
 

@@ -56,6 +56,29 @@ def test_two_villages_merge_and_no_record_is_touched(county: Path):
     assert "上期结余" in told
 
 
+@pytest.mark.parametrize(
+    "words",
+    [
+        ("new-village", "qingxi", "second", "青石村", "999901209000"),
+        ("village", "rename", "竹园村", "--name", "青石村"),
+    ],
+    ids=["added", "renamed"],
+)
+def test_a_township_gets_no_second_village_of_one_name(county: Path, words: tuple[str, ...]):
+    before = tree(county / "content")
+
+    done = cunwu(*words, "--root", county)
+
+    assert (done.returncode, "清溪镇已经有一个青石村" in done.stderr) == (2, True)
+    assert tree(county / "content") == before
+
+
+def test_a_merged_village_may_keep_the_name_of_a_predecessor(county: Path):
+    change(county, "merge", "青石村", "竹园村", "--into", "new=青石村=999901203000", "--on", DAY)
+
+    assert known(county)["new"].name == "青石村"
+
+
 @pytest.mark.soak
 def test_after_a_merger_the_county_is_as_sound_as_before(county: Path):
     before = cunwu("check", "--root", county, "--as-of", "2026-10-20", "--format", "json").stdout

@@ -258,7 +258,9 @@ def test_a_list_that_loses_several_persons_replaces_the_whole_only_on_request(
 
 
 def test_the_clerk_of_one_of_two_namesakes_is_not_asked_which(root: Path):
-    assert cunwu("new-village", "liuhe", "xi2", "溪口村", "999901202000", "--root", root).returncode == 0
+    namesake = root / "content/liuhe/xi2/village.yaml"
+    namesake.parent.mkdir()
+    namesake.write_text('slug: xi2\nname: 溪口村\ncode: "999901202000"\nkind: village\n', "utf-8")
     own = next(village for village in walk_county(load_config(root)).villages if village.slug == "xi")
 
     assert not stops(put(root, PASSBOOK, asked=GivenIdentity(usual_village=own)))
