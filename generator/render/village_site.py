@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.language.languages import SOURCE, Language
-from generator.core.values.resource import Resource
+from generator.core.values.resource import Resource, without_lists
 from generator.core.values.site import File, NavEntry, Page, Site
 from generator.render.data.community_terms import own_terms
 from generator.render.data.village_data import VillageData
@@ -16,6 +16,7 @@ from generator.render.downloads.data_package import (
     ResourceFiles,
     package_file,
     publish_resource,
+    stand_in_table,
     word_files,
 )
 from generator.render.downloads.data_zip import zipped_package
@@ -62,17 +63,23 @@ from generator.render.village.year.year_page import year_entry, year_pages
 
 
 class _Downloads(NamedTuple):
-    """A village's files for download in one language. ``published`` is keyed by path."""
+    """A village's files for download in one language. ``published`` is keyed by path.
+
+    ``stand_in`` is the table that keeps the package valid while the village has none of its own.
+    """
 
     published: Mapping[str, ResourceFiles]
     package: File
     zipped: File
+    stand_in: ResourceFiles | None
 
     @property
     def files(self) -> list[File]:
         records = self.published.values()
         files = [file for record in records for file in record.files]
         files += [record.copy for record in records if record.copy is not None]
+        if self.stand_in is not None:
+            files += self.stand_in.files
         return [*files, self.package, self.zipped]
 
 
@@ -101,12 +108,18 @@ def _all_downloads(village_data: VillageData) -> _AllDownloads:
 
 
 def _downloads(village_data: VillageData, download_set: DownloadSet) -> _Downloads:
+    resources = village_data.checked_village.package.resources
     published = {
-        resource.path: publish_resource(village_data, resource, download_set)
-        for resource in village_data.checked_village.package.resources
+        resource.path: publish_resource(village_data, resource, download_set) for resource in resources
     }
-    package = package_file(village_data, published, download_set)
-    return _Downloads(published, package, zipped_package(village_data, published, download_set))
+    listed = list(published.values())
+    public = [published[resource.path] for resource in without_lists(resources)]
+    stand_in = stand_in_table(village_data, public)
+    if stand_in is not None:
+        listed.append(stand_in)
+        public.append(stand_in)
+    package = package_file(village_data, listed, download_set)
+    return _Downloads(published, package, zipped_package(village_data, public, download_set), stand_in)
 
 
 def village_site(village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...] = ()) -> Site:
@@ -192,9 +205,11 @@ def _pages(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> tuple[Page, ...]:
     resources = village_data.checked_village.package.resources
-    published, package, zipped = downloads.by_set[linked_downloads(village_data.config)]
+    published, package, zipped, stand_in = downloads.by_set[linked_downloads(village_data.config)]
     pages = (
-        home_page(village_data, renderer, package=package, zipped=zipped, villages=villages),
+        home_page(
+            village_data, renderer, package=package, zipped=None if stand_in else zipped, villages=villages
+        ),
         calendar_page(village_data, renderer),
         entitlement_page(village_data, renderer),
         whom_to_ask_page(village_data, renderer),

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 import pytest
 
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
+from generator.read.folders.find_files import walk_county
 from generator.render.templating.own_assets import PACKAGE_THEME
 from generator.render.village.entitlement.calculator import calculator_script
+from generator.render.village.related_villages import SuperiorOffices
 from tests.support.pages.drawing import SmallCounty, draw, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -146,3 +149,19 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
     assert len(said["64"]) == 1 and "163" in said["64"][0]
     assert len(said["66"]) == 3 and "有 2 条标准都对得上，不要直接相加" in said["66"][0]
     assert total == "—"
+
+
+@pytest.mark.parametrize(
+    ("file", "is_offered"), [("notice/2026-10-01.yaml", False), ("subsidy_standard/2026.csv", True)]
+)
+def test_the_county_s_office_brings_the_calculator_only_if_it_has_rates(
+    county: SmallCounty, file: str, is_offered: bool
+):
+    county.write(f"content/_county/{file}", OLD)
+    village_data = county.book()
+    offices = SuperiorOffices(walk_county(village_data.config), village_data.config)
+
+    site = draw(replace(village_data, superiors=offices.of(village_data.village)))
+
+    assert ("我家该得多少" in Parsed(page_at(site, "").content).text) == is_offered
+    assert ("county/entitlement/" in page_at(site, "entitlement/").content) == is_offered

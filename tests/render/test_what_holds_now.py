@@ -210,3 +210,15 @@ def test_a_summary_has_the_newest_run_of_missing_months_where_no_deadline_binds(
     ledger = summary_details(county.book(today), county.site(today)).unpublished[0]
 
     assert ledger == ("财务收支", "2026-03", "2026-05", True)
+
+
+def test_a_township_asks_for_no_posting_where_registering_is_optional_and_vouches_for_none():
+    villages = [packed(slug="a", name="甲村", counts={"posted": 3}, undated=2)]
+    township = Township("yunxi", "云溪镇", "")
+    renderer = Renderer(ROOT / "site_config" / "theme")
+
+    [(_url, make), searched] = township_pages(township, villages, renderer, {}, requires_register=False)
+    text = Parsed(make().content).text
+
+    assert "没有逾期的。" in text
+    assert "没有登记" not in text + searched.content.decode()

@@ -72,11 +72,15 @@ class Township:
 
 @dataclass(frozen=True, slots=True)
 class Superiors:
-    """Who is above a village: its township's offices and name, and the address of the county's own site."""
+    """Who is above a village: its township's offices and name, and the address of the county's own site.
+
+    ``rates_url`` is the county's page of subsidy rates, or "" if the county has no table of rates.
+    """
 
     township: tuple[Contact, ...] = ()
     county_url: str = ""
     township_name: str = ""
+    rates_url: str = ""
 
 
 NO_SUPERIORS = Superiors()

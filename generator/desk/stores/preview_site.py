@@ -33,7 +33,7 @@ from generator.render.portal.dictionary_pages import DICTIONARY
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from generator.render.village.period.receipt_list import receipt_paths
-from generator.render.village.related_villages import VillageRelations, relatives_of
+from generator.render.village.related_villages import SuperiorOffices, relatives_of
 from generator.render.village_site import record_site, village_site
 
 _CACHED_BYTES = 64 * 1024 * 1024
@@ -190,8 +190,8 @@ def _render(
     staged = with_staged(package, (*change.waiting, *change.tables), change.lines)
     records = check_receipts(staged, config, partial(look_up, store))
     village_data = load_village(records, config, day, history)
-    relations = VillageRelations(renderers.snapshot.county, day)
-    village_data = replace(village_data, superiors=relations.superiors_of(village))
+    offices = SuperiorOffices(renderers.snapshot.county, renderers.snapshot.config)
+    village_data = replace(village_data, superiors=offices.of(village))
     language = _site_language(renderers.snapshot)
     with renderers.lock, use_language(language):
         for resource in village_data.checked_village.package.resources:

@@ -19,7 +19,7 @@ from generator.publish.builder.built_sites import BuiltSite, BuiltSites
 from generator.publish.builder.jobs import BuildContext, VillageJob
 from generator.publish.builder.reuse import is_untouched
 from generator.read.folders.find_files import County
-from generator.render.village.related_villages import VillageRelations
+from generator.render.village.related_villages import SuperiorOffices, VillageRelations
 
 
 class ContentRoot:
@@ -105,6 +105,7 @@ def find_changed_villages(
     config, public = context.config, roots[0]
     folders = {village.folder for village in county.villages}
     relations = VillageRelations(county, context.as_of)
+    offices = SuperiorOffices(county, config)
     display_path = config.display_path(config.settings.content)
     history = HistoryCache(config.settings.content, display_path, public.state, cache, context.setup)
     log = LogCache(config, folders, cache, context.setup)
@@ -122,7 +123,7 @@ def find_changed_villages(
         # A village's metadata file is already covered by ``files``. A township office's metadata is in
         # township.yaml, outside its folder, so it is hashed separately.
         identity = village if village.kind == "township" else folder
-        superiors = relations.superiors_of(village)
+        superiors = offices.of(village)
         inputs_without_log = digest((context.inputs_digest, identity, links, superiors, files, history_key))
         inputs = inputs_without_log + log.digest(folder) if all(files) else ""
         is_current = (

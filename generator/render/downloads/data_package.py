@@ -29,6 +29,8 @@ from generator.render.parts.place_names import county_title
 
 PACKAGE = "datapackage.json"
 COPY_SUFFIX = "-excel.csv"
+_PLACE = "place"
+_PLACE_COLUMNS = ("slug", "name", "code")
 _JSON = json.JSONEncoder(ensure_ascii=False)
 
 
@@ -227,6 +229,21 @@ def word_files(village_data: VillageData) -> list[File]:
     return [file_with_digest(f"{village_data.url}data/{WORDS}", content)]
 
 
+def stand_in_table(village_data: VillageData, public: Iterable[ResourceFiles]) -> ResourceFiles | None:
+    """Return a table that identifies the village, if its ``public`` records have no table to download.
+
+    A Data Package must have a resource, and its address must keep working while a village has no records.
+    """
+    if any(record.entries for record in public):
+        return None
+    village = village_data.village
+    content = format_csv([_PLACE_COLUMNS, (village.slug, village.name, village.code)]).encode()
+    file = file_with_digest(f"{village_data.url}data/{_PLACE}.csv", content)
+    schema = _JSON.encode({"fields": [{"name": name, "type": "string"} for name in _PLACE_COLUMNS]})
+    entry = PackageEntry(_resource_properties(_PLACE, file, village.name), schema, f"schema-{_PLACE}")
+    return ResourceFiles((file,), (entry,), file.path, file.sha256)
+
+
 def file_with_digest(path: str, content: bytes) -> File:
     return File(path, content, hashlib.sha256(content).hexdigest())
 
@@ -291,7 +308,7 @@ def package_text(described: Mapping[str, object], lines: Iterable[str]) -> str:
 
 def package_file(
     village_data: VillageData,
-    published: Mapping[str, ResourceFiles],
+    published: Iterable[ResourceFiles],
     download_set: DownloadSet,
     *,
     has_schema_files: bool = False,
@@ -307,7 +324,7 @@ def package_file(
     title = settings.title
     if download_set.language == ENGLISH:
         title = county_title(title, settings.county_name)
-    entries = entries_of(published.values())
+    entries = entries_of(published)
     package = {
         "name": village.slug,
         "title": f"{village.name} {title}",

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Sequence
 from zipfile import ZipFile, ZipInfo
 
-from generator.core.values.resource import without_lists
 from generator.core.values.site import File
 from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import PACKAGE, ResourceFiles, entries_of, package_file
@@ -21,19 +20,15 @@ _FILE_MODE = 0o100644 << 16
 
 
 def zipped_package(
-    village_data: VillageData, published: Mapping[str, ResourceFiles], download_set: DownloadSet
+    village_data: VillageData, public: Sequence[ResourceFiles], download_set: DownloadSet
 ) -> File:
-    """Return one ZIP of a village's published data, without the lists of persons.
+    """Return one ZIP of a village's ``public`` tables and documents, which exclude the lists of persons.
 
     Each schema is a separate file: inline, the uncompressed ZIP would repeat it for every table.
     """
-    public = {
-        resource.path: published[resource.path]
-        for resource in without_lists(village_data.checked_village.package.resources)
-    }
     folder = f"{village_data.url}data/"
-    schemas = {entry.schema_name: entry.schema for entry in entries_of(public.values())}
-    files = [file for downloads in public.values() for file in downloads.files]
+    schemas = {entry.schema_name: entry.schema for entry in entries_of(public)}
+    files = [file for downloads in public for file in downloads.files]
     files += [File(f"{folder}{name}.json", schema.encode()) for name, schema in schemas.items()]
     package = package_file(village_data, public, download_set, has_schema_files=True)
     # Tools look for the standard name inside a ZIP, whatever its language.

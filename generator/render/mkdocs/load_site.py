@@ -20,7 +20,7 @@ from generator.render.data.public_receipts import receipt_file
 from generator.render.localised_sites import main_language
 from generator.render.renderer import Renderer
 from generator.render.village.period.receipt_list import receipt_paths
-from generator.render.village.related_villages import VillageRelations
+from generator.render.village.related_villages import SuperiorOffices
 from generator.render.village_site import village_site
 
 
@@ -47,7 +47,7 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
         village_data = load_village(
             records, config, as_of, read_history(chosen, config), today=today or date.min
         )
-    village_data = replace(village_data, superiors=VillageRelations(county).superiors_of(chosen))
+    village_data = replace(village_data, superiors=SuperiorOffices(county, config).of(chosen))
     with use_language(main_language(config.languages)):
         site = village_site(village_data, Renderer(root / "site_config" / "theme"))
     receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(village_data).items()]

@@ -7,6 +7,18 @@ from datetime import date
 from typing import NamedTuple
 
 _MAX_LINE_OCTETS = 73  # RFC 5545 allows 75
+# RFC 5545 requires at least one component. A calendar without events has this one, and so stays valid at the
+# address to which phones have subscribed.
+_TIME_ZONE = (
+    "BEGIN:VTIMEZONE",
+    "TZID:Asia/Shanghai",
+    "BEGIN:STANDARD",
+    "DTSTART:19700101T000000",
+    "TZOFFSETFROM:+0800",
+    "TZOFFSETTO:+0800",
+    "END:STANDARD",
+    "END:VTIMEZONE",
+)
 
 
 class Event(NamedTuple):
@@ -26,8 +38,8 @@ def icalendar(name: str, events: Iterable[Event]) -> bytes:
         "PRODID:-//cunwu//calendar//ZH",
         f"X-WR-CALNAME:{_escape(name)}",
     ]
-    for event in events:
-        lines += _event_lines(event)
+    event_lines = [line for event in events for line in _event_lines(event)]
+    lines += event_lines or _TIME_ZONE
     lines.append("END:VCALENDAR")
     return "".join(f"{folded}\r\n" for line in lines for folded in _folded(line)).encode("utf-8")
 

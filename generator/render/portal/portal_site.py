@@ -142,7 +142,11 @@ def portal_plan(
     site_changes = county_site_changes(config.root, summaries, remember)
     names = (nav, names_digest(summaries), townships)
     township_page = partial(
-        township_pages, titles=titles, rates=news["rates"], county_language=config.settings.language
+        township_pages,
+        titles=titles,
+        rates=news["rates"],
+        county_language=config.settings.language,
+        requires_register=config.settings.requires_register,
     )
     used = [*_used_items(summaries, remember), *also_described] if config.uses_built_in else []
     described = [item.name for item in config.described_items(used)]

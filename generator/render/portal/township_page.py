@@ -155,6 +155,7 @@ def township_pages(
     titles: TitlesOf = lambda _slug: None,
     rates: Sequence[HeadlineRate] = (),
     county_language: str = "",
+    requires_register: bool = True,
 ) -> Iterator[LazyPage | File]:
     """Yield the page with the figures of a township's ``villages``, and what search tells of it.
 
@@ -172,7 +173,7 @@ def township_pages(
             card = village_card(village)
         if village.slug in unbuilt:
             card = card._replace(cautions=(*card.cautions, doubts[village.slug][1]))
-        elif doubt := _doubt(village):
+        elif requires_register and (doubt := _doubt(village)):
             doubts[village.slug] = place_name(village), doubt
         cards.append(card)
         if village.details.late:
@@ -181,6 +182,8 @@ def township_pages(
             unpublished.append(_unpublished_line(village))
         if village.details.corrected:
             corrected.append(_corrected_line(village))
+    # Where postings need no registering, an undated record raises no doubt, and proves no punctuality.
+    are_dates_known = requires_register or not any(village.details.undated for village in villages)
     content = renderer.content(
         "township.html.j2",
         url,
@@ -193,10 +196,20 @@ def township_pages(
         unpublished=unpublished,
         corrected=corrected,
         doubts=list(doubts.values()),
+        are_dates_known=are_dates_known,
         has_others=any(one.slug not in doubts and not one.details.unpublished for one in villages),
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
-    yield township_answers_file(township, late, unpublished, corrected, doubts, unbuilt, county_language)
+    yield township_answers_file(
+        township,
+        late,
+        unpublished,
+        corrected,
+        doubts,
+        unbuilt,
+        county_language,
+        are_dates_known=are_dates_known,
+    )
 
 
 def _corrected_line(village: VillageSummary) -> ListLink:

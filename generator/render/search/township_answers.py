@@ -27,18 +27,22 @@ def township_answers_file(
     doubts: Mapping[str, tuple[str, str]],
     unbuilt: Collection[str],
     county_language: str,
+    *,
+    are_dates_known: bool = True,
 ) -> File:
     """Return the two answers, from the lines of the township's page; addresses are below a village's home.
 
     The ``unpublished`` lack periods that have no deadline: they are not late, and not in the clear.
     ``doubts`` are by slug a village's name and why it may be late; the ``unbuilt`` may have corrections too.
+    Unless ``are_dates_known``, a record that is online may have been late.
     """
     remarks = {slug: _(": ").join(doubt) for slug, doubt in doubts.items()}
-    none_late = (
-        _("For some villages, it is not known whether they published on time.")
-        if doubts
-        else _("Nothing is overdue or late.")
-    )
+    if doubts:
+        none_late = _("For some villages, it is not known whether they published on time.")
+    elif are_dates_known:
+        none_late = _("Nothing is overdue or late.")
+    else:
+        none_late = _("Nothing is overdue.")
     behind = (
         _naming(
             _("In {township}, these villages have had overdue or late records: {names}."), township, late

@@ -34,6 +34,7 @@ from generator.render.search.search_text import (
     sentences_of,
 )
 from generator.render.village.disclosure_lines import resource_title
+from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.entitlement.latest_lists import latest_lists
 from generator.render.village.year.comparison_url import comparison_url
 from generator.subjects.rules.edition import RULES
@@ -267,6 +268,8 @@ def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[
         if r.item.is_private
     }
     excluded = {*private, search_url(village_data.url)}
+    if not has_rates(village_data):
+        excluded.add(entitlement_entry(village_data).url)
     return [page for page in pages if not (page.is_passing or page.is_copy or page.url in excluded)]
 
 

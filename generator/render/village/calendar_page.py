@@ -64,7 +64,7 @@ def calendar_page(village_data: VillageData, renderer: Renderer) -> Page:
         "calendar.html.j2",
         url,
         sections=sections,
-        file=view.file,
+        file=view.file if view.open or view.coming else "",
         punctuality_url=punctuality_url(village_data.village),
         contact=first_contact(village_data),
         whom_to_ask_url=whom_to_ask_url(village_data),

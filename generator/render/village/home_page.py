@@ -30,7 +30,7 @@ from generator.render.village.disclosure_lines import (
     overdue_lines,
     recent_records,
 )
-from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_entitlements
+from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.entitlement.headline_rates import headline_rates, leading_rates
 from generator.render.village.entitlement.my_household import my_household
 from generator.render.village.home_days import (
@@ -64,17 +64,18 @@ def home_page(
     renderer: Renderer,
     *,
     package: File,
-    zipped: File,
+    zipped: File | None,
     villages: tuple[ListLink, ...],
 ) -> Page:
     """Return the home page; ``villages`` are those of a township's office.
 
-    ``package`` is the datapackage.json that the page links to, and ``zipped`` is its ZIP.
+    ``package`` is the datapackage.json that the page links to, and ``zipped`` is its ZIP, or None if there is
+    nothing to download.
     """
     village = village_data.village
     url = village_data.url
     money = village_data.once(home_money, main_ledger_item(village_data))
-    calculator = _calculator(village_data) if has_entitlements(village_data) else None
+    calculator = _calculator(village_data) if has_rates(village_data) else None
     subjects = [_with_calculator(subject, calculator) for subject in home_subjects(village_data, money)]
     days = home_days(village_data)
     overdue = list(overdue_lines(village_data))
@@ -115,8 +116,8 @@ def home_page(
         comparison_url=comparison_url(village),
         digest=package.sha256,
         package_url=package.path,
-        zip_url=zipped.path,
-        zip_size=size_text(len(zipped.content)),
+        zip_url=zipped.path if zipped else "",
+        zip_size=size_text(len(zipped.content)) if zipped else "",
         view={"mine": my_household(village_data)},
     )
     title = site_name(village_data)

@@ -46,7 +46,7 @@ from generator.render.templating.escaping import escape_html
 from generator.render.village.category_rows import CategoryRow, category_rows
 from generator.render.village.disclosure_lines import obligation_line
 from generator.render.village.entitlement.calculator import CalculatorView, item_calculator
-from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_entitlements
+from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.payment_lists import list_total, newest_year_statement
 from generator.render.village.period.election_view import TeamCard, current_card
 from generator.render.village.period.statute_view import statute_view
@@ -164,7 +164,7 @@ def _category_answers(village_data: VillageData, items: Sequence[DisclosureItem]
 def _asked(village_data: VillageData, category: str) -> Iterator[ListLink]:
     """Yield the ways from a category to the calculator and to its items' guides."""
     items = [v[-1] for v in village_data.config.catalogue.versions.values() if v[-1].category == category]
-    if any(item.entitlement for item in items) and has_entitlements(village_data):
+    if any(item.entitlement for item in items) and has_rates(village_data):
         entry = entitlement_entry(village_data)
         yield ListLink(entry.title, "", None, entry.url)
     yield from guide_links(village_data, {item.name for item in items})

@@ -93,7 +93,6 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         return None
     kinds = tuple((kind, *yuan_and_unit(unrounded(paid))) for kind, _rows, paid in _sums(table, "category"))
     groups = tuple((group, _count(rows), money_text(paid)) for group, rows, paid in _sums(table, "group"))
-    county = village_data.superiors.county_url
     scheme = scheme_of(village_data, resource)
     last_day = _last_day(village_data, resource)
     has_full_names = bool(last_day) and resource.item.names_during == "full"
@@ -106,7 +105,7 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         last_day=last_day,
         subtotals=groups if len(groups) > 1 else (),
         notice=until_notice(village_data, resource, is_dated=not last_day),
-        standards_url=f"{county}entitlement/" if county and not kinds else "",
+        standards_url="" if kinds else village_data.superiors.rates_url,
         script=calculator_script().path,
         name_box=name_box_script().path if has_full_names else "",
     )

@@ -1,14 +1,16 @@
-"""Finds the villages that a home page links to: a township's villages, predecessors and successors."""
+"""Finds the places that a village's pages link to: the offices above it, and related villages."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_
 from generator.core.values.village import Superiors, Village
-from generator.read.folders.find_files import County
+from generator.read.folders.find_files import County, list_files
 
 if TYPE_CHECKING:
     from generator.render.parts.links import ListLink
@@ -42,8 +44,6 @@ class VillageRelations:
         self._by_slug: dict[str, Village] = {}
         self._positions: dict[str, int] = {}
         self._predecessors: dict[str, list[Village]] = {}
-        self._townships = {township.folder: township for township in county.townships}
-        self._county_url = next((f"{v.slug}/" for v in county.villages if v.kind == "county"), "")
         for position, village in enumerate(county.villages):
             self._by_slug[village.slug], self._positions[village.slug] = village, position
             if village.kind in _KINDS:
@@ -62,14 +62,6 @@ class VillageRelations:
             return tuple(self._by_township.get(office.township, ()))
         return tuple(self._related(office)) if office.kind in _KINDS else ()
 
-    def superiors_of(self, office: Village) -> Superiors:
-        """Return who is above ``office``."""
-        county_url = "" if office.kind == "county" else self._county_url
-        township = self._townships.get(office.township) if office.kind in _KINDS else None
-        if township is None:
-            return Superiors(county_url=county_url)
-        return Superiors(township.contacts, county_url, township.name)
-
     def _related(self, village: Village) -> Iterator[VillageLink]:
         successors = {slug for slug in village.successors if slug in self._by_slug}
         related = {*successors, *(other.slug for other in self._predecessors.get(village.slug, ()))}
@@ -81,3 +73,30 @@ class VillageRelations:
 def relatives_of(county: County, office: Village, as_of: date = date.max) -> tuple[ListLink, ...]:
     """Return what the home page of one ``office`` lists on the day ``as_of``."""
     return tuple(link.line() for link in VillageRelations(county, as_of).of(office))
+
+
+class SuperiorOffices:
+    """An index of the offices above a county's villages; built once for all of them."""
+
+    def __init__(self, county: County, config: CountyConfig) -> None:
+        self._townships = {township.folder: township for township in county.townships}
+        self._county = Superiors()
+        for office in county.villages:
+            if office.kind == "county":
+                rates_url = f"{office.slug}/entitlement/" if _has_rates(office, config) else ""
+                self._county = Superiors(county_url=f"{office.slug}/", rates_url=rates_url)
+
+    def of(self, office: Village) -> Superiors:
+        """Return who is above ``office``."""
+        if office.kind == "county":
+            return Superiors()
+        township = self._townships.get(office.township) if office.kind in _KINDS else None
+        if township is None:
+            return self._county
+        return replace(self._county, township=township.contacts, township_name=township.name)
+
+
+def _has_rates(office: Village, config: CountyConfig) -> bool:
+    """Return whether an office has a file of an item that states rates. No file is read."""
+    with_rates = {item.name for item in config.catalogue.latest() if item.entitlement is not None}
+    return any(file.item in with_rates for file in list_files(office, config).files)

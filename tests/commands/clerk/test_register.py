@@ -57,7 +57,7 @@ def test_a_changed_amount_is_a_correction_and_a_review_that_comes_later_is_none(
     county.commit()
     county.run("build", "--workers", "1")
     county.run("publish", county.root.with_name("www"))
-    assert "没有登记审核和张贴" in county.page("finance/2026-08")
+    assert "没有登记审核" not in county.page("finance/2026-08")
     assert "liushu/finance/2026-08/" in (county.root / "site/feed.xml").read_text("utf-8")
 
     county.import_ledger(LEDGER.replace("300", "310"))

@@ -125,10 +125,12 @@ def test_a_held_back_table_is_not_in_the_package(county: SmallCounty):
     assert "三十块五" not in "".join(file.content.decode("utf-8", "replace") for file in site.files)
 
 
-def test_a_village_without_records_has_an_empty_package(county: SmallCounty):
+def test_the_package_of_a_village_without_records_is_valid(county: SmallCounty, tmp_path: Path):
     site = county.site()
 
-    assert json.loads(file_at(site, "data/datapackage.json"))["resources"] == []
+    (entry,) = json.loads(file_at(site, "data/datapackage.json"))["resources"]
+    assert file_at(site, f"data/{entry['path']}").decode().splitlines()[1].startswith("liuhe,")
+    assert verdict(unpack(site, tmp_path / "downloaded")) == []
 
 
 def test_names_of_resources_are_lower_case_and_sorted(sites):

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator.core.language.languages import SOURCE
+from generator.core.values.resource import without_lists
 from generator.render.downloads.data_package import publish_resource
 from generator.render.downloads.data_zip import zipped_package
 from generator.render.downloads.download_sets import DownloadSet
@@ -58,9 +59,8 @@ def test_no_list_of_persons_is_in_the_zip_even_while_it_is_displayed(county: Sma
 
 def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
     village_data = county.book()
-    published = {
-        r.path: publish_resource(village_data, r) for r in village_data.checked_village.package.resources
-    }
+    resources = without_lists(village_data.checked_village.package.resources)
+    published = [publish_resource(village_data, resource) for resource in resources]
     content = zipped_package(village_data, published, DownloadSet(SOURCE)).content
     with zipfile.ZipFile(io.BytesIO(content)) as archive:
         entries = archive.infolist()
@@ -68,10 +68,7 @@ def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
     assert {entry.date_time for entry in entries} == {(1980, 1, 1, 0, 0, 0)}
     assert {entry.compress_type for entry in entries} == {zipfile.ZIP_STORED}
     assert [entry.filename for entry in entries] == sorted(entry.filename for entry in entries)
-    assert (
-        zipped_package(village_data, dict(reversed(published.items())), DownloadSet(SOURCE)).content
-        == content
-    )
+    assert zipped_package(village_data, published[::-1], DownloadSet(SOURCE)).content == content
 
 
 def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):
@@ -79,3 +76,7 @@ def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):
 
     assert 'href="../liuhe/data/datapackage.zip"' in content
     assert "KB，名单不在里面" in content
+
+
+def test_a_village_without_records_offers_no_download(tmp_path: Path):
+    assert "datapackage" not in page_at(SmallCounty(tmp_path).site(), "").content

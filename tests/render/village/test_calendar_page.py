@@ -102,3 +102,10 @@ def test_an_ended_month_is_to_come_until_its_deadline_has_passed(county: SmallCo
         view = calendar_view(county.book(date(2026, 10, day)))
         sections = ([line.title for line in lines] for lines in (view.coming, view.open))
         assert ["2026年9月 财务收支" in titles for titles in sections] == expected
+
+
+def test_a_calendar_without_events_still_has_the_component_that_the_standard_requires(county: SmallCounty):
+    lines = dates_file(county.book()).content.decode().splitlines()
+
+    assert "BEGIN:VEVENT" not in lines
+    assert (lines[4], lines[-2]) == ("BEGIN:VTIMEZONE", "END:VTIMEZONE")

@@ -26,31 +26,36 @@ def entitlement_entry(village_data: VillageData) -> NavEntry:
     return NavEntry(_("What my household can get"), f"{village_data.url}{_NAME}/")
 
 
-def has_entitlements(village_data: VillageData) -> bool:
-    """Return whether the page has rates or lists to show. Other pages link to it only if it does."""
-    if village_data.superiors.county_url or current_standards(village_data):
+def has_rates(village_data: VillageData) -> bool:
+    """Return whether there are rates to estimate from. Other pages and search offer the page only then."""
+    if village_data.superiors.rates_url or current_standards(village_data):
         return True
-    return any(one.is_subsidy for one in village_data.once(latest_lists))
+    return any(card.kind for card in list_rate_cards(village_data, village_data.schemes))
 
 
 def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
-    """Return the page with the village's own standards and the way to the county's."""
+    """Return the page with the village's own standards and the way to the county's.
+
+    The page exists without rates too, so that a link to it keeps working.
+    """
     entry = entitlement_entry(village_data)
-    office = village_data.superiors.county_url
-    county = ListLink(_("County subsidy rates"), _("Paid by age or by area"), None, f"{office}{_NAME}/")
+    rates_url = village_data.superiors.rates_url
+    county = ListLink(_("County subsidy rates"), _("Paid by age or by area"), None, rates_url)
     view = calculator_of(village_data, *current_standards(village_data))
     schemes = village_data.schemes
-    if not office:
+    if not rates_url:
         # Beside the county's rates, a list's rate would put the same land into the household's total twice.
         view = view._replace(cards=(*view.cards, *list_rate_cards(village_data, schemes)))
+    is_offered = has_rates(village_data)
     content = renderer.content(
         "entitlement.html.j2",
         entry.url,
         view=view,
         schemes=[scheme_link(village_data, scheme) for scheme in schemes],
-        county=county if office else None,
+        county=county if rates_url else None,
         lists=[one for one in village_data.once(latest_lists) if one.is_subsidy],
-        mine=my_household(village_data),
+        has_rates=is_offered,
+        mine=my_household(village_data) if is_offered else None,
         asking=page_asking(village_data, _NAME, entry.title),
     )
     description = _(

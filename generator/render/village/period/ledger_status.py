@@ -75,7 +75,7 @@ def ledger_notes(
 
 def sign_offs(village_data: VillageData, files: Sequence[Resource]) -> tuple[str, ...]:
     """Return who prepared and reviewed ``files``: once if that is the same for all, and otherwise by file."""
-    lines = [sign_off_lines(village_data.obligations.get(one.path)) for one in files]
+    lines = [sign_off_lines(village_data, file) for file in files]
     if len(set(lines)) == 1:
         return lines[0]
     return tuple(

@@ -50,7 +50,7 @@ def source_part(
     """Return the source of one record, of which the files ``published`` are offered."""
     is_rows = is_public and not resource.item.is_document
     return SourcePart(
-        sign_off=sign_off_lines(village_data.obligations.get(resource.path)),
+        sign_off=sign_off_lines(village_data, resource),
         basis=_basis(village_data, resource),
         proof=_source_reference(village_data, resource, published.digest),
         download=download_link(village_data, resource, published, is_rows=is_rows),

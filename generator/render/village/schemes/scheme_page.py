@@ -37,7 +37,6 @@ def scheme_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page
 
 def _page(village_data: VillageData, renderer: Renderer, scheme: Scheme, key: str) -> Page:
     """Return a scheme's page at the address of ``key``."""
-    county = village_data.superiors.county_url
     url = scheme_key_url(village_data, key)
     title = translate_term(scheme.name)
     item = (scheme.lists or scheme.batches)[-1].resource.item
@@ -50,7 +49,7 @@ def _page(village_data: VillageData, renderer: Renderer, scheme: Scheme, key: st
         names=list(dict.fromkeys((title, scheme.name))),
         lists=_lists(village_data, scheme),
         cards=[card._replace(title=_("What my household can get")) for card in cards],
-        county_url=f"{county}entitlement/" if county else "",
+        county_url=village_data.superiors.rates_url,
         unlisted="" if scheme.lists else _unlisted_sentences(village_data),
         others=[scheme_link(village_data, one) for one in village_data.schemes if one is not scheme],
         years=years,
