@@ -6,6 +6,8 @@ from datetime import date
 
 import pytest
 
+from generator.core.config.translations import load_language
+from generator.core.language import use_language
 from generator.render.answers.elections.election_answers import current_team
 from generator.render.answers.village_answers import item_answers, village_answers
 from generator.render.village.period.election_view import current_card, election_view
@@ -13,6 +15,7 @@ from generator.render.village.period.table_warnings import public_warnings
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.statements import election_fact
+from tests.support.sample import ROOT
 
 SEATS = "职数: [{职务: 主任, 应选: 1}, {职务: 委员, 应选: 2}]\n"
 TEAM = ("委员 乙夏 当选", "委员 丙秋 当选", "主任 甲春 当选")
@@ -59,6 +62,13 @@ def test_empty_seats_are_told(county: SmallCounty, candidates: tuple[str, ...], 
     vote(county, *candidates, more=seats)
 
     assert lead(county) == f"2026年4月18日换届，{said}"
+
+
+def test_a_vacancy_without_a_post_has_no_colon_in_english(county: SmallCounty):
+    vote(county, *TEAM[1:], more="应选总数: 3\n")
+
+    with use_language(load_language(ROOT, "en")):
+        assert item_answers(county.book(), "election")[0].in_short.endswith(". 1 vacant seat.")
 
 
 @pytest.mark.parametrize(

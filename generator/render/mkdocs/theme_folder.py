@@ -50,6 +50,7 @@ TAP_SCRIPTS = (
     "assets/panel.js",
     "assets/points.js",
     "assets/listen.js",
+    "assets/asking.js",
     BILL_SCRIPT,
     _OWNERS_SCRIPT,
     "assets/periods.js",

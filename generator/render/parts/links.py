@@ -41,7 +41,12 @@ PUNCTUALITY = "late"
 def punctuality_url(village: Village) -> str:
     """Return where a village's township lists late and corrected records; "" for an office."""
     is_listed = village.township and village.kind in ("village", "community")
-    return f"{township_figures_url(village.township)}#{PUNCTUALITY}" if is_listed else ""
+    return township_punctuality_url(village.township) if is_listed else ""
+
+
+def township_punctuality_url(folder: str) -> str:
+    """Return where the township in ``folder`` lists its villages' late records."""
+    return f"{township_figures_url(folder)}#{PUNCTUALITY}"
 
 
 def township_figures_url(folder: str) -> str:

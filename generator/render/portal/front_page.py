@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -23,8 +22,10 @@ from generator.render.parts.number_text import day
 from generator.render.parts.page_language import is_in_page_language
 from generator.render.parts.pagination import is_paged, township_titles, villages_of
 from generator.render.parts.place_names import county_title, place_name
+from generator.render.parts.status_badges import Badge
 from generator.render.portal.county_spending import county_spending, township_spending
 from generator.render.portal.dictionary_pages import DICTIONARY, READING
+from generator.render.portal.late_marks import LateMark, gravest_mark, late_marks
 from generator.render.portal.spending_chart import spending_chart
 from generator.render.portal.village_news import latest_news, newest_lines, progress_note
 from generator.render.portal.village_table import AccountCells, account_cells, village_table
@@ -64,6 +65,9 @@ def front_news(
         "starts": starts,
         "spending": county_spending([own["spending"] for own in found]),
         "accounts": {slug: AccountCells(*cells) for own in found for slug, cells in own["accounts"].items()},
+        "marks": {
+            slug: list(map(LateMark._make, marks)) for own in found for slug, marks in own["marks"].items()
+        },
     }
 
 
@@ -87,6 +91,7 @@ def _township_news(
         "progress": progress,
         "tours": tours,
         "accounts": accounts,
+        "marks": {village.slug: late_marks(village.details.late) for village in villages},
         "spending": township_spending(villages),
     }
 
@@ -102,7 +107,7 @@ def front_page(
 ) -> Iterator[LazyPage]:
     """Yield the page with its ``front_news``; of a large county it names the townships alone."""
     title = county_title(settings.title, settings.county_name)
-    lines = village_lines(summaries)
+    lines = village_lines(summaries, news["marks"])
     links = doors()
     spending = news["spending"]
     common = {
@@ -119,25 +124,28 @@ def front_page(
         **news,
     }
     if is_paged(summaries):
-        letters = township_links(townships, summaries, lines)
+        letters = township_links(townships, summaries, lines, news["marks"])
         content = renderer.content("portal_townships.html.j2", "", letters=letters, **common)
     else:
         content = renderer.content(
             "portal.html.j2",
             "",
-            table=village_table(townships, villages_of(summaries), news["accounts"]),
+            table=village_table(townships, villages_of(summaries), news["accounts"], news["marks"]),
             **common,
         )
     return made_of([Page("", title, title, content, section="")])
 
 
-def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLink]]:
-    """Return the villages of each township, by its folder, as lines of a list."""
+def village_lines(
+    summaries: Sequence[VillageSummary], marks: Mapping[str, Sequence[LateMark]]
+) -> dict[str, list[ListLink]]:
+    """Return the villages of each township, by its folder, as lines of a list; ``marks`` are by slug."""
     lines: dict[str, list[ListLink]] = {}
     for summary in villages_of(summaries):
-        line = ListLink(
-            place_name(summary), _("Dissolved") if summary.is_closed else "", None, f"{summary.slug}/"
-        )
+        note = _("Dissolved") if summary.is_closed else ""
+        mark = gravest_mark(marks.get(summary.slug, ()))
+        badge = Badge(mark.label, mark.tone) if mark else None
+        line = ListLink(place_name(summary), note, badge, f"{summary.slug}/")
         lines.setdefault(summary.township, []).append(line)
     return lines
 
@@ -146,7 +154,8 @@ def village_lines(summaries: Sequence[VillageSummary]) -> dict[str, list[ListLin
 class TownshipLink:
     """A link to a township, with its number of villages and its pinyin search keys (``typed``).
 
-    ``villages`` are listed here only where the township has no page that lists them.
+    ``villages`` are listed here only where the township has no page that lists them. ``mark`` says that one
+    of its villages missed a deadline.
     """
 
     title: str
@@ -154,30 +163,34 @@ class TownshipLink:
     count: int
     typed: str
     villages: Sequence[ListLink] = ()
+    mark: LateMark | None = None
 
 
 def township_links(
     townships: Sequence[Township],
     summaries: Sequence[VillageSummary],
     lines_of: Mapping[str, Sequence[ListLink]],
+    marks: Mapping[str, Sequence[LateMark]],
 ) -> tuple[tuple[str, tuple[TownshipLink, ...]], ...]:
     """Return the townships below the letters that their names begin with.
 
-    ``lines_of`` are the villages of each township, by folder, as lines of a list.
+    ``lines_of`` are the villages of each township, by folder, as lines of a list. ``marks`` are by slug.
     """
     slugs = {summary.slug for summary in summaries}
-    counts = Counter(summary.township for summary in villages_of(summaries))
+    grouped = by_township(villages_of(summaries))
     titles = township_titles(townships)
     links = []
     for township in sorted(townships, key=lambda entry: order_of(place_name(entry))):
         has_page = township.folder in slugs
+        villages = grouped.get(township.folder, ())
         links.append(
             TownshipLink(
                 titles[township.folder],
                 f"{township.folder}/",
-                counts[township.folder],
+                len(villages),
                 typed(township.name),
                 () if has_page else lines_of.get(township.folder, ()),
+                gravest_mark(mark for village in villages for mark in marks.get(village.slug, ())),
             )
         )
     return tuple(

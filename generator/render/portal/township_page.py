@@ -31,8 +31,9 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator.render.parts.number_text import day, qualified, rounded_amount
 from generator.render.parts.place_names import place_name
+from generator.render.portal.late_marks import LateMark, late_marks
 from generator.render.portal.village_news import latest_news, updated_note
-from generator.render.portal.village_table import account_cells, stale_notice
+from generator.render.portal.village_table import account_cells, marks_beside, stale_notice
 from generator.render.renderer import Renderer
 from generator.render.search.county_search import TitlesOf
 from generator.render.search.township_answers import township_answers_file
@@ -69,6 +70,7 @@ class VillageCard(NamedTuple):
     is_old: bool = False
     # Whose money the balance is, if it is not the village's.
     scope: str = ""
+    marks: Sequence[LateMark] = ()
 
     @property
     def heading(self) -> str:
@@ -173,8 +175,11 @@ def township_pages(
             card = village_card(village)
         if village.slug in unbuilt:
             card = card._replace(cautions=(*card.cautions, doubts[village.slug][1]))
-        elif requires_register and (doubt := _doubt(village)):
-            doubts[village.slug] = place_name(village), doubt
+        else:
+            marks = marks_beside(account_cells(village), late_marks(village.details.late))
+            card = card._replace(marks=marks)
+            if requires_register and (doubt := _doubt(village)):
+                doubts[village.slug] = place_name(village), doubt
         cards.append(card)
         if village.details.late:
             late.append(_late_line(village))

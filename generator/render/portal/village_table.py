@@ -12,9 +12,11 @@ from generator.core.language import _, ngettext
 from generator.core.values.village import Township
 from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.formats.pinyin import typed
+from generator.render.parts.links import township_punctuality_url
 from generator.render.parts.number_text import aligned_headline, day_beside
 from generator.render.parts.owner_scope import scope_text
 from generator.render.parts.place_names import place_name
+from generator.render.portal.late_marks import LateMark, gravest_mark
 from generator.render.village_summaries import VillageSummary
 
 _MOST_UNFOLDED = 15
@@ -43,6 +45,9 @@ class VillageRow(NamedTuple):
     accounts: AccountCells
     # The balance is older than that of most villages.
     is_older: bool
+    marks: Sequence[LateMark] = ()
+    # Where the township lists the records behind the ``marks``.
+    late_url: str = ""
 
 
 class TownshipRows(NamedTuple):
@@ -51,6 +56,8 @@ class TownshipRows(NamedTuple):
     name: str
     url: str
     rows: Sequence[VillageRow]
+    # Shown while the rows are folded away.
+    mark: LateMark | None = None
 
 
 class VillageTable(NamedTuple):
@@ -89,17 +96,37 @@ def account_cells(village: VillageSummary) -> AccountCells:
     )
 
 
+def marks_beside(accounts: AccountCells, marks: Sequence[LateMark]) -> list[LateMark]:
+    """Return ``marks`` without one that would only repeat that the ``accounts`` are overdue."""
+    is_said = accounts.is_overdue and bool(accounts.until and accounts.balance)
+    return [mark for mark in marks if not (is_said and mark.is_overdue and len(mark.items) == 1)]
+
+
 def village_table(
-    townships: Sequence[Township], villages: Sequence[VillageSummary], accounts: Mapping[str, AccountCells]
+    townships: Sequence[Township],
+    villages: Sequence[VillageSummary],
+    accounts: Mapping[str, AccountCells],
+    marks: Mapping[str, Sequence[LateMark]],
 ) -> VillageTable:
-    """Return the table of ``villages``. ``accounts`` are by slug, and lack those that were not built."""
+    """Return the table of ``villages``. ``accounts`` and ``marks`` are by slug, and lack unbuilt villages."""
     usual = _usual_date(accounts.values())
     unknown = AccountCells(notices=[stale_notice()])
     rows: dict[str, list[VillageRow]] = {}
+    township_marks: dict[str, list[LateMark]] = {}
     for village in villages:
-        row = _row(village, accounts.get(village.slug, unknown), usual)
+        own_marks = marks.get(village.slug, ())
+        row = _row(village, accounts.get(village.slug, unknown), usual, own_marks)
         rows.setdefault(village.township, []).append(row)
-    groups = [TownshipRows(place_name(one), f"{one.folder}/", rows.get(one.folder, ())) for one in townships]
+        township_marks.setdefault(village.township, []).extend(own_marks)
+    groups = [
+        TownshipRows(
+            place_name(township),
+            f"{township.folder}/",
+            rows.get(township.folder, ()),
+            gravest_mark(township_marks.get(township.folder, ())),
+        )
+        for township in townships
+    ]
     active = [accounts.get(one.slug, unknown) for one in villages if not one.is_closed]
     is_counted = usual and len(active) > 1 and unknown not in active
     names = Counter(map(place_name, villages))
@@ -117,11 +144,22 @@ def _usual_date(accounts: Iterable[AccountCells]) -> str:
     return max(counts, key=lambda until: (counts[until], until), default="")
 
 
-def _row(village: VillageSummary, accounts: AccountCells, usual: str) -> VillageRow:
+def _row(
+    village: VillageSummary, accounts: AccountCells, usual: str, marks: Sequence[LateMark]
+) -> VillageRow:
     name = place_name(village)
     local_name = "" if name == village.name else village.name
     keys = " ".join(filter(None, (name, local_name, typed(village.name))))
-    return VillageRow(name, local_name, f"{village.slug}/", keys, accounts, "" < accounts.until < usual)
+    return VillageRow(
+        name,
+        local_name,
+        f"{village.slug}/",
+        keys,
+        accounts,
+        is_older="" < accounts.until < usual,
+        marks=marks_beside(accounts, marks),
+        late_url=township_punctuality_url(village.township),
+    )
 
 
 def _progress(accounts: Sequence[AccountCells], usual: str) -> str:

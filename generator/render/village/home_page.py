@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 from itertools import islice
+from pathlib import PurePosixPath
 
 from generator.core.language import _, ngettext, translate_message
 from generator.core.values.site import File, Page
 from generator.render.answers.project_funding import current_projects
 from generator.render.data.village_data import VillageData
 from generator.render.guides.whom_to_ask import first_contact, reply_note
-from generator.render.parts.links import ListLink, MenuEntry, township_figures_url
+from generator.render.parts.links import ListLink, MenuEntry, township_figures_url, township_punctuality_url
 from generator.render.parts.number_text import (
     capitalised,
     day,
@@ -108,6 +109,7 @@ def home_page(
             for one in villages
         ],
         figures_url=township_figures_url(village.township) if village.kind == "township" else "",
+        late_url=township_punctuality_url(village.township),
         rates=() if subjects else list(leading_rates(headline_rates(village_data))),
         recent=() if subjects else list(islice(recent_records(village_data), _MOST_LINES)),
         contact=first_contact(village_data),
@@ -117,6 +119,7 @@ def home_page(
         digest=package.sha256,
         package_url=package.path,
         zip_url=zipped.path if zipped else "",
+        zip_name=f"{village.slug}-{PurePosixPath(zipped.path).name}" if zipped else "",
         zip_size=size_text(len(zipped.content)) if zipped else "",
         view={"mine": my_household(village_data)},
     )

@@ -50,7 +50,8 @@ class PaymentsView(NamedTuple):
 
     ``subtotals`` are (group, count, sum). ``last_day`` is "" unless the list is on display.
     The ``script`` brings the terms of ``scheme`` in ``year`` from the county's page at ``standards_url``.
-    ``name_box`` is the script that finds a name, if the list shows full names.
+    ``name_box`` is the script that finds a name, if the list shows full names. A phone remembers the chosen
+    group for the ``village`` with this slug.
     """
 
     scheme: str
@@ -64,6 +65,7 @@ class PaymentsView(NamedTuple):
     standards_url: str = ""
     script: str = ""
     name_box: str = ""
+    village: str = ""
 
     @property
     def objection(self) -> str:
@@ -108,6 +110,7 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
         standards_url="" if kinds else village_data.superiors.rates_url,
         script=calculator_script().path,
         name_box=name_box_script().path if has_full_names else "",
+        village=village_data.village.slug,
     )
 
 

@@ -88,6 +88,6 @@ def test_the_county_does_not_count_books_with_a_gap_as_complete(county: SmallCou
     put_months(county, "2026-07", "2026-09")
     villages = [summary_of(county.book()), packed(slug="b", year=2026, balance=["5", "元", "2026-09-30", {}])]
 
-    table = village_table([], villages, {one.slug: account_cells(one) for one in villages})
+    table = village_table([], villages, {one.slug: account_cells(one) for one in villages}, {})
 
     assert table.progress == "共 2 个，2 个的账目已公开到9月30日（其中 1 个不全）"

@@ -71,6 +71,12 @@ def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
     assert zipped_package(village_data, published[::-1], DownloadSet(SOURCE)).content == content
 
 
+def test_the_zip_is_saved_under_the_name_of_its_village(county: SmallCounty):
+    content = page_at(draw(county.book()), "").content
+
+    assert 'href="../liuhe/data/datapackage.zip" download="liuhe-datapackage.zip"' in content
+
+
 def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):
     content = page_at(draw(county.book()), "").content
 

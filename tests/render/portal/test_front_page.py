@@ -252,7 +252,7 @@ def test_overdue_accounts_are_marked_at_their_date_without_a_sentence(county: Sm
 
     page = Parsed(drawn(book.config, [summarised(book, draw(book))], {}.get))
 
-    assert page.texts("td") == ["8月31日 此后的逾期未公开", "700 元"]
+    assert page.texts("td") == ["8月31日 此后的逾期未公开", "700 元", "逾期 补贴发放、专项资金等"]
 
 
 def test_a_township_shows_a_later_statement_s_balance_as_the_county_does(config):

@@ -27,7 +27,7 @@ def look_up(page: Page, names: Sequence[str], typed: str) -> tuple[list[str], st
     script = name_box_script().content.decode()
     page.set_content(f'<div>{BOX}<table class="rows">{rows}</table></div><script>{script}</script>')
     page.locator("input").fill(typed)
-    return page.locator("tr:not(.other)").all_inner_texts(), page.get_by_role("status").inner_text()
+    return page.locator("tr:not(.off)").all_inner_texts(), page.get_by_role("status").inner_text()
 
 
 @pytest.mark.parametrize(

@@ -19,16 +19,16 @@ def phone(browser: Browser) -> Iterator[Page]:
 
 
 @pytest.mark.soak
-def test_the_name_box_searches_all_groups_and_then_restores_the_chosen_one(phone: Page, address: str):
+def test_the_name_box_stores_no_name_and_then_restores_the_chosen_group(phone: Page, address: str):
     phone.goto(address + LIST)
     rows = phone.locator(".payees tbody tr:visible")
     box = phone.get_by_label("输入姓名")
     phone.locator('[data-group="一组"]').click()
     first_group = rows.all_inner_texts()
 
-    box.fill("向 某乙")
-    expect(rows).to_contain_text("向某乙")
-    assert "某乙" not in phone.evaluate("JSON.stringify([localStorage, decodeURI(location.href)])")
+    box.fill("覃 某庚")
+    expect(rows.first).to_contain_text("覃某庚")
+    assert "某庚" not in phone.evaluate("JSON.stringify([localStorage, decodeURI(location.href)])")
     box.fill("无此人")
     expect(phone.get_by_text("你家可能就在里面")).to_be_visible()
     box.fill("")

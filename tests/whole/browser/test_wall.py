@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pypdf
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, expect
 
 from generator.render.parts.number_text import day
 from tests.support.browser.browsing import DESK, PHONE, on_the_sample_s_day
@@ -123,7 +123,7 @@ def test_a_row_is_asked_about_in_two_taps(phone: Page, address: str):
     phone.locator("#n026 .lead summary").click()
     phone.get_by_role("link", name="问这一笔").click()
 
-    assert phone.locator("[data-ref]").inner_text() == "qingshi-finance-2026-09-026"
+    expect(phone.locator("[data-ref]")).to_have_text("qingshi-finance-2026-09-026")
     assert phone.get_by_label("问第几号").input_value() == "026"
     assert phone.get_by_role("link", name="网上问").get_attribute("href").endswith("2026-09-026")
     assert phone.get_by_role("link", name="发邮件问").get_attribute("href").endswith("2026-09-026")
@@ -136,7 +136,7 @@ def test_a_number_that_is_typed_goes_into_every_message_and_nothing_else_does(ph
     phone.get_by_label("问第几号").fill("01<b>2")
     phone.get_by_label("问第几号").fill("012")
 
-    assert phone.locator("[data-ref]").inner_text() == "qingshi-finance-2026-09-012"
+    expect(phone.locator("[data-ref]")).to_have_text("qingshi-finance-2026-09-012")
     assert phone.get_by_role("link", name="网上问").get_attribute("href").endswith("2026-09-012")
 
 

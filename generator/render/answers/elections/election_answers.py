@@ -219,13 +219,19 @@ def standing_of(village_data: VillageData, team: Team) -> list[str]:
     if not undecided:
         known.add("")
     said = [
-        ngettext("{post}: {count} vacant seat", "{post}: {count} vacant seats", count)
-        .format(post=post_name(post), count=count)
-        .strip()
+        _vacancy(post, count)
         for post, count in lacking.items()
         if count > 0 and post in known and first.candidates
     ]
     return said + term
+
+
+def _vacancy(post: str, count: int) -> str:
+    """Return how many seats of a post are vacant; ``post`` is "" if the record does not say which."""
+    if not post:
+        return ngettext("{count} vacant seat", "{count} vacant seats", count).format(count=count)
+    wording = ngettext("{post}: {count} vacant seat", "{post}: {count} vacant seats", count)
+    return wording.format(post=post_name(post), count=count).strip()
 
 
 def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answer]:

@@ -17,6 +17,7 @@ from generator.render.village.entitlement.standards import (
     multiplied,
     other_year_warning,
     source_link,
+    unit_words,
 )
 from generator.subjects.subsidies.batch import MU, Batch
 from generator.subjects.subsidies.scheme import Scheme
@@ -61,4 +62,5 @@ def _card(
         source=source_link(village_data, resource),
         year=batch.period.start.year,
         series=f"{resource.village.slug}/{resource.item.name}/{batch.scheme}",
+        units=unit_words(kind, measure),
     )

@@ -109,6 +109,17 @@ class StandardsCard(NamedTuple):
     # Equal for one payer's cards of all years, so that a remembered number applies to the next year's card.
     series: str = ""
     paid_from: date | None = None
+    # The words that a reader may type after the number, as ``unit_words`` returns them.
+    units: str = ""
+
+
+def unit_words(kind: str, area: str) -> str:
+    """Return the words for the unit of a card's number, separated by "|"; ``area`` is the unit of land."""
+    if kind == SHARES:
+        return pgettext("typed after a number", "share|shares")
+    if kind == AGE:
+        return pgettext("typed after a number", "year|years|years old|yrs")
+    return pgettext("typed after a number", "{unit}|{unit}s").format(unit=translate_term(area))
 
 
 def standards_cards(
@@ -159,6 +170,7 @@ def standards_cards(
                 year=year,
                 series="/".join(str(part) for part in series if part),
                 paid_from=paid_from,
+                units=unit_words(kind, rule.area),
             )
 
 
@@ -368,5 +380,5 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
 
 def multiplied(view: RateView, value: Decimal, money: str, unit: str) -> RateView:
     """Return a rate that the script multiplies by a number of ``unit``; ``money`` is ``value`` as printed."""
-    working = _("{number} {unit} × {figure}").format(number="{number}", unit=unit, figure=money)
+    working = _("{number} × {figure} per {unit}").format(number="{number}", unit=unit, figure=money)
     return view._replace(value=f"{value:f}", sum=working, yields=in_unit("{total}", YUAN))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from generator.core.language import _, ngettext, translate_term
@@ -16,11 +16,15 @@ _MIN_GROUPS = 2
 
 @dataclass(frozen=True, slots=True)
 class GroupsView:
-    """The groups of a list: ``links`` are (group, how many rows it has, id of the first)."""
+    """The groups of a list: ``links`` are (group, how many rows it has, id of the first).
+
+    ``written`` has the record's own word for each group, under which a phone remembers it in every language.
+    """
 
     title: str
     column: str
     links: tuple[tuple[str, str, str], ...]
+    written: Mapping[str, str]
 
 
 def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
@@ -61,4 +65,5 @@ def list_groups(table: Table, keys: Sequence[str]) -> GroupsView | None:
             for group, count in counts.items()
             if group
         ),
+        dict(zip(groups, words, strict=True)),
     )

@@ -12,6 +12,7 @@ from generator.render.answers.answer import Answer
 from generator.render.answers.ledger_payments import Payment, file_of, listed_payments, standing
 from generator.render.answers.passing_money import earmarked_remarks, passing_remarks, passing_sums
 from generator.render.answers.remarks.carried_books import with_absent_books
+from generator.render.answers.remarks.later_records import overdue_remarks
 from generator.render.answers.time_spans import files_of, part_span
 from generator.render.answers.village_answers import lead_answer
 from generator.render.data.ledger_summary import balance_of, balance_scope, by_period, with_idle_books
@@ -50,7 +51,8 @@ class MonthBill:
 
     ``lines`` lead from the opening to the closing balance. ``balance`` is the closing one, rounded; it
     ``is_earlier`` if the item has a later period. ``year`` links to the annual statement. The ``rows`` count
-    in ``unit``. The ``answer`` and the ``largest`` payments are what is shared and read aloud.
+    in ``unit``. The ``answer`` and the ``largest`` payments are what is shared and read aloud, with the
+    remark that the next period is ``overdue``, without which the balance would pass for the current one.
     """
 
     def __init__(self, village_data: VillageData, files: Sequence[Resource], answer: Answer) -> None:
@@ -72,6 +74,7 @@ class MonthBill:
         self.unit = self._summary.unit
         self.path = resource.path
         self.is_earlier = village_data.items[resource.item.name][-1].period > resource.period
+        self.overdue = list(overdue_remarks(village_data, resource))
 
     @cached_property
     def lines(self) -> Sequence[SumLine]:

@@ -133,7 +133,7 @@
     if (row.matches(".off, .other")) showAll();
     draw();
     while (row.hidden) table.nextElementSibling.click();
-    row.scrollIntoView({ block: "center" });
+    row.scrollIntoView();
   }
 
   each("[data-only]", function (button) {

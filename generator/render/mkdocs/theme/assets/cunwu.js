@@ -141,7 +141,7 @@
     button.addEventListener("click", function () { show(shown + PART); });
     window.addEventListener("hashchange", toTarget);
     window.addEventListener("beforeprint", function () { show(rows.length); });
-    // A bill's parts are of the rows that were chosen.
+    // After a filter has changed, the parts are of the rows that it selects.
     table.addEventListener("sifted", function () {
       rows = [].slice.call(table.querySelectorAll("tbody tr:not(.off):not(.other)"));
       show(PART);
@@ -151,46 +151,24 @@
     toTarget();
   }
 
-  function spoken(row) {
-    return row.replace(/^0+(?=\d+$)/, "");
-  }
-
-  // Asking: the number of a row goes into everything that the panel offers; one button walks along the rows.
+  // One button walks along the rows, and puts a row's number into the panel for questions. asking.js does the rest.
   function asking(panel) {
-    var page = panel.dataset.ask, known = page, input = panel.querySelector("input");
-    var copied = panel.querySelector("[data-copied]"), copy = document.createElement("button");
-    // A renumbered row has a note with its number, and keeps its first number in its id and its inquiry number.
-    function put(row) {
-      var reference = row;
-      each("tr[id] [data-number]", function (note) {
-        if (spoken(note.dataset.number) === spoken(row)) reference = note.closest("tr").id.slice(1);
-      });
-      var wanted = page + (row ? "-" + reference : "");
-      each(".ask [data-ref], .ask [data-copied]", function (part) { part.textContent = part.textContent.replace(known, wanted); });
-      each(".ask a.btn", function (link) { link.href = link.href.replace(known, wanted); });
-      var said = panel.querySelector("[data-said]");
-      if (said && row) said.textContent = _("“Number {row}”", { row: spoken(row) });
-      known = wanted;
-    }
+    var input = panel.querySelector("input"), ways = panel.querySelector("details");
     each("[data-ask-here]", function (link) { link.href = "#ask"; });
-    copy.type = "button";
-    copy.className = "btn";
-    copy.textContent = _("Copy");
-    copy.addEventListener("click", function () {
-      getSelection().selectAllChildren(copied);
-      if (navigator.clipboard) navigator.clipboard.writeText(copied.textContent).then(function () { copy.textContent = _("Copied"); }, function () {});
-    });
-    copied.after(document.createElement("br"), copy);
+    function load() {
+      if (!ways || ways.open) fetched("assets/asking.js").catch(function () {});
+    }
+    panel.addEventListener("toggle", load, true);
+    load();
     if (!input) return;
-    input.addEventListener("input", function () { put(input.value.replace(/[^0-9A-Za-z-]/g, "")); });
     var button = document.createElement("a");
     button.className = "btn";
     button.href = "#ask";
     button.addEventListener("click", function () {
       var row = button.closest("tr"), note = row.querySelector("[data-number]");
       input.value = note ? note.dataset.number : row.id.slice(1);
-      put(input.value);
-      input.closest("details").open = true;
+      input.dispatchEvent(new Event("input"));
+      ways.open = true;
     });
     function stand(row) {
       if (!row) return;

@@ -47,6 +47,13 @@
     return parts[1] + (decimals ? "." + decimals : "");
   }
 
+  // A number may be followed by one of the card's words for its unit, which are in the page's language.
+  function numberOn(card, typed) {
+    var parts = /^([\d.,]+)\s*(.*?)\.?$/.exec(typed.trim().toLowerCase());
+    var hasUnit = parts && (card.units || "").toLowerCase().split("|").includes(parts[2]);
+    return numberOf(hasUnit ? parts[1] : typed, card.typed);
+  }
+
   // Long multiplication, rounded half up to the 分. The digits are held lowest first.
   function times(one, other) {
     var places = 0, digits = [0], carry = 0;
@@ -97,7 +104,7 @@
 
   // Writes one line's result, and returns what it adds to the bill.
   function calculate(card, choice, typed, status) {
-    var number = numberOf(typed, card.typed);
+    var number = numberOn(card, typed);
     function say(words) { add(status, "p", words); }
     status.textContent = "";
     if (!typed.trim()) return;
@@ -128,7 +135,7 @@
 
   // Returns what my_household.js may store of a line, or nothing if the line is not filled in correctly.
   function entryOf(card, choice, typed) {
-    var number = numberOf(typed, card.dataset.typed);
+    var number = numberOn(card.dataset, typed);
     if (!number || !choice || PERSONS.test(typed)) return;
     return { card: card.id, series: card.dataset.series, kind: card.dataset.typed, choice: choice.name, number: number };
   }

@@ -14,8 +14,14 @@
     document.querySelectorAll(selector).forEach(act);
   }
 
+  // The record's own word for a group, which is the same in every language.
+  function nameOf(link) {
+    return link.dataset.written || link.dataset.group;
+  }
+
   function groups(nav) {
-    var isRemembered = nav.hasAttribute("data-remembered");
+    // The attribute names the village. In a custom template it may be empty, and the choice is then for this list alone.
+    var key = nav.hasAttribute("data-remembered") && "cunwuGroup " + (nav.dataset.remembered || location.pathname);
     nav.addEventListener("click", function (event) {
       var link = event.target.closest("a");
       if (!link) return;
@@ -23,11 +29,11 @@
       choose(link);
     });
     each("[data-group]", function (link) {
-      if (isRemembered && !location.hash && link.dataset.group === kept("cunwuGroup")) choose(link);
+      if (key && !location.hash && nameOf(link) === kept(key)) choose(link);
     });
     function choose(link) {
       var group = link.getAttribute("aria-current") ? "" : link.dataset.group;
-      if (isRemembered) kept("cunwuGroup", group);
+      if (key) kept(key, group && nameOf(link));
       each("[data-group]", function (other) { other.removeAttribute("aria-current"); });
       nav.parentNode.classList.toggle("narrowed", Boolean(group));
       if (group) link.setAttribute("aria-current", "true");
@@ -35,9 +41,8 @@
       each("table.rows tbody tr", function (row) {
         var cell = row.querySelector('[data-label="' + nav.dataset.groups + '"]');
         row.classList.toggle("other", Boolean(group && cell && cell.textContent !== group));
-        // It may stand in a part that is not drawn yet.
-        if (group) row.hidden = false;
       });
+      each("table.rows", function (table) { table.dispatchEvent(new Event("sifted")); });
     }
   }
 

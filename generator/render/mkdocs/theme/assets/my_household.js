@@ -102,6 +102,8 @@
       forgetButton.hidden = true;
       status.textContent = words.forgotten;
     };
+    // The status is about the numbers as they were when a button was pressed.
+    document.querySelector("[data-bill]").addEventListener("input", function () { status.textContent = ""; });
     calculator.ready.then(restore);
   }
 

@@ -1,4 +1,4 @@
-// Finds a name in the list on this page. What is typed is neither stored nor sent.
+// Finds a name in the list on this page, within the chosen group. What is typed is neither stored nor sent.
 // The build puts `cunwuMasks`, the characters and words that hide a name or a part of it, before this script.
 (function () {
   "use strict";
@@ -12,8 +12,6 @@
   var names = rows.map(function (row) {
     return readName((row.querySelector(".lead summary") || row.querySelector(".lead") || row).textContent);
   });
-  // How the rows were hidden before the search: by the chosen group, or in a part that is not drawn yet.
-  var before = null;
 
   function plain(text) {
     return text.normalize("NFKC").toLowerCase().replace(/\u2060/g, "");
@@ -70,41 +68,40 @@
     return Boolean(name.masked);
   }
 
+  // The names in the rows that `selector` matches. Rows that lack the typed name are "off", and groups.js marks
+  // the rows outside the chosen group as "other".
+  function namesIn(selector) {
+    return names.filter(function (name, index) { return rows[index].matches(selector); });
+  }
+
   // Where names are masked, the box can neither confirm a name nor rule one out.
-  function messageOn(found) {
-    if (found.length) return found.some(isMasked) ? box.dataset.possible : "";
+  // A copy of an earlier template lacks some of these messages.
+  function message() {
+    var shown = namesIn(":not(.off):not(.other)");
+    if (shown.length) return shown.some(isMasked) ? box.dataset.possible : "";
+    if (namesIn(":not(.off)").length) {
+      var group = list.querySelector("[data-group][aria-current]").dataset.group;
+      return (box.dataset.elsewhere || "").split("{group}").join(group);
+    }
     return names.some(isMasked) ? box.dataset.unsure : box.dataset.none;
   }
 
-  function stateOf(row) {
-    return { isOther: row.classList.contains("other"), isHidden: row.hidden };
-  }
-
-  function show(states) {
-    rows.forEach(function (row, index) {
-      row.classList.toggle("other", states[index].isOther);
-      row.hidden = states[index].isHidden;
-    });
+  function report() {
+    status.textContent = list.matches(".searched") && message() || "";
   }
 
   function find(event) {
     if (event.isComposing) return;
     var words = plain(input.value).match(/\S+/g);
     list.classList.toggle("searched", Boolean(words));
-    status.textContent = "";
-    before = before || rows.map(stateOf);
-    if (!words) {
-      show(before);
-      before = null;
-      return;
-    }
-    var found = names.filter(function (name) { return matches(name, words); });
-    var isFound = new Set(found);
-    show(names.map(function (name) { return { isOther: !isFound.has(name), isHidden: false }; }));
-    // A copy of an earlier template lacks the messages on masked names.
-    status.textContent = messageOn(found) || "";
+    rows.forEach(function (row, index) {
+      row.classList.toggle("off", Boolean(words) && !matches(names[index], words));
+    });
+    list.querySelectorAll("table.rows").forEach(function (table) { table.dispatchEvent(new Event("sifted")); });
   }
 
+  // A table is sifted when the name or the group changes.
+  list.addEventListener("sifted", report, true);
   input.addEventListener("input", find);
   input.addEventListener("compositionend", find);
 })();

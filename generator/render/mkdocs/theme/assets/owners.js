@@ -75,6 +75,12 @@ window.cunwuOwners = function (listEntries) {
     document.querySelector(".statement-sums [data-answer]").append(absence);
   }
 
+  // The address may name a row while an owner is chosen, or still name an owner who no longer is.
+  function placeOnScreen() {
+    if (owner) return "#" + owner.id;
+    return document.querySelector(".owner:target") ? "" : location.hash;
+  }
+
   function followAddress() {
     if (location.hash.indexOf(CARRIED) === 0) return chooseCarried();
     var section = document.querySelector(".owner:target");
@@ -98,6 +104,8 @@ window.cunwuOwners = function (listEntries) {
     document.addEventListener(use, function (event) {
       var link = event.target.closest("a[rel=prev], a[rel=next], .periods a");
       if (link) link.href = link.href.split("#")[0] + carried;
+      var language = event.target.closest(".cw-tongues a");
+      if (language) language.href = language.href.split("#")[0] + placeOnScreen();
     }, true);
   });
   return { choose: chooseOwner, followAddress: followAddress };

@@ -15,14 +15,22 @@
   }
 
   // Returns the element to fill. Closing gives the keyboard back to `opener`.
+  // The panel has an entry of its own in the browser's history, so Back closes it and stays on the page.
   function open(title, opener) {
     var panel = make("div", "", document.body, "cw-panel"), inner = make("div", "", panel), top = make("div", "", inner, "cw-panel__top");
     make("h2", title, top).id = "cw-panel-title";
     var button = make("button", _("Close"), top);
-    function close() {
+    function remove() {
+      window.removeEventListener("popstate", remove);
       panel.remove();
       opener.focus();
     }
+    function close() {
+      remove();
+      history.back();
+    }
+    history.pushState(null, "");
+    window.addEventListener("popstate", remove);
     panel.tabIndex = -1;
     panel.setAttribute("role", "dialog");
     panel.setAttribute("aria-modal", true);

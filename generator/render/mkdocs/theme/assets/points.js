@@ -5,6 +5,7 @@
   var article = document.querySelector("article");
   var isList = Boolean(document.querySelector('meta[name="robots"][content^="noindex"]')); // no line of a list of persons leaves the page
   var PATIENCE = 3000, MOST_LINES = 6, HEARD_LINES = 3, HEARD_ANSWERS = 3, HEARD_LETTERS = 1500;
+  var TOP_EDGE = 24, BOTTOM_EDGE = 72; // pixels
 
   function _(message, facts) { // what the page's language says instead
     return ((window.cunwuWords || {})[message] || message).replace(/\{(\w+)\}/g, function (all, name) { return facts[name]; });
@@ -172,9 +173,15 @@
     return points;
   }
 
-  // The open row of a bill; of several, the one that was tapped last.
+  // A row does not count while only its edge shows, or while it is behind a phone's bottom bar.
+  function isOnScreen(row) {
+    var box = row.getBoundingClientRect();
+    return box.bottom > TOP_EDGE && box.top < innerHeight - BOTTOM_EDGE;
+  }
+
+  // The open row of a bill that is on the screen; of several, the one that was tapped last.
   function openRow() {
-    var rows = isList ? [] : all("#bill tr.open:not(.off):not(.other):not(.away)", article);
+    var rows = isList ? [] : all("#bill tr.open:not(.off):not(.other):not(.away)", article).filter(isOnScreen);
     return rows.filter(function (row) { return row.matches(".asked"); })[0] || rows[0];
   }
 

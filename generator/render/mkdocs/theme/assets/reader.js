@@ -64,13 +64,13 @@
     if (!lists[0].children.length) card.remove();
   }
 
-  // A township's page is built without its villages' records; their figures come from the portal's page.
+  // A township's page is built without its villages' records; their figures and late records come from the portal's page.
   function villages(card) {
     fetch(card.querySelector("a.more").href).then(function (answer) { return answer.text(); }).then(function (text) {
       var page = new DOMParser().parseFromString(text, "text/html");
       page.querySelectorAll("a[href]").forEach(function (link) { link.href = link.getAttribute("href").slice(3); });
       // The second name of each pair is that of a county's copy of the released template.
-      card.replaceWith(page.querySelector(".accounts, .villages") || card, page.querySelector("[data-news], .news") || "");
+      card.replaceWith(page.querySelector(".accounts, .villages") || card, page.querySelector("[data-late]") || "", page.querySelector("[data-news], .news") || "");
     }).catch(function () {});
   }
 
@@ -88,8 +88,8 @@
     place.classList.add("found");
     place.tabIndex = -1;
     place.focus({ preventScroll: true });
-    // An article is read from its first line, which centring would hide if the article is long.
-    place.scrollIntoView({ block: wanted[1] === "a" ? "start" : "center" });
+    // Centring would hide the first line of a long article, or of an open row in large text.
+    place.scrollIntoView();
   }
 
   // Paper has the order of the file, in which balances run.
@@ -210,6 +210,12 @@
       alert(_("Tap … at the top right, open the page in the browser, and try again."));
     });
   }
+
+  // The other language opens at the same place, such as a row. owners.js then puts a chosen owner into the link.
+  document.addEventListener("click", function (event) {
+    var link = event.target.closest(".cw-tongues a");
+    if (link) link.href = link.href.split("#")[0] + location.hash;
+  }, true);
 
   if (!article) return;
   article.querySelectorAll("[data-until]").forEach(until);

@@ -6,7 +6,7 @@ var LANGUAGES = [""].concat(self.cunwuLanguages || []);
 var PATIENCE = 4000, DAYS = 30, STAMP = "x-cunwu-kept";
 var tidied = null; // once each time that the browser wakes the keeper
 // A first visit does not pay for 听 or for other languages: they come when used, or when a later visit wakes the keeper.
-var LATER = /^assets\/(panel|points|listen|bill|owners|periods|groups|villages|words)\./, isFirstVisit = false;
+var LATER = /^assets\/(panel|points|listen|asking|bill|owners|periods|groups|villages|words)\./, isFirstVisit = false;
 var PASSING = /<meta name="robots" content="noindex/;
 
 function pathOf(url) {
