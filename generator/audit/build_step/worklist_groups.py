@@ -27,6 +27,7 @@ from generator.read.registers.receipt_store import look_up, receipt_stat
 from generator.render.audit_editions import AuditEdition, audit_editions
 from generator.render.data.public_receipts import receipt_file
 from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.parts.file_links import with_file_links
 from generator.render.parts.place_names import latin_name
 from generator.render.renderer import Renderer
 
@@ -179,7 +180,7 @@ class WorklistGroups:
         with use_language(self._language):
             page = make()
             page = replace(page, url=self._prefix + page.url, section=self._prefix + section)
-            return self._page_renderer.print(self._site, page)
+            return with_file_links(self._page_renderer.print(self._site, page))
 
 
 def _with_latin_names(worklist: Worklist) -> Worklist:

@@ -18,6 +18,7 @@ from generator.publish.builder.flag_cache import FlagCache
 from tests.support.build.light import build
 from tests.support.counties import written
 from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
+from tests.support.languages import speak
 from tests.support.sample import AS_OF, tree
 
 pytestmark = pytest.mark.slow
@@ -106,7 +107,7 @@ def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_l
         for link in re.findall(r'(?:href|src)="([^"#:]+)["#]', page)
     }
 
-    assert re.search(r'href="(\./)?en/" hreflang="en"', front(root))
+    assert re.search(r'href="(\./)?en/index.html" hreflang="en"', front(root))
     assert 'href="../../flags/village-qingshi.html" hreflang="zh-Hans"' in village
     assert f"{RECEIPT}.jpg" in village
     assert "October 2026, line" in village
@@ -118,6 +119,20 @@ def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_l
     build(root)
     assert [path for path in tree(root / "site-audit") if path.startswith("en/")] == []
     assert "hreflang" not in front(root)
+
+
+def test_the_audit_site_needs_no_server_and_asks_for_no_file_that_it_lacks(tmp_path: Path):
+    root = small_county(tmp_path / "county")
+    speak(root, "zh-Hans", "en")
+    build(root)
+    targets = {
+        path.parent / link
+        for path in (root / "site-audit").rglob("*.html")
+        for link in re.findall(r'(?:href|src|data-worker)="([^"#:]+)["#]', path.read_text("utf-8"))
+    }
+
+    assert root / "site-audit/en/corrections/index.html" in {target.resolve() for target in targets}
+    assert [target for target in targets if not target.is_file()] == []
 
 
 def test_an_english_only_county_has_english_at_the_top_and_its_former_addresses_lead_there(tmp_path: Path):

@@ -25,6 +25,7 @@ from generator.render.mkdocs.manual import reading_pages
 from generator.render.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.moved_pages import MOVED_SCRIPT, has_moved_pages, moved_page
+from generator.render.parts.file_links import with_file_links
 from generator.render.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
 from generator.render.portal.portal_site import portal_plans
 from generator.render.renderer import Renderer
@@ -141,7 +142,9 @@ class PortalRenderer:
 
     def _rendered(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
         with use_language(language):
-            return self._page_renderer.print(site, make())
+            page = self._page_renderer.print(site, make())
+        # Auditors also open their site from a disk.
+        return page if site.is_public else with_file_links(page)
 
     def _static_group(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:
         """Return a group of files that depend on the configuration alone."""
