@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import replace
+from datetime import date
 from math import inf
 
 from generator.compare.changes.mistakes import explain_changes
@@ -20,6 +21,11 @@ def line_of(correction: Correction) -> float:
     The result is 0 if the correction predates the log, and infinity if it is not published yet.
     """
     return 0 if correction.after is None else correction.after.line or inf
+
+
+def newness(correction: Correction) -> tuple[date, int]:
+    """Return a key that sorts a village's corrections by date, and those of one date by publication."""
+    return correction.since, correction.position
 
 
 def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction, ...]:
@@ -47,7 +53,7 @@ def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction
     kept.reverse()
     # The sort is stable, so a file's newest correction stays first even if a commit had a wrong date.
     kept.sort(key=lambda correction: correction.path)
-    return tuple(sorted(kept, key=lambda correction: correction.since, reverse=True))
+    return tuple(sorted(kept, key=newness, reverse=True))
 
 
 def _step(correction: Correction) -> MoneyStep:

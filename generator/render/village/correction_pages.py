@@ -34,6 +34,7 @@ from generator.compare.corrections.correction_phrases import (
     shown_lines,
     withdrawn_text,
 )
+from generator.compare.corrections.followers import newness
 from generator.compare.corrections.former_rows import successor_lines
 from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.record_corrections import Correction
@@ -152,10 +153,10 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
     own = own_corrections(village_data, path)
     # An entry that moved to another file is reported there, and changed this record's figures too.
     elsewhere = [one for one in village_data.corrections.entries if path in one.sources and one.changes]
-    views = [(one.since, correction_view(village_data, one, _MOST_ROWS)) for one in own]
+    views = [(newness(one), correction_view(village_data, one, _MOST_ROWS)) for one in own]
     for one in elsewhere:
         view = correction_view(village_data, one, _MOST_ROWS)
-        views.append((one.since, replace(view, has_only_current_rows=False)))
+        views.append((newness(one), replace(view, has_only_current_rows=False)))
     if not views:
         return None
     views.sort(key=lambda pair: pair[0], reverse=True)
@@ -166,13 +167,13 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
         else _("First posted on {day}, according to the village")
     )
     first = text.format(day=day(when)) if when else ""
-    return CorrectionsView(first, tuple(view for _day, view in views))
+    return CorrectionsView(first, tuple(view for _key, view in views))
 
 
 def corrections_of_files(village_data: VillageData, files: Sequence[Resource]) -> CorrectionsView | None:
     """Return the corrections of all ``files``, which need not share a date of first publication."""
     corrections = [one for file in files for one in own_corrections(village_data, file.path)]
-    corrections.sort(key=lambda one: one.day, reverse=True)
+    corrections.sort(key=newness, reverse=True)
     entries = tuple(correction_view(village_data, one, _MOST_ROWS) for one in corrections)
     return CorrectionsView("", entries) if entries else None
 

@@ -21,6 +21,7 @@ from generator.render.village.correction_pages import corrections_url
 from tests.support.git.recording import Records
 from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, compared_lines, words
 from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
+from tests.support.pages.public_corrections import Public
 from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
@@ -100,6 +101,26 @@ def test_the_village_lists_all_its_corrections_and_leads_to_their_pages(correcti
     assert 'href="../../liuhe/finance/2026-09/#n' in content
     assert "共1次" in content
     assert any(entry.url == corrections_url(corrections.book()) for entry in site.nav)
+
+
+@pytest.mark.parametrize("months", [("08", "09"), ("09", "08")])
+def test_the_corrections_of_one_day_are_listed_newest_first(tmp_path: Path, months):
+    public = Public(tmp_path)
+
+    def publish(month: str, description: str, day: str) -> None:
+        rows = f"日期,摘要,收入,支出\n2026-{month}-05,{description},,380\n"
+        public.county.put(f"finance/2026-{month}.csv", rows)
+        public.records.commit(day, f"更正\n\n更正原因: {month}月{description}\n")
+        public.publish(day)
+
+    for month in months:
+        publish(month, "买纸", "2026-10-10")
+    for month in months:
+        publish(month, "买笔", "2026-10-12")
+
+    text = public.list()
+    first, second = months
+    assert text.index(f"{second}月买笔") < text.index(f"{first}月买笔")
 
 
 def test_without_history_there_is_no_page_that_could_claim_anything(corrections: Corrections):
