@@ -11,6 +11,8 @@ from dataclasses import dataclass
 
 from generator.core.config.catalogue.chart import CHART, Effect, meaning_of
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.item import DisclosureItem
+from generator.importer.recognise.filling.whole_words import has_ideographs, has_phrase, whole_words
 from generator.read.formats.cells.normalise_label import normalise_label
 
 Keywords = Mapping[str, Sequence[str]]
@@ -83,6 +85,7 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
         for kind, words in keywords.items()
         for word in words
         if word in text and decisive_words(kind, [word])
+        if has_ideographs(word) or has_phrase(summary, word)
     ]
     if cadres and (pay := _CADRE_PAY.search(text)):
         others = [hit for hit in found if hit[2] != cadres and hit[1] >= pay.start()]
@@ -93,6 +96,14 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
         found = [hit for hit in found if hit[2] != cadres]
     found = [hit for hit in found if among is None or hit[2] in among]
     return max(found, key=lambda hit: hit[:2])[2] if found else ""
+
+
+def likely_nature(summary: str, item: DisclosureItem, side: str) -> str:
+    """Return the category of borrowed or passed-on money that a summary suggests, or ""."""
+    if has_ideographs(summary):
+        return recognise_category(summary, item.suggested.get(side, {}), item.natures)
+    categories = whole_words(item, side).categories_in(summary)
+    return next((category for category in categories if category in item.natures), "")
 
 
 def is_fixed_deposit(summary: str, category: str) -> bool:

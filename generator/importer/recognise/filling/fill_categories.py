@@ -6,7 +6,7 @@ transaction's summary. A counter account is the bookkeeping account (科目) tha
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
@@ -24,10 +24,12 @@ from generator.importer.recognise.filling.category_words import (
     has_misleading_keyword,
     income_paid_in,
     is_fixed_deposit,
+    likely_nature,
     recognise_category,
     span_of,
     without_names,
 )
+from generator.importer.recognise.filling.whole_words import has_ideographs, whole_words
 from generator.importer.recognise.published_rows import agreed, rows_like
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import normalise_label, plain_heading
@@ -262,7 +264,7 @@ class _CategoryChooser:
             return self.unknown(side), _UNSURE
         if (stated := self._stated_nature(category_text, side)) and not span:
             return stated, ""
-        if not (span or category_text or self._likely_nature(record, side)):
+        if not (span or category_text or likely_nature(summary, self._item, side)):
             record.left_to_link.add(self._category)
         return self._guess(record, side, span, category_text)
 
@@ -282,8 +284,8 @@ class _CategoryChooser:
             return self.unknown(side), _UNSURE
         if not default and side == "income" and (paid_in := income_paid_in(summary, keywords)):
             return paid_in, _UNSURE
-        recognised = recognise_category(category_text, keywords, among) or recognise_category(
-            summary + category_text, keywords, among
+        recognised = recognise_category(category_text, keywords, among) or self._recognise(
+            f"{summary} {category_text}", side, keywords, among
         )
         if not span and is_fixed_deposit(summary, recognised) and self._on_record(record) != recognised:
             # As a transfer, a fixed deposit would be left out of the totals although it leaves the books.
@@ -293,7 +295,8 @@ class _CategoryChooser:
             return recognised or default, ""
         if recognised:
             return recognised, _GUESSED
-        proposed = self._answers.proposal(self._topic(side), wording) or recognise_category(summary, keywords)
+        proposed = self._answers.proposal(self._topic(side), wording)
+        proposed = proposed or self._recognise(summary, side, keywords)
         is_usable = (
             proposed in keywords and proposed != category_of_the_rest(keywords) and not accuses(proposed)
         )
@@ -322,10 +325,15 @@ class _CategoryChooser:
         index = self.place(filled[0]) if is_added else None
         return reporter.finding(code, None, index, under=name, column=name, count=len(filled))
 
-    def _likely_nature(self, record: Record, side: str) -> str:
-        """Return the category of borrowed or passed-on money that a summary suggests, or ""."""
-        keywords = self._item.suggested.get(side, {})
-        return recognise_category(record.cells[self._summary_column], keywords, self._item.natures)
+    def _recognise(
+        self, text: str, side: str, keywords: Keywords, among: Collection[str] | None = None
+    ) -> str:
+        """Return the category of ``keywords`` that a text suggests, if it is ``among`` these; else ""."""
+        if has_ideographs(text):
+            return recognise_category(text, keywords, among)
+        category = whole_words(self._item, side).agreed_category(text)
+        is_allowed = category in keywords and (among is None or category in among)
+        return category if is_allowed else ""
 
     def _stated_nature(self, category_text: str, side: str) -> str:
         """Return such a category if the sheet's own word for the category means it, or ""."""

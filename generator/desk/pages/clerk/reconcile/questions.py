@@ -31,7 +31,7 @@ from generator.desk.stores.import_cache import (
 from generator.desk.stores.uploads import Upload
 from generator.importer.import_results import ImportedTable
 from generator.importer.links.link_entries import MOST_QUESTIONS, LinkOffer
-from generator.importer.recognise.filling.category_words import recognise_category
+from generator.importer.recognise.filling.category_words import likely_nature
 from generator.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
 from generator.importer.recognise.identity.sheet_wording import UNREAD
 from generator.importer.recognise.identity.welfare_rows import WELFARE_NAMES
@@ -209,9 +209,8 @@ def _is_possible_loan(table: ImportedTable, record: Record, summary: str) -> boo
     """Return whether an uncategorised entry reads like a loan or deposit. Pages call it money in or out."""
     item = table.draft.item
     column = item.schema.field_named(item.schema.name_of("category") or "")
-    keywords = item.suggested.get(side_of(record), {})
     is_uncategorised = record.cells[column.name] == column.default
-    return is_uncategorised and bool(recognise_category(summary, keywords, item.natures))
+    return is_uncategorised and bool(likely_nature(summary, item, side_of(record)))
 
 
 def _about_links(
