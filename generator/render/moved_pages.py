@@ -40,6 +40,11 @@ def has_moved_pages(config: CountyConfig) -> bool:
     return config.settings.languages[:1] == (ENGLISH,)
 
 
+def is_moved_page(config: CountyConfig, url: str) -> bool:
+    """Return whether the page at ``url`` only leads to another."""
+    return has_moved_pages(config) and url.startswith(_FOLDER)
+
+
 def moved_page(url: str) -> File:
     """Return the file below en/ that leads to the page at ``url``."""
     former_url = _FOLDER + url

@@ -22,6 +22,7 @@ from generator.render.downloads.data_package import (
 from generator.render.downloads.data_zip import zipped_package
 from generator.render.downloads.download_sets import DownloadSet, download_sets, linked_downloads
 from generator.render.feeds.atom_feeds import feed_files, feed_urls
+from generator.render.feeds.sitemaps import village_sitemap
 from generator.render.guides.whom_to_ask import whom_to_ask_url, whom_to_ask_view
 from generator.render.localised_sites import build_per_language
 from generator.render.parts.links import ListLink
@@ -156,6 +157,7 @@ def _main_site(
             *pictures,
             *feed_files(village_data, pages),
             *correction_feed(village_data),
+            *village_sitemap(village_data, pages),
             *replaced_file(village_data),
             *own_figures_file(village_data),
         ),
@@ -191,12 +193,13 @@ def village_sites(
 def _translated_site(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> Site:
-    """Return the site in a further language, which has only the files with translated text."""
+    """Return the site in a further language, which has only the files that differ by language."""
     pages = _pages(village_data, renderer, villages, downloads)
     files = (
         translated_file(village_data, downloads.digests, pages),
         answers_file(village_data),
         *english_index_files(village_data, pages),
+        *village_sitemap(village_data, pages),
     )
     return Site(site_name(village_data), village_data.url, _nav(village_data), pages, files)
 

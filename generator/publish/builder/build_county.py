@@ -321,7 +321,16 @@ class _Build:
                 self._config, self._county, context, self._flags, lists_head
             )
             adopt_unrecorded_files(SiteTarget(AUDIT, paths.audit, self._sites), others=flags.stats)
-        written = write_portal(self._config, self._county, villages, context, self._sites, self._cache, front)
+        written = write_portal(
+            self._config,
+            self._county,
+            villages,
+            context,
+            self._sites,
+            self._cache,
+            front,
+            note=self.report.notes.append,
+        )
         self.report.changed += written.changed + flags.changed
         self.report.removed += written.removed + flags.removed
 

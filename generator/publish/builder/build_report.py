@@ -18,7 +18,7 @@ class BuildReport:
     ``withheld`` are the villages that were not built because of personal data. ``staged`` counts the objects
     uploaded to a bucket but not yet published. ``errors`` covers the whole county, with personal data masked.
     Warnings are only counted, so that memory does not grow with the county; ``reminders`` are the few that a
-    build prints.
+    build prints. ``notes`` explain what the site lacks; a later build does not repeat them.
     """
 
     built: int = 0
@@ -32,6 +32,7 @@ class BuildReport:
     warnings: int = 0
     staged: int = 0
     reminders: list[Finding] = field(default_factory=list)
+    notes: list[str] = field(default_factory=list)
 
     @property
     def unbuilt(self) -> set[str]:

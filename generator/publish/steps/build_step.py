@@ -103,6 +103,8 @@ def print_report(report: BuildReport, seconds: float, root: Path, console: Conso
         report.changed,
     ).format(changed=report.changed, removed=report.removed, seconds=seconds)
     console.highlight(sites + _("; ") + files, "green")
+    for note in report.notes:
+        console.say(note)
     if report.staged:
         console.say(
             ngettext(

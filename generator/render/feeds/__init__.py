@@ -1,1 +1,1 @@
-"""Atom feeds of publications and corrections."""
+"""Files for feed readers and search engines: Atom feeds and sitemaps."""

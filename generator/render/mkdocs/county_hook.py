@@ -27,6 +27,7 @@ from generator.core.config.user_language import choice_in_county
 from generator.core.language import _, for_user
 from generator.core.values.finding import HaltError, SetupError
 from generator.core.values.manifest import NAME as MANIFEST
+from generator.render.feeds.sitemaps import PORTAL_SITEMAP, SITEMAP, sitemap_index
 from generator.render.mkdocs.mkdocs_hook import OneVillage
 
 _LOG = logging.getLogger("mkdocs.plugins.cunwu")
@@ -110,6 +111,8 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
             return
         self._run_build(config)
         self._village.on_config(config)
+        # MkDocs' own sitemap would name the pages that list people.
+        config.theme.static_templates.discard(SITEMAP)
         if self._county.is_blocked or self._slug in self._county.unbuilt:
             raise PluginError(for_user(_("This village was not built; see the reason above")))
 
@@ -142,6 +145,7 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
             _copy_site(self._county.site, Path(config.site_dir))
         else:
             _copy_portal(self._county, self._slug, Path(config.site_dir))
+            _index_one_village(self._slug, config)
         for warning in self._county.warnings:
             _LOG.warning(for_user(warning))
         if not self._county.has_errors:
@@ -204,6 +208,16 @@ def _copy_portal(county: BuiltCounty, slug: str, target: Path) -> None:
 
     if county.site.is_dir() and target.resolve() != county.site.resolve():
         shutil.copytree(county.site, target, ignore=ignore, dirs_exist_ok=True)
+
+
+def _index_one_village(slug: str, config: MkDocsConfig) -> None:
+    """Replace the county's index of sitemaps with one that names only the village that was built."""
+    target = Path(config.site_dir)
+    if not (config.site_url and (target / PORTAL_SITEMAP).is_file()):
+        return
+    files = (*target.glob(f"{slug}/{SITEMAP}"), *target.glob(f"*/{slug}/{SITEMAP}"))
+    index = sitemap_index(config.site_url, [file.relative_to(target).as_posix() for file in files])
+    (target / index.path).write_bytes(index.content)
 
 
 def _not_pages(folder: str, names: list[str]) -> set[str]:

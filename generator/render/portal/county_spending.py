@@ -8,6 +8,8 @@ from decimal import Decimal
 from typing import Any, NamedTuple
 
 from generator.core.values.table import ZERO
+from generator.render.cached_parts import Remember, by_township
+from generator.render.parts.pagination import villages_of
 from generator.render.village_summaries import VillageSummary
 
 # The key of the money without a standard category.
@@ -37,6 +39,18 @@ class CountySpending(NamedTuple):
         """Return the sum of the categories and the unclassified money."""
         return sum(self.categories.values(), self.unclassified)
 
+    @property
+    def is_mostly_unclassified(self) -> bool:
+        """Return whether a chart would not show where the money went."""
+        return 2 * self.unclassified > self.total
+
+
+def spending_of(summaries: Sequence[VillageSummary], remember: Remember) -> CountySpending | None:
+    """Return the ``county_spending`` of the villages among ``summaries``."""
+    townships = by_township(villages_of(summaries)).items()
+    sums = [remember(f"spending {folder}", villages, township_spending) for folder, villages in townships]
+    return county_spending(sums)
+
 
 def township_spending(villages: Iterable[VillageSummary]) -> dict[str, Any]:
     """Return a township's sums and villages for each year, in a form that can be cached as JSON."""
@@ -56,7 +70,7 @@ def township_spending(villages: Iterable[VillageSummary]) -> dict[str, Any]:
 
 
 def county_spending(townships: Sequence[Mapping[str, Any]]) -> CountySpending | None:
-    """Return the sum of some ``township_spending``; None if it would not show where the money went."""
+    """Return the sum of some ``township_spending``; None if nothing was spent."""
     year = _chosen_year(townships)
     if year is None:
         return None
@@ -70,9 +84,7 @@ def county_spending(townships: Sequence[Mapping[str, Any]]) -> CountySpending | 
             sums[category] = sums.get(category, ZERO) + Decimal(amount)
     unclassified = sums.pop(UNCLASSIFIED)
     spending = CountySpending(int(year), sums, unclassified, villages)
-    if spending.total <= 0 or 2 * unclassified > spending.total:
-        return None
-    return spending
+    return spending if spending.total > 0 else None
 
 
 def _chosen_year(townships: Sequence[Mapping[str, Any]]) -> str | None:

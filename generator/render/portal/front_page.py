@@ -23,7 +23,7 @@ from generator.render.parts.page_language import is_in_page_language
 from generator.render.parts.pagination import is_paged, township_titles, villages_of
 from generator.render.parts.place_names import county_title, place_name
 from generator.render.parts.status_badges import Badge
-from generator.render.portal.county_spending import county_spending, township_spending
+from generator.render.portal.county_spending import spending_of
 from generator.render.portal.dictionary_pages import DICTIONARY, READING
 from generator.render.portal.late_marks import LateMark, gravest_mark, late_marks
 from generator.render.portal.spending_chart import spending_chart
@@ -63,7 +63,7 @@ def front_news(
         "corrected": newest_lines(line for own in found for line in own["corrected"]),
         "progress": {url: note for own in found for url, note in own["progress"].items()},
         "starts": starts,
-        "spending": county_spending([own["spending"] for own in found]),
+        "spending": spending_of(summaries, remember),
         "accounts": {slug: AccountCells(*cells) for own in found for slug, cells in own["accounts"].items()},
         "marks": {
             slug: list(map(LateMark._make, marks)) for own in found for slug, marks in own["marks"].items()
@@ -92,7 +92,6 @@ def _township_news(
         "tours": tours,
         "accounts": accounts,
         "marks": {village.slug: late_marks(village.details.late) for village in villages},
-        "spending": township_spending(villages),
     }
 
 
@@ -109,13 +108,12 @@ def front_page(
     title = county_title(settings.title, settings.county_name)
     lines = village_lines(summaries, news["marks"])
     links = doors()
-    spending = news["spending"]
     common = {
         "title": title,
         "count": len(villages_of(summaries)),
         "doors": links,
         "county_links": [entry for entry in links if entry.url not in _IN_FRAME],
-        "chart": spending_chart(spending, villages_of(summaries)) if spending else None,
+        "chart": spending_chart(news["spending"], villages_of(summaries)),
         "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
         "site_changes": [
             (day(date.fromisoformat(change.day)), list(public_lines(change)))

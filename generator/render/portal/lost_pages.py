@@ -12,7 +12,7 @@ from generator.render.localised_sites import editions_of, language_argument
 from generator.render.renderer import Renderer
 
 # A host has one error page, which sends the readers of other languages to this address in their language.
-_TRANSLATED = "404/"
+TRANSLATED_404 = "404/"
 
 
 def lost_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]:
@@ -25,8 +25,8 @@ def lost_pages(config: CountyConfig, renderer: Renderer) -> Iterator[Page]:
     content = renderer.content("lost.html.j2", "", home=root, translations=translations)
     yield Page("404.html", title, "", content)
     if translations:
-        content = renderer.content("lost.html.j2", _TRANSLATED, home="../", translations=())
-        yield Page(_TRANSLATED, title, "", content)
+        content = renderer.content("lost.html.j2", TRANSLATED_404, home="../", translations=())
+        yield Page(TRANSLATED_404, title, "", content)
 
 
 def _translations(config: CountyConfig, root: str) -> list[tuple[str, str, str, str]]:
@@ -36,5 +36,5 @@ def _translations(config: CountyConfig, root: str) -> list[tuple[str, str, str, 
         if edition.prefix:
             folder = root + edition.prefix
             with use_language(language_argument(language)):
-                translations.append((edition.code, folder, folder + _TRANSLATED, _("Page not found")))
+                translations.append((edition.code, folder, folder + TRANSLATED_404, _("Page not found")))
     return translations

@@ -50,8 +50,25 @@ class SpendingChart(NamedTuple):
     doubted: Sequence[tuple[str, str]]
 
 
-def spending_chart(spending: CountySpending, villages: Sequence[VillageSummary]) -> SpendingChart:
-    """Return the chart. ``villages`` are all of the county's, including those that are not counted."""
+def why_no_chart(spending: CountySpending | None) -> str:
+    """Return why the county's page has no chart of ``spending``, for the operator; "" if it has one."""
+    if spending is None:
+        return _("The county's page has no chart of spending, because no ledger shows any spending yet")
+    if not spending.is_mostly_unclassified:
+        return ""
+    reason = _(
+        "The county's page has no chart of spending, because most of the money paid out in {year} has no "
+        "standard category. Add categories to the ledgers, or map custom ones in each village's words.csv"
+    )
+    return reason.format(year=spending.year)
+
+
+def spending_chart(
+    spending: CountySpending | None, villages: Sequence[VillageSummary]
+) -> SpendingChart | None:
+    """Return the chart, if any. ``villages`` are all of the county's, even those that are not counted."""
+    if spending is None or spending.is_mostly_unclassified:
+        return None
     counted = {one.slug for one in spending.villages}
     names = {one.slug: place_name(one) for one in villages if one.slug in counted or not one.is_closed}
     absent = [name for slug, name in names.items() if slug not in counted]

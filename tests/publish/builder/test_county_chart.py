@@ -85,3 +85,18 @@ def test_a_corrected_row_rebuilds_one_village_and_the_chart_without_reading_the_
     assert changed & {"liuhe", "shanbei", "tangwan", "xinqiao"} == {"liuhe"}
     assert "6,523" in chart_in(before)
     assert "6,923" in chart_in(after)
+
+
+def test_a_build_says_once_why_there_is_no_chart(tmp_path: Path):
+    root = tmp_path / "county"
+    records = write_county(root)
+    unclassified = LEDGER.replace("维修养护", "").replace("9000", "90000")
+    records.write("content/yunxi/liuhe/finance/2026-09.csv", unclassified.format(amount=8000))
+    first = build(root)
+    records.write("content/yunxi/liuhe/finance/2026-09.csv", unclassified.format(amount=8500))
+
+    second = build(root)
+
+    assert chart_in(tree(root / "site")) == ""
+    assert ["没有标准类别" in note for note in first.notes] == [True]
+    assert (second.built, second.notes) == (1, [])

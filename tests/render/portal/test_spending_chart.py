@@ -38,7 +38,7 @@ def village(slug: str, categories: dict[str, str], township: str = "t", **fields
 
 def chart_of(*villages: VillageSummary) -> SpendingChart | None:
     spending = county_spending([township_spending([one]) for one in villages])
-    return spending_chart(spending, villages) if spending else None
+    return spending_chart(spending, villages)
 
 
 def bars_of(*villages: VillageSummary) -> list[tuple[str, str, str]]:

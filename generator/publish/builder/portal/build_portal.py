@@ -24,6 +24,7 @@ from generator.read.folders.find_files import County
 from generator.render.village_summaries import SummaryCache, VillageSummary, digest_of_villages
 
 _AGGREGATES = "aggregate"
+_NO_CHART = "no chart"
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,11 +49,14 @@ def write_portal(
     sites: BuiltSites,
     cache: CacheDatabase,
     worklists: Sequence[str] | None = (),
+    *,
+    note: Callable[[str], None],
 ) -> WriteResult:
     """Write the portal, the theme's assets and the audit site, each only where its inputs changed.
 
     The villages' sites must be written already: the portal's search reads their titles from there.
     ``worklists`` has the content that opens each edition of the audit site; None leaves that site as it is.
+    ``note`` receives the reason why the portal has no chart of spending, unless an earlier build gave it.
     """
     failed = [village for village in county.villages if village.slug in context.unbuilt]
     summaries = _summaries_digest(county, villages, failed, context)
@@ -82,6 +86,7 @@ def write_portal(
         sites.save({PORTAL: replace(portal, source_digest=inputs[PORTAL], stats=stats)})
         return written
     from generator.publish.builder.portal.portal_renderer import PortalRenderer
+    from generator.publish.builder.portal.sitemap_group import sitemap_group
 
     unpacked = _unpacked_summaries(county, villages, context)
     aggregates = AggregateCache(cache, partial(digest_of_villages, context.setup))
@@ -92,7 +97,10 @@ def write_portal(
         target = SiteTarget(name, folders[name], sites)
         if name == PORTAL:
             groups, downloads = renderer.portal()
-            results.append(write_changed_groups(target, groups, built, downloads, manifest))
+            slugs = [village.slug for village in villages]
+            sitemaps = partial(sitemap_group, config, context, slugs)
+            results.append(write_changed_groups(target, groups, built, downloads, manifest, sitemaps))
+            _note_once(renderer.why_no_chart(), cache, note)
         else:
             results.append(write_changed_groups(target, renderer.board(worklists or ()), built, {}))
     renderer.keep()
@@ -100,6 +108,15 @@ def write_portal(
     return WriteResult(
         {}, sum(result.changed for result in results), sum(result.removed for result in results)
     )
+
+
+def _note_once(reason: str, cache: CacheDatabase, note: Callable[[str], None]) -> None:
+    key = digest_of(str(reason))
+    if cache.get_json(_NO_CHART, key):
+        return
+    cache.replace_json(_NO_CHART, key, True)
+    if reason:
+        note(reason)
 
 
 def _summaries_digest(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeAlias
@@ -63,27 +63,36 @@ def write_changed_groups(
     built_site: BuiltSite,
     beside: Mapping[str, str],
     last: Callable[[Mapping[str, str]], File] | None = None,
+    listing: Callable[[Sequence[str]], PageGroup] | None = None,
 ) -> WriteResult:
     """Write the groups that differ from what is on disk, then save ``built_site`` as the cache entry.
 
     ``beside`` maps other files, already on disk, to their SHA-256. ``last`` makes the manifest from the
-    SHA-256 of all other files.
+    SHA-256 of all other files. ``listing`` makes one more group from the paths of all ``page_groups``.
     """
     former = target.states.get(target.name)
     recorded = recorded_groups(former)
     groups = {}
     unchanged = dict[str, FileStat]()
     pending = list[LazyFile]()
-    for group in page_groups:
+
+    def add(group: PageGroup) -> list[str]:
         key, paths = recorded.get("groups", {}).get(group.name, ("", ()))
         stats = {path: former.stats[path] for path in paths}
         if key == group.key and is_unchanged(target.folder, stats):
-            unchanged |= stats
+            unchanged.update(stats)
         else:
             files = list(group.make())
-            pending += files
+            pending.extend(files)
             paths = [path for path, _make in files]
         groups[group.name] = [group.key, paths]
+        return list(paths)
+
+    all_paths = []
+    for page_group in page_groups:
+        all_paths += add(page_group)
+    if listing is not None:
+        add(listing(all_paths))
     digests = {path: recorded["files"][path] for path in unchanged} if last else {}
     digests |= beside
     earlier = _begin(target, former, [*(path for path, _make in pending), *beside])

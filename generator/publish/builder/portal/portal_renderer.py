@@ -26,8 +26,10 @@ from generator.render.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.moved_pages import MOVED_SCRIPT, has_moved_pages, moved_page
 from generator.render.parts.file_links import with_file_links
+from generator.render.portal.county_spending import spending_of
 from generator.render.portal.downloads_page import DOWNLOADS, NO_DOWNLOADS, Downloads
 from generator.render.portal.portal_site import portal_plans
+from generator.render.portal.spending_chart import why_no_chart
 from generator.render.renderer import Renderer
 from generator.render.search.county_search import TitlesOf
 from generator.render.search.village_search import search_url
@@ -81,6 +83,11 @@ class PortalRenderer:
         ]
         download_digests = {f"{DOWNLOADS}{file.name}": file.sha256 for file in downloads.files}
         return [*groups, self._static_group("assets", self._public)], download_digests
+
+    def why_no_chart(self) -> str:
+        """Return why the portal has no chart of spending; "" if it has one."""
+        built = [village for village in self._summaries if village.slug not in self._context.unbuilt]
+        return why_no_chart(spending_of(built, self._remember))
 
     def board(self, worklists: Sequence[str] = ()) -> list[PageGroup]:
         """Return the audit site's page groups; each edition opens with its entry in ``worklists``."""
