@@ -6,7 +6,6 @@ use_directory_urls: true
 theme:
   name: material
   custom_dir: site_config/theme # searched before the package's own templates
-  language: zh-CN
   font: false # no request leaves the site
   favicon: assets/cunwu.svg
 plugins: [cunwu] # search is our own: MkDocs' finds no word in the middle of a Chinese line

@@ -337,6 +337,8 @@ def _print_next_steps(folder: Path, private: Path, answers: CountyAnswers | None
         )
         return
     say(_("The private lists are in another repository: {private}").format(private=private))
+    naming = _("To rename the site, edit title in {file}. Only MkDocs needs site_name in mkdocs.yml.")
+    say(naming.format(file=SETTINGS))
     say(_("Next:"), "green")
     say(f"  cd {typed(str(folder))}")
     township = answers.townships[0] if answers.townships else None

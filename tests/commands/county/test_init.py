@@ -149,6 +149,7 @@ def test_a_county_is_made_from_options(tmp_path: Path):
     done = cunwu("init", "county", *words, "--host", "gitlab", cwd=tmp_path)
 
     assert done.returncode == 0, done.stderr
+    assert "site_name 只有 MkDocs 需要" in done.stdout
     county = tmp_path / "county"
     assert cunwu("check", cwd=county).returncode == 0
     settings = (county / "site_config/county.yaml").read_text(encoding="utf-8")

@@ -103,6 +103,7 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     assert re.search('<a class="md-button".*admonitions.css', site["about/index.html"].decode(), re.S)
     village = site["xi/index.html"].decode()
     assert '<a href="../about/">关于本站</a>' in village
+    assert '<div class="cw-pages wide"><a href="../about/">关于本站</a>' in village.partition("</header>")[0]
     assert "&copy; 县农业农村局" in village
     assert re.search(r'<img [^>]*src="../logo\.\w+\.svg"', village)
     assert "<h1" in site["about/index.html"].decode().partition("本站由农经科主办")[0]

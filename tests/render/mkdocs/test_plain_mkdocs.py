@@ -17,6 +17,7 @@ from urllib.parse import urljoin
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.new_counties import QINGXI, init_county
 from tests.support.privacy.planted import number
 from tests.support.sample import lean_sample, since_august, tree
 from tests.support.soak import with_soak
@@ -167,3 +168,13 @@ def test_mkdocs_serve_shows_the_portal_and_follows_records_schemas_and_settings(
     assert comes_to_show(port, "dictionary/finance/", "逐笔照账抄录。")
     edit(county / "site_config/county.yaml", "示范县村（居）务公开", "示范县阳光村务")
     assert comes_to_show(port, "", "示范县阳光村务")
+
+
+def test_mkdocs_does_not_crash_without_the_plugin(tmp_path: Path):
+    root = init_county(tmp_path / "county", *QINGXI)
+    edit(root / "mkdocs.yml", "plugins: [cunwu]", "plugins: [search]")
+
+    done = mkdocs(root, "build")
+
+    assert done.returncode == 0, done.stderr
+    assert "Traceback" not in done.stderr

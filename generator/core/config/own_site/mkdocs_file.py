@@ -132,7 +132,10 @@ class MkDocsFile:
     def for_mkdocs(self) -> dict[str, Any]:
         """Return a copy of ``values``, which MkDocs may change; raises SetupError without the file."""
         self.written()
-        return deepcopy(self.values)
+        values = deepcopy(self.values)
+        # The file need not name this language: only our theme has it, so plain MkDocs would fail on it.
+        values["theme"].setdefault("language", _THEME_DEFAULTS["language"])
+        return values
 
     @property
     def pages(self) -> list[str]:
