@@ -269,3 +269,13 @@ def test_a_new_balance_rebuilds_the_county_s_page_only_if_it_is_shown_there(conf
         return repr(next(one.inputs for one in groups if one.name == "front"))
 
     assert (inputs("1") != inputs("2")) is is_rebuilt
+
+
+def test_a_village_without_accounts_says_so_in_its_own_row_of_the_desktop_table(config):
+    summaries = [packed(slug="a", name="甲村", township="t", books=[BOOKS]), packed(slug="b", township="t")]
+
+    rows = drawn(config, summaries, {}.get).partition('href="b/"')[2].partition("</tbody>")[0]
+
+    own_row, _end, further_rows = rows.partition("</tr>")
+    assert "还没有公开的账" in own_row
+    assert "<tr>" not in further_rows

@@ -6,6 +6,8 @@ from datetime import date
 
 import pytest
 
+from generator.core.config.translations import load_language
+from generator.core.language import use_language
 from generator.core.values.spoken_references import reference_of, row_keys
 from generator.render.renderer import Renderer
 from generator.render.village.poster_page import PosterView, poster_html, poster_view, resources_for
@@ -215,3 +217,19 @@ def test_a_poster_adds_up_entries_only_and_keeps_all_their_decimals(county: Smal
     county.put("purchases/2026Q3.csv", "项目,金额\n水泵,0.5283\n水管,0.1000\n合计,0.6283\n")
 
     assert sheet(county, "2026Q3").totals == ("金额合计 0.6283 万元",)
+
+
+@pytest.mark.parametrize(
+    ("language", "footer"),
+    [
+        ("en", '"Page " counter(page) " of " counter(pages) "";'),
+        ("", '"第 " counter(page) " 页，共 " counter(pages) " 页";'),
+    ],
+)
+def test_a_sheet_is_numbered_in_a_whole_phrase(county: SmallCounty, language: str, footer: str):
+    put_ledger(county)
+
+    with use_language(load_language(ROOT, language) if language else None):
+        html = poster_html(sheet(county, "2026-09"), Renderer(ROOT / "site_config" / "theme"), "a4")
+
+    assert footer in html

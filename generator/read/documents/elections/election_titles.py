@@ -7,7 +7,7 @@ from generator.core.values.village import Village
 from generator.read.formats.cells.simplified import simplified
 
 _COMMITTEE = ("民委员会", "村委", "居委", "两委", "village committee", "villagers' committee")
-_HEAD = ("村主任", "村长", "village head", "village chief")
+_HEAD = ("村主任", "村长", "village head", "village chief", "village chair")
 # A title or a post that consists only of these words, a place and numbers names no body of its own.
 _PLAIN_WORDS = (
     *("主任", "副", "委员", "妇女委员", "成员", "班子", "干部", "候选人", "当选人", "当选", "人员", "名单"),

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from generator.core.language import _, ngettext, pgettext, translate_message, translate_term
 from generator.core.values.item import STATUTORY_POSTS
+from generator.read.formats.cells.title_dates import find_dates
 from generator.render.answers.answer import Answer, Doubt
 from generator.render.answers.elections.public_elections import is_of_committee, public_elections
 from generator.render.answers.later_votes import later_votes
@@ -371,9 +373,24 @@ def dated_kind(vote: Election) -> str:
         kind = vote.rounds_by_date[0].name
     if not is_of_committee(vote):
         kind = vote.title
+        if states_day(vote.title, vote):
+            return vote.title
     if not (is_one_day or kind) and (vote.rounds_by_date[0].stated_day or vote.resource.period.kind == "day"):
         return _("Voting from {day}").format(day=day(vote.rounds_by_date[0].day))
     return _on(when, kind) if kind else _("Vote of {day}").format(day=when)
+
+
+def states_day(title: str, vote: Election) -> bool:
+    """Return whether a title has the date of a vote, in figures or in the page's words in any order."""
+    if not vote.is_dated:
+        return False
+    if (vote.day, vote.day) in find_dates(title).spans:
+        return True
+    return _words_of(day(vote.day)) <= _words_of(title)
+
+
+def _words_of(text: str) -> set[str]:
+    return set(re.findall(r"\w+", text.casefold()))
 
 
 def _on(when: str, event: str) -> str:

@@ -15,8 +15,10 @@ from generator.render.answers.elections.election_answers import (
     current_team,
     dated_kind,
     occasion_of,
+    outcome_of,
     post_name,
     standing_of,
+    states_day,
     team_answer,
 )
 from generator.render.answers.elections.election_result import (
@@ -26,7 +28,8 @@ from generator.render.answers.elections.election_result import (
 from generator.render.answers.elections.public_elections import is_of_committee, public_election
 from generator.render.data.village_data import VillageData
 from generator.render.parts.links import ListLink
-from generator.render.parts.number_text import join_words
+from generator.render.parts.number_text import capitalised, join_words
+from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.period.election_turnout import (
     Turnout,
     round_day,
@@ -179,6 +182,7 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
     anchors += (_anchor(vote, post) for post in _posts(vote))
     turnout = turnout_of(village_data.config.law, vote)
     card = _card(village_data, team)._replace(
+        heading=_subtitle(team),
         seatings=tuple(
             Seating(_anchor(vote, post)) for post, group in team.offices.items() for _one in group
         ),
@@ -193,6 +197,16 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
         turnout=turnout.rows,
         quorum=turnout.quorum,
     )
+
+
+def _subtitle(team: Team) -> str:
+    """Return the line below the title of one vote's page, which does not repeat a date in that title."""
+    (vote,) = team.votes
+    if not states_day(resource_title(vote.resource), vote):
+        return occasion_of(team)
+    if vote.kind and is_of_committee(vote) and not (vote.recalls or vote.is_runoff):
+        return _("{vote} ({outcome})").format(vote=translate_term(vote.kind), outcome=outcome_of(vote))
+    return capitalised(outcome_of(vote))
 
 
 def _card(village_data: VillageData, team: Team) -> TeamCard:

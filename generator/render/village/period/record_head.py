@@ -44,7 +44,8 @@ def subtitle_of(resource: Resource, summary: LedgerSummary | None, *, is_named: 
             ).format(count=summary.expense_count),
             unit=translate_term(summary.unit),
         )
-    return translate_term(resource.item.question)
+    # A schema without a question or description has its title in that place.
+    return "" if resource.item.question == resource.item.title else translate_term(resource.item.question)
 
 
 def head_answer(village_data: VillageData, resource: Resource, validity: str) -> Answer | None:
