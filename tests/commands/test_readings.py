@@ -252,3 +252,59 @@ def test_a_row_with_a_person_in_its_account_is_not_quoted(county: NewCounty):
 
     assert "[private-party-column]" in report
     assert "覃某庚" not in report
+
+
+def test_a_commit_advises_on_unmapped_words_once_and_only_on_those_that_it_brings(county: NewCounty):
+    month = "日期,摘要,类别,收入,支出\n2026-{month}-09,收钱,{word},500,\n"
+    county.write(AUGUST, OWN_WORDS)
+    county.write(f"{VILLAGE}/finance/2026-09.csv", month.format(month="09", word="塘口钱"))
+    first = staged(county)
+    county.commit()
+    county.write(f"{VILLAGE}/finance/2026-10.csv", month.format(month="10", word="塘口钱"))
+    same_word = staged(county)
+    county.write(f"{VILLAGE}/finance/2026-11.csv", month.format(month="11", word="场地钱"))
+    new_word = staged(county)
+
+    assert (first.count("还没有归类"), first.count("finance,类别,塘口钱")) == (1, 1)
+    assert "2026年10月" in same_word and "还没有归类" not in same_word
+    assert "还没有归类的叫法：场地钱。" in new_word
+
+
+def test_a_commit_does_not_repeat_the_warning_of_a_row_that_it_leaves_alone(county: NewCounty):
+    ledger = "日期,摘要,收入,支出,天气\n2026-08-01,上月结转,52000,,晴\n2026-08-20,修水渠,,3200,雨\n"
+    county.write(AUGUST, ledger)
+    first = staged(county)
+    county.commit()
+    county.write(AUGUST, ledger.replace("3200", "2300"))
+
+    assert "[extra-unshown]" in first
+    assert "[extra-unshown]" not in staged(county)
+
+
+def test_a_commit_gives_the_hint_of_like_errors_once_and_leaves_git_commands_to_the_reminder(
+    county: NewCounty,
+):
+    county.write(AUGUST, LEDGER.replace("8000", "8OOO").replace("50000", "5OOOO"))
+
+    report = staged(county, code=1)
+
+    first, second = (line for line in report.splitlines() if "错误：" in line)
+    assert first.count("。") > second.count("。")
+    assert "再提交" not in report
+
+
+def test_check_refuses_the_personal_data_that_a_commit_would_refuse_and_stages_nothing(county: NewCounty):
+    stored = LEDGER.replace("修水渠", "慰问患癌症村民张大山")
+    county.write(AUGUST, stored)
+    objects = sorted((county.root / ".git/objects").rglob("*"))
+
+    new = county.run("check", AUGUST, "--as-of", "2026-09-01", code=1)
+
+    assert "[private-health]" in new and "张大山" not in new
+    assert sorted((county.root / ".git/objects").rglob("*")) == objects
+    assert county.git("diff", "--cached", "--name-only") == ""
+
+    county.commit()
+    county.write(AUGUST, stored.replace("8000", "8100"))
+
+    assert "[private-health]" in county.run("check", "--as-of", "2026-09-01", code=0)

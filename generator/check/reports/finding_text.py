@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from generator.core.language import _, translate_term
 from generator.core.language.report_lines import with_continuations
@@ -32,7 +33,10 @@ def where_of(finding: Finding) -> str:
 
 def finding_line(finding: Finding) -> str:
     """Return where in its file a finding is, what is wrong, what to write instead, and its code."""
-    text = severity_word(finding) + _(": ") + finding.message + _(". ") + finding.hint + f" [{finding.code}]"
+    text = severity_word(finding) + _(": ") + finding.message
+    if finding.hint:
+        text += _(". ") + finding.hint
+    text += f" [{finding.code}]"
     where = where_of(finding)
     return with_continuations(where + " " + text if where else text)
 
@@ -47,17 +51,31 @@ def finding_lines(
     rest: str,
     limit: int | None,
     sources: Mapping[Place, list[str]] | None = None,
+    *,
+    given_hints: set[str] | None = None,
 ) -> Iterator[str]:
-    """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line."""
+    """Yield the lines for one file; findings of one code beyond ``limit`` are counted in a ``rest`` line.
+
+    A report that gives each hint only once passes the same ``given_hints`` for all its files.
+    """
     count_by_code: Counter[str] = Counter()
     for finding in findings:
         count_by_code[finding.code] += 1
         if limit is None or count_by_code[finding.code] <= limit:
-            yield "  " + finding_line(finding)
+            yield "  " + finding_line(_without_repeated_hint(finding, given_hints))
             yield from (sources or {}).get(finding.place, ())
     for code, count in count_by_code.items():
         if limit is not None and count > limit:
             yield "  " + rest.format(count=count - limit, code=code)
+
+
+def _without_repeated_hint(finding: Finding, given_hints: set[str] | None) -> Finding:
+    if given_hints is None:
+        return finding
+    if finding.hint in given_hints:
+        return replace(finding, hint="")
+    given_hints.add(finding.hint)
+    return finding
 
 
 def by_file(findings: Iterable[Finding]) -> Iterator[tuple[str, list[Finding]]]:

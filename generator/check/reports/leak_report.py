@@ -164,9 +164,10 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
         if leak.kind != UNREADABLE:
             by_file.setdefault(leak.file, []).append(leak)
     rest = _("{count} more of the same kind not listed [{code}]; list them all with --format json")
+    given_hints: set[str] = set()
     for file, file_leaks in by_file.items():
         yield file or translate_message(PLACES["commit-message"])
-        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE)
+        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE, given_hints=given_hints)
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
 
 

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import islice
 
 from generator.check.reports.finding_text import finding_lines
-from generator.core.language import _, ngettext
+from generator.core.language import N_, _, join_texts, ngettext
 from generator.core.language.report_lines import one_line
-from generator.core.values.reading import Reading
+from generator.core.values.reading import MOST_WORDS, Reading, unmapped_sentence
+from generator.core.values.resource import WORDS
 from generator.read.folders.stored_files import record_key
 
 MOST_READINGS = 5
@@ -22,22 +24,25 @@ def readings_report(readings: Sequence[Reading], *, unread: int = 0) -> Iterator
     The warnings of every reading are printed, because a warning may be the only sign that text is left out.
     """
     first = list(dict.fromkeys(map(_period_of, readings)))[:MOST_READINGS]
+    given_hints: set[str] = set()
     others = []
     for reading in readings:
         if _period_of(reading) in first:
             yield from reading_lines(reading)
+            yield from _warning_lines(reading, given_hints)
         else:
             others.append(reading)
     for reading in others:
         if reading.warnings:
             yield reading.title
-            yield from _warning_lines(reading)
+            yield from _warning_lines(reading, given_hints)
     if rest := len(others) + unread:
         yield ngettext(
             "{count} more record; run cunwu check FILE to see it",
             "{count} more records; run cunwu check FILE to see one",
             rest,
         ).format(count=rest)
+    yield from advice_lines(readings)
 
 
 def _period_of(reading: Reading) -> tuple[str, str]:
@@ -46,25 +51,55 @@ def _period_of(reading: Reading) -> tuple[str, str]:
 
 
 def reading_lines(reading: Reading) -> Iterator[str]:
-    """Yield the line of a reading and, indented, its details, unmapped words and warnings."""
+    """Yield the line of a reading and, indented, its details."""
     yield one_line(_("{title}: {text}").format(title=reading.title, text=reading.sentence))
+    yield from detail_lines(reading)
+
+
+def detail_lines(reading: Reading) -> Iterator[str]:
+    """Yield, indented, what a reading shows besides its main figures."""
     for detail in (*reading.earnings, *reading.accounts):
         yield "  " + one_line(detail)
     if reading.encoding_note:
         yield "  " + reading.encoding_note
-    if reading.stays_public:
-        yield "  " + _("The whole table stays public, both on the site and in the git history.")
-    if reading.unmapped:
-        advice = _(
-            "To map them, add these lines to the village's words.csv (header: "
-            "“item,column,word,standard”), each with a standard category at its end:"
-        )
-        yield "  " + _("{first} {second}").format(first=reading.unmapped, second=advice)
-        for line in reading.word_lines:
+
+
+def advice_lines(readings: Sequence[Reading]) -> Iterator[str]:
+    """Yield each piece of advice once, however many of the ``readings`` call for it."""
+    if titles := [reading.title for reading in readings if reading.stays_public]:
+        reminder = _("The whole table stays public, both on the site and in the git history.")
+        yield one_line(_("{title}: {text}").format(title=_some_titles(titles), text=reminder))
+    yield from _unmapped_lines(readings)
+
+
+def _some_titles(titles: Sequence[str]) -> str:
+    named = list(titles[:MOST_READINGS])
+    if rest := titles[MOST_READINGS:]:
+        named.append(_("and {count} more").format(count=len(rest)))
+    return join_texts(N_("; "), named)
+
+
+def _unmapped_lines(readings: Sequence[Reading]) -> Iterator[str]:
+    """Yield the unmapped categories, and the lines to add to each village's words.csv."""
+    lines_by_file: dict[str, dict[str, str]] = {}
+    for reading in readings:
+        village_folder = reading.path.rsplit("/", 2)[0]
+        for word, line in reading.unmapped_words:
+            lines_by_file.setdefault(f"{village_folder}/{WORDS}", {})[word] = line
+    if not lines_by_file:
+        return
+    words = list(dict.fromkeys(word for lines in lines_by_file.values() for word in lines))
+    advice = _(
+        "To map them, add these lines to the village's words.csv (header: "
+        "“item,column,word,standard”), each with a standard category at its end:"
+    )
+    yield _("{first} {second}").format(first=unmapped_sentence(words), second=advice)
+    for file, lines in lines_by_file.items():
+        yield "  " + file
+        for line in islice(lines.values(), MOST_WORDS):
             yield "    " + one_line(line)
-    yield from _warning_lines(reading)
 
 
-def _warning_lines(reading: Reading) -> Iterator[str]:
+def _warning_lines(reading: Reading, given_hints: set[str]) -> Iterator[str]:
     rest = _("{count} more of this kind [{code}]; run cunwu check to list them")
-    yield from finding_lines(reading.warnings, rest, _MOST_WARNINGS_ALIKE)
+    yield from finding_lines(reading.warnings, rest, _MOST_WARNINGS_ALIKE, given_hints=given_hints)

@@ -31,8 +31,12 @@ def report_parts(
     *,
     shows_all: bool,
     sources: SourceLines | None = None,
+    given_hints: set[str] | None = None,
 ) -> Iterator[str]:
-    """Yield the report on the county at ``root`` in the format that is asked for."""
+    """Yield the report on the county at ``root`` in the format that is asked for.
+
+    With ``given_hints``, a text report gives each hint once.
+    """
     files = _files_of(findings, sources)
     worded: Iterable[Finding] = findings
     if sources:
@@ -50,7 +54,7 @@ def report_parts(
         rest = _("{count} more of the same kind not listed [{code}]; list them all with --all")
         for file, found in files:
             quoted = sources.of(file, found) if sources else None
-            lines = finding_lines(found, rest, limit, quoted)
+            lines = finding_lines(found, rest, limit, quoted, given_hints=given_hints)
             yield "".join(f"{line}\n" for line in (file, *lines))
         yield f"{summary}\n"
 

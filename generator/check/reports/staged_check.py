@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -28,6 +29,8 @@ class StagedCheck:
 
     errors: list[Finding]
     villages: list[CheckedVillage]
+    # Checks a village as the last commit has it; returns None before the first commit.
+    committed: Callable[[Village], CheckedVillage | None]
 
 
 def check_staged(
@@ -39,14 +42,20 @@ def check_staged(
     day: date,
 ) -> StagedCheck:
     """Find the errors of the staged ``paths``, and those in other files of ``villages`` that HEAD lacks."""
+
+    @cache
+    def committed(village: Village) -> CheckedVillage | None:
+        return _checked_at(top, "HEAD", village, config, day) if resolve_commit(top, "HEAD") else None
+
     staged = set(map(config.display_path, paths))
     found = [one for one in county.findings if one.is_error and one.place.file in staged]
     checked = [_checked_at(top, "", village, config, day) for village in villages]
     for village, errors in zip(villages, map(_errors, checked), strict=True):
-        has_others = any(one.place.file not in staged for one in errors) and resolve_commit(top, "HEAD")
-        old = _errors(_checked_at(top, "HEAD", village, config, day)) if has_others else []
+        has_others = any(one.place.file not in staged for one in errors)
+        before = committed(village) if has_others else None
+        old = _errors(before) if before else []
         found += (one for one in errors if one.place.file in staged or one not in old)
-    return StagedCheck(found, checked)
+    return StagedCheck(found, checked, committed)
 
 
 def passes_privacy_scan(top: Path, config: CountyConfig, day: date) -> bool:

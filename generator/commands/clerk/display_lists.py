@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import secrets
 import shutil
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
@@ -14,9 +14,9 @@ from pathlib import Path
 
 import click
 
+from generator.commands.clerk.private_commit import commit_lists
 from generator.core.config.county_config import CountyConfig, mask_digits, printable
-from generator.core.config.county_language import county_language
-from generator.core.git.init_repository import commit_changed_files, unstage
+from generator.core.git.init_repository import unstage
 from generator.core.git.remote.remotes import repository_root
 from generator.core.language import _
 from generator.core.system.atomic_write import write_atomic
@@ -74,14 +74,8 @@ def display_lists(
     read_package = lru_cache(maxsize=1)(PackageReader(config).read_package)
     notes = [_seal(table, read_package(table.draft.village), run) for table in report.placed]
     lists = [table.target.path for table in report.placed]
-    _commit_private(
-        [
-            *lists,
-            *(path.with_name(record_stem(path.name) + SALT_SUFFIX) for path in lists),
-            *report.confirmed,
-        ],
-        config,
-    )
+    salts = [path.with_name(record_stem(path.name) + SALT_SUFFIX) for path in lists]
+    commit_lists([*lists, *salts, *report.confirmed], config)
     return report, [*notes, *(note for path in names for note in _move_out(path, config))]
 
 
@@ -120,18 +114,6 @@ def _seal(table: ImportedTable, package: Package, run: DocumentImport) -> str:
     return text.format(
         title=draft.village.name + " " + resource.title, start=display.posted_from, end=display.posted_to
     )
-
-
-def _commit_private(paths: Sequence[Path], config: CountyConfig) -> None:
-    """Commit those of ``paths`` that lie in the lists' own repository; the next push carries them along."""
-    private = config.settings.private_content
-    top = repository_root(private) if private is not None and private.is_dir() else None
-    if top is not None and top != repository_root(config.root):
-        own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
-        with county_language(config.root):
-            subject = _("Add a list")
-            role = _("County administrator")
-        commit_changed_files(top, own, subject, role=role)
 
 
 def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:

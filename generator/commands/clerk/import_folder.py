@@ -14,6 +14,7 @@ from typing import Any
 
 from generator.check.arithmetic.continuity import Continuity
 from generator.check.reports.reading_text import MOST_READINGS, readings_report
+from generator.commands.clerk.private_commit import commit_payees
 from generator.commands.terminal import show_progress, warn
 from generator.core.language import N_, _, ngettext, translate_message, translate_term
 from generator.core.values.finding import Finding
@@ -222,6 +223,8 @@ def import_folder(
         )
         warn(text.format(done=number, total=len(batches), village=name, count=len(batch)))
         report = import_batch(batch, run)
+        if run.options.writes:
+            commit_payees(report, run.config)
         if not summary.facts and len(summary.readings) < MOST_READINGS:
             add_readings(report, run.config, run.as_of)
         summary.add(report, [entry.file.name for entry in batch])

@@ -38,6 +38,7 @@ from generator.commands.clerk.import_sources import (
     folder_files,
     unread_in,
 )
+from generator.commands.clerk.private_commit import commit_payees
 from generator.commands.clerk.row_option import given_rows
 from generator.commands.common_options import (
     DateParam,
@@ -382,6 +383,8 @@ def import_sheets(
     if mark is not None:
         for written in write_annotated(files, report, mark, config.settings.language):
             (warn if form != "text" else say)(_("The cells to fix are marked in {path}").format(path=written))
+    if not dry_run:
+        commit_payees(report, config)
     if report.has_errors:
         raise SystemExit(1)
 

@@ -41,7 +41,6 @@ from generator.core.values.finding import Finding, SetupError
 from generator.core.values.publication_log import SET_UP
 
 if TYPE_CHECKING:
-    from generator.check.check_village import CheckedVillage
     from generator.check.reports.county_check import ReadRecords
     from generator.check.reports.source_lines import SourceLines
     from generator.publish.review.request_comment import Review
@@ -189,6 +188,7 @@ def _check_files(
     With ``reads_back``, the summary begins with the readings of the files at or below ``paths``.
     """
     # These are imported here because every push waits for --range, which does not need them.
+    from generator.check.reports.commit_verdict import with_commit_verdict
     from generator.check.reports.county_check import check_county
     from generator.commands.county.clone_hooks import ensure_hooks
     from generator.publish.builder.config_cache import load_county
@@ -217,13 +217,16 @@ def _check_files(
         read=_reader_of_files(below, loaded[0]) if reads_back else None,
         scans_long_tables=False,
     )
-    findings = result.findings
+    findings = with_commit_verdict(result.findings, loaded[0])
     if validates:
         from generator.check.reports.frictionless_check import validate_county
 
         findings.add(validate_county(root, below))
     # The report lists the warnings among its findings.
     readings = [replace(reading, warnings=()) for reading in result.readings]
+    if findings is not result.findings:
+        # A reading may quote the personal data that a commit would refuse.
+        readings.clear()
     lines = (*readings_report(readings), summary_line(findings, result.villages, result.rows))
     return findings, join_texts("\n", lines), loaded[0]
 
@@ -285,15 +288,23 @@ def report_staged(
     """
     errors, readings, sources = _check_staged(root, as_of, is_scanned=is_scanned)
     count = sum(finding.is_error for finding in errors)
+    # The summary names no git command: the reminder of a missing reason may follow, and advises --amend.
     summary = ngettext(
-        "The records have {count} error. This does not block the commit; fix it and commit again",
-        "The records have {count} errors. This does not block the commit; fix them and commit again",
+        "The records have {count} error. This does not block the commit; fix it before you push or publish",
+        "The records have {count} errors. This does not block the commit; "
+        "fix them before you push or publish",
         count,
     ).format(count=count)
     parts: Iterable[str] = ()
     if errors or form != "text":
         parts = report_parts(
-            root, form, errors, summary if errors else "", shows_all=shows_all, sources=sources
+            root,
+            form,
+            errors,
+            summary if errors else "",
+            shows_all=shows_all,
+            sources=sources,
+            given_hints=set(),
         )
     if form == "text":
         parts = chain((f"{line}\n" for line in readings), parts)
@@ -396,6 +407,7 @@ def _check_staged(
     # The checks are slow to import, and a commit of the log or the settings does not need them.
     from generator.check.reports.source_lines import SourceLines
     from generator.check.reports.staged_check import check_staged, passes_privacy_scan
+    from generator.commands.county.staged_readings import staged_readings
 
     if len(villages) > _STAGED_VILLAGES:
         warn(
@@ -409,7 +421,7 @@ def _check_staged(
 
     staged = check_staged(top, paths, config, county, villages[:_STAGED_VILLAGES], day)
     is_clean = bool(villages) and (is_scanned or passes_privacy_scan(top, config, day))
-    readings = _staged_readings(paths, staged.villages, config) if is_clean else []
+    readings = staged_readings(paths, staged, config) if is_clean else []
     return list(map(masked, staged.errors)), readings, SourceLines(config, read_staged)
 
 
@@ -425,20 +437,6 @@ def _is_first_commit_of_empty_county(top: Path, root: Path, paths: list[Path]) -
     ):
         return False
     return try_git(top, "rev-parse", "--verify", "--quiet", "HEAD", in_hook=True).returncode != 0
-
-
-def _staged_readings(paths: list[Path], checked: list[CheckedVillage], config: CountyConfig) -> list[str]:
-    """Return the lines that read the staged records back; those of unchecked villages are only counted."""
-    from generator.read.record_path import parse_record_path
-    from generator.render.readings.record_readings import Readings
-
-    names = list(map(config.display_path, paths))
-    wanted = Readings(names, config)
-    readings = [reading for village in checked for reading in wanted.of_village(village)]
-    folders = {village.package.village.folder for village in checked}
-    records = (parse_record_path(name, config) for name in names)
-    unread = sum(1 for record in records if record.item and record.village not in folders)
-    return list(readings_report(readings, unread=unread))
 
 
 def _fix_files(root: Path, below: tuple[str, ...]) -> None:

@@ -2,10 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
-from generator.core.language import _
+from generator.core.language import N_, _, join_texts
 from generator.core.values.finding import Finding
+
+MOST_WORDS = 10
+
+
+class UnmappedWord(NamedTuple):
+    """A category that maps to no standard one, and the line of words.csv that would map it."""
+
+    word: str
+    line: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,14 +33,17 @@ class Reading:
     earnings: tuple[str, ...] = ()
     # The figures of each account of a ledger that has several, for comparison with the passbooks.
     accounts: tuple[str, ...] = ()
-    # A sentence on the categories that map to no standard one, and the lines of words.csv that map them.
-    unmapped: str = ""
-    word_lines: tuple[str, ...] = ()
+    unmapped_words: tuple[UnmappedWord, ...] = ()
     warnings: tuple[Finding, ...] = ()
     # Whether to remind the author that no part of the table will be masked or expire.
     stays_public: bool = False
     # A sentence on the file's encoding, if the author must check it.
     encoding_note: str = ""
+
+    @property
+    def unmapped(self) -> str:
+        """Return a sentence on the categories that map to no standard one; "" if there are none."""
+        return unmapped_sentence([unmapped.word for unmapped in self.unmapped_words])
 
     @property
     def sentence(self) -> str:
@@ -41,3 +55,16 @@ class Reading:
         return _("{figures} (the closing balance is computed; compare it with the passbook)").format(
             figures=self.figures
         )
+
+
+def unmapped_sentence(words: Sequence[str]) -> str:
+    """Return a sentence that names the first few of the unmapped ``words``; "" if there are none."""
+    if not words:
+        return ""
+    names = list(words[:MOST_WORDS])
+    if rest := words[MOST_WORDS:]:
+        names.append(_("and {count} more").format(count=len(rest)))
+    return _(
+        "These categories have not been mapped: {words}. "
+        "The website shows their amounts only as money in and money out."
+    ).format(words=join_texts(N_(", "), names))

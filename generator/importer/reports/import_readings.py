@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 
 from generator.check.check_village import check_village
-from generator.check.reports.reading_text import reading_lines
+from generator.check.reports.reading_text import advice_lines, reading_lines
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.reading import Reading
@@ -47,6 +47,7 @@ def read_back_lines(table: ImportedTable) -> Iterator[str]:
         return
     if table.reading:
         yield from reading_lines(table.reading)
+        yield from advice_lines([table.reading])
     if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
         # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
         return

@@ -29,7 +29,7 @@ def _quoted_figures(village: VillageData, resource: Resource) -> Reading:
         for totals in summary.accounts:
             if not any(is_quotable(totals.entity, field) for field in fields):
                 return Reading(resource.path, "", "")
-    return replace(money_reading("", summary), accounts=(), unmapped="", word_lines=())
+    return replace(money_reading("", summary), accounts=(), unmapped_words=())
 
 
 def _fixed_figures(village: VillageData, resource: Resource) -> str:

@@ -3,22 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.check.arithmetic.balances import flows_of, no_balance_text
 from generator.core.language import N_, NP_, _, join_texts, translate_term
 from generator.core.language.translate import SubstitutedMessage
 from generator.core.values.english_names import english_name
-from generator.core.values.reading import Reading
+from generator.core.values.reading import Reading, UnmappedWord
 from generator.read.formats.cells.units import money_factor
 from generator.read.formats.csv_text import format_csv
 from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.money_sums import MoneySums
-from generator.render.parts.number_text import in_unit, plain_amount, qualified
+from generator.render.parts.number_text import in_unit, plain_amount
 from generator.subjects.finance.totals import SIDES, EntityTotals
-
-_MOST_WORDS = 10
 
 
 def money_reading(title: str, summary: LedgerSummary) -> Reading:
@@ -32,15 +29,15 @@ def money_reading(title: str, summary: LedgerSummary) -> Reading:
         figures += _(". ") + why
     has_closing = all(totals.closing is not None for totals in summary.accounts)
     is_compared = has_closing and summary.resource.item.is_ledger
-    reading = Reading(
+    return Reading(
         summary.resource.path,
         title,
         figures,
         is_closing_written=summary.is_closing_written if is_compared else None,
         earnings=tuple(_earnings(summary)),
         accounts=tuple(_account_equations(summary)),
+        unmapped_words=tuple(_unmapped_words(summary)),
     )
-    return _with_unmapped_words(reading, summary)
 
 
 def _equation(totals: EntityTotals, summary: LedgerSummary) -> str:
@@ -109,23 +106,12 @@ def _account_equations(summary: LedgerSummary) -> Iterator[str]:
         yield _named(names, _equation(totals, summary))
 
 
-def _with_unmapped_words(reading: Reading, summary: LedgerSummary) -> Reading:
-    """Add the categories that map to no standard one. Their meaning is left for the clerk to fill in."""
-    words = list(dict.fromkeys(word for _side, word in MoneySums([summary]).unmapped_words))
-    if not words:
-        return reading
-    listed = words[:_MOST_WORDS]
-    names = join_texts(N_(", "), listed)
-    if listed != words:
-        names = qualified(names, [_("and {count} more").format(count=len(words) - len(listed))])
+def _unmapped_words(summary: LedgerSummary) -> Iterator[UnmappedWord]:
+    """Yield the categories that map to no standard one. Their meaning is left for the clerk to fill in."""
     item = summary.resource.item.ledger or summary.resource.item
     column = item.schema.name_of("category") or ""
-    lines = (_word_line(item.name, column, word) for word in listed)
-    sentence = _(
-        "These categories have not been mapped: {words}. "
-        "The website shows their amounts only as money in and money out."
-    ).format(words=names)
-    return replace(reading, unmapped=sentence, word_lines=tuple(lines))
+    for word in dict.fromkeys(word for _side, word in MoneySums([summary]).unmapped_words):
+        yield UnmappedWord(word, _word_line(item.name, column, word))
 
 
 def _word_line(item: str, column: str, word: str) -> str:

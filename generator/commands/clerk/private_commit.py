@@ -1,0 +1,39 @@
+"""Commits what an import wrote into the private repository, so that the next push carries it along."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from generator.core.config.county_config import CountyConfig
+from generator.core.config.county_language import county_language
+from generator.core.git.init_repository import commit_changed_files
+from generator.core.git.remote.remotes import repository_root
+from generator.core.language import _
+from generator.importer.import_results import ImportReport
+
+
+def commit_lists(paths: Sequence[Path], config: CountyConfig) -> None:
+    """Commit lists of people, with the files that belong to them."""
+    _commit(paths, lambda: _("Add a list"), config)
+
+
+def commit_payees(report: ImportReport, config: CountyConfig) -> None:
+    """Commit the files of payees, handlers and approvers that an import wrote beside its ledgers."""
+    written = (table.parties for table in (*report.placed, *report.following) if table.is_sound)
+    paths = [parties.path for parties in written if parties is not None]
+    if paths:
+        _commit(paths, lambda: _("Add the payees of a ledger"), config)
+
+
+def _commit(paths: Sequence[Path], subject: Callable[[], str], config: CountyConfig) -> None:
+    """Commit those of ``paths`` that are in the private repository, in the county's language."""
+    private = config.settings.private_content
+    top = repository_root(private) if private is not None and private.is_dir() else None
+    if top is None or top == repository_root(config.root):
+        return
+    own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
+    with county_language(config.root):
+        message = subject()
+        role = _("County administrator")
+    commit_changed_files(top, own, message, role=role)
