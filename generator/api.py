@@ -32,13 +32,14 @@ from generator.check.reports.county_check import (
 )
 from generator.check.reports.county_wording import CountyWording
 from generator.check.reports.finding_store import FindingDicts
-from generator.core.config.county_config import CountyConfig, load_config, mask_digits
+from generator.core.config.county_config import CountyConfig, mask_digits
 from generator.core.language import _, for_user, translate_term, use_language
 from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
 from generator.read.tables.named_rows import named_columns, named_parts, named_rows
 
@@ -76,7 +77,7 @@ def open_county(root: str | Path) -> CountyRecords:
     """
     folder = Path(root).resolve()
     with CountyWording.of(folder).applied():
-        return CountyRecords(load_config(folder))
+        return CountyRecords(current_config(folder))
 
 
 class FlagList(list["FlagDict"]):
@@ -158,7 +159,6 @@ class CountyRecords:
         from generator.audit.flags.flag_report import FlagReport
         from generator.audit.flags.read_flags import read_flags
         from generator.commands.common_options import effective_date
-        from generator.publish.builder.config_cache import copied_histories
 
         self._reopen()
         config, county = self._config, self._county
@@ -168,8 +168,7 @@ class CountyRecords:
             if period:
                 self._require_period("", period)
             day = effective_date(as_of, config.settings.check_as_of)
-            cache = copied_histories(config.root)
-            county_flags = read_flags(config, county, day, slugs=slugs, workers=workers, cache=cache)
+            county_flags = read_flags(config, county, day, slugs=slugs, workers=workers)
             report = FlagReport(county_flags, (Period.parse(period),) if period else ())
             for warning in report.warnings():
                 _warn(warning, stacklevel=2)
@@ -214,7 +213,7 @@ class CountyRecords:
         """Forget what was read, so that no table contradicts the run that follows."""
         self._wording = CountyWording.of(self._config.root)
         with self._wording.applied():
-            self._config = load_config(self._config.root)
+            self._config = current_config(self._config.root)
         self._records.clear()
         for name in ("villages", "_county", "_checker"):
             vars(self).pop(name, None)

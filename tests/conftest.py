@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from tests.support.clusters import Cluster
 
-pytest_plugins = ["tests.support.states", "tests.support.tiers"]
+pytest_plugins = ["tests.support.reading", "tests.support.states", "tests.support.tiers"]
 
 _MEMORY = Path("/dev/shm")
 # What two workers ever hold at once, with as much again to spare.

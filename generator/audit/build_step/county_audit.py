@@ -37,9 +37,9 @@ class CountyAudit:
     def flags(
         self, checked: tuple[CheckedVillage, CorrectionHistory], timeline: Timeline, config: CountyConfig
     ) -> tuple[object, object, object]:
+        from generator.audit.flags.examined_village import examine
         from generator.audit.flags.read_flags import corrected_books
         from generator.audit.flags.record_index import index_records
-        from generator.audit.pages.worklist import examine
 
         books = corrected_books(*checked, timeline, config)
         index = index_records(books)

@@ -7,10 +7,11 @@ from dataclasses import replace
 from functools import partial
 from typing import cast
 
+from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.flag_log import FlagState, file_store
 from generator.audit.pages.audit_site import worklist_site
 from generator.audit.pages.question_views import MOST_ROWS
-from generator.audit.pages.worklist import ExaminedVillage, Question, Worklist, gather_worklist
+from generator.audit.pages.worklist import Question, Worklist, gather_worklist
 from generator.audit.pages.worklist_addresses import Addresses, Selection, TranslatedAddresses
 from generator.audit.pages.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator.core.config.county_config import CountyConfig

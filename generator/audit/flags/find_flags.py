@@ -228,6 +228,11 @@ def by_village(together: VillageFlags) -> tuple[dict[str, list[Flag]], dict[str,
     return flags, notes
 
 
+def has_facts(found: VillageFlags) -> bool:
+    """Return whether a village has facts to compare. If not, no other village can change its flags."""
+    return any(red_flag.name in found.facts for red_flag in RED_FLAGS)
+
+
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:
     """Return the further flags that the facts of all villages raise together."""
     facts: dict[str, list[object]] = {}

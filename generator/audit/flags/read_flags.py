@@ -4,19 +4,21 @@ from __future__ import annotations
 
 import pickle
 import zlib
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from operator import itemgetter
-from typing import Any
+from typing import Any, NamedTuple
 
+from generator.audit.flags.built_flags import built_flags
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.find_flags import (
     VillageFlags,
     by_money,
     by_village,
     county_flags,
+    has_facts,
     missing_log,
     village_flags,
 )
@@ -31,12 +33,13 @@ from generator.compare.versions.history_cache import PackedHistory
 from generator.compare.versions.kept_histories import packed_histories
 from generator.compare.versions.timeline import NO_TIMELINE, Timeline
 from generator.core.config.county_config import CountyConfig
-from generator.core.system.cache_database import CacheDatabase, memory_database
+from generator.core.system.cache_database import memory_database
 from generator.core.system.gc_pause import gc_paused
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.flag import Flag
 from generator.core.values.per_village import forget_village
 from generator.core.values.village import Village
+from generator.publish.builder.config_cache import copied_histories
 from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
@@ -111,33 +114,54 @@ def read_flags(
     *,
     slugs: Collection[str] | None = None,
     workers: int = 1,
-    cache: tuple[CacheDatabase, str] | None = None,
 ) -> CountyFlags:
-    """Return the flags of the villages ``slugs``, or of all; the others are read only to be compared with.
+    """Return the flags of the villages ``slugs``, or of all; raises SetupError.
 
-    ``cache`` is a copy of the build's histories, and the digest of the configuration. Raises SetupError.
+    A village is read only if the last build's flags are out of date. One that was not asked for is read only
+    if a red flag compares it with one that was.
     """
     chosen = {village.slug: village for village in county.villages if slugs is None or village.slug in slugs}
-    history_of = packed_histories(
-        config, [one.folder for one in county.villages], *(cache or (memory_database(), ""))
-    )
-    tasks = [(one, history_of(one.folder) if one.slug in chosen else None) for one in county.villages]
+    cache, setup = copied_histories(config.root) or (memory_database(), "")
+    history_of = packed_histories(config, [village.folder for village in county.villages], cache, setup)
     make_reader = partial(_VillageReader, config, as_of, len(chosen) == 1)
-    result = CountyFlags(config, county, as_of, chosen)
-    packed = {}
-    facts = []
-    found = parallel_map(_VillageReader.read, tasks, workers=workers, make_state=make_reader)
-    for village, (own, shared) in zip(county.villages, found, strict=True):
-        packed[village.slug] = own
-        facts.append(shared)
-        result.failures += shared.failures
+
+    def examined(villages: Iterable[Village]) -> dict[str, _PartedFlags]:
+        histories = {village: history_of(village.folder) for village in villages}
+        built = built_flags(config, as_of, histories, setup=setup, in_full=chosen)
+        by_slug = {slug: _parted(flags) for slug, flags in built}
+        unread = [village for village in histories if village.slug not in by_slug]
+        tasks = [(village, histories[village] if village.slug in chosen else None) for village in unread]
+        read = parallel_map(_VillageReader.read, tasks, workers=workers, make_state=make_reader)
+        for village, flags in zip(unread, read, strict=True):
+            by_slug[village.slug] = flags
+        return by_slug
+
+    found = examined(chosen.values())
+    if any(has_facts(flags.shared) for flags in found.values()):
+        found |= examined(village for village in county.villages if village.slug not in chosen)
+    facts = [found[village.slug].shared for village in county.villages if village.slug in found]
     together = county_flags(facts, config)
-    result.failures += together.failures
-    flags, notes = by_village(together)
+
+    result = CountyFlags(config, county, as_of, chosen)
+    for flags in (*facts, together):
+        result.failures += flags.failures
+    county_wide, notes = by_village(together)
     for slug in chosen:
-        others = VillageFlags(tuple(flags.pop(slug, ())), tuple(notes.pop(slug, ())))
-        result.add(slug, _unpacked(packed.pop(slug)), others)
+        of_county = VillageFlags(tuple(county_wide.pop(slug, ())), tuple(notes.pop(slug, ())))
+        result.add(slug, _unpacked(found.pop(slug).packed), of_county)
     return result
+
+
+class _PartedFlags(NamedTuple):
+    """A village's ``packed`` flags, and the facts and failures that it has ``shared`` with the county."""
+
+    packed: bytes
+    shared: VillageFlags
+
+
+def _parted(found: VillageFlags) -> _PartedFlags:
+    shared = VillageFlags(facts=found.facts, failures=found.failures)
+    return _PartedFlags(_packed(replace(found, facts={})), shared)
 
 
 class _VillageReader:
@@ -148,15 +172,15 @@ class _VillageReader:
         self._config, self._as_of = config, as_of
         self._reader = PackageReader(config)
 
-    def read(self, task: tuple[Village, PackedHistory | None]) -> tuple[bytes, VillageFlags]:
-        """Return a village's own flags, packed, and its facts; without a history only the facts."""
+    def read(self, task: tuple[Village, PackedHistory | None]) -> _PartedFlags:
+        """Return a village's flags and facts; without a history, only the facts."""
         village, history = task
         with gc_paused():
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
             found = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
             del books  # or the garbage collector would visit every cell
-        return _packed(replace(found, facts={})), VillageFlags(facts=found.facts, failures=found.failures)
+        return _parted(found)
 
 
 def _packed(value: object) -> bytes:

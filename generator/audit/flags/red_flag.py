@@ -193,7 +193,8 @@ class CountyRedFlag(RedFlag, Generic[_Fact]):
     """A red flag that compares villages, or a village with its township or county.
 
     Each site is read alone and gives its facts, whatever ``needs`` says. They are pickled, cached and held
-    for the whole county, so they must be few and small.
+    for the whole county, so they must be few and small. A site that gives no facts must get no flag from
+    the comparison, so that a report on such a site need not read the others.
     """
 
     compares_villages: ClassVar[bool] = True

@@ -9,13 +9,14 @@ from functools import cached_property
 from math import ceil
 from pathlib import Path
 
+from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.find_flags import by_money
 from generator.audit.flags.flag_log import FlagState, GoneFlag
 from generator.audit.flags.ordered_notes import ordered_notes
 from generator.audit.pages.page_text import page_text
 from generator.audit.pages.question_views import QuestionViews, ledger_words, state_label
 from generator.audit.pages.visits import Visit, next_visits
-from generator.audit.pages.worklist import ExaminedVillage, Question, Worklist
+from generator.audit.pages.worklist import Question, Worklist
 from generator.audit.pages.worklist_addresses import Addresses, Selection
 from generator.audit.pages.worklist_views import (
     CoverageRow,

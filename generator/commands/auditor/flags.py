@@ -34,15 +34,15 @@ from generator.commands.common_options import (
     write_report_parts,
 )
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import in_county_language
 from generator.core.language import N_, _
 from generator.core.language.report_lines import lines_text, one_line
 from generator.core.language.translate import lazy_messages
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.period import Period
-from generator.publish.builder.config_cache import copied_histories
-from generator.read.folders.find_files import County, walk_county
+from generator.publish.builder.config_cache import load_county
+from generator.read.folders.find_files import County
 
 _CRASHED = 70
 
@@ -93,9 +93,8 @@ def flags(
         raise click.UsageError(
             _("Use only one of --ask, --remind, --answer and --close; --text and --by require one of them")
         )
-    config = load_config(root)
+    config, county = load_county(root)
     require_valid_checks(config.catalogue)
-    county = walk_county(config)
     slugs = {resolve_village(county, name).slug for name in villages}
     spans = list(map(resolve_period, periods))
     below = list[str]()
@@ -114,7 +113,6 @@ def flags(
             effective_date(as_of, config.settings.check_as_of),
             slugs=slugs or None,
             workers=workers or os.cpu_count() or 1,
-            cache=copied_histories(root),
         )
     report = FlagReport(found, tuple(spans), tuple(below), hides_closed)
     if steps:

@@ -12,7 +12,6 @@ from generator.audit.flags.flag_log import FlagState
 from generator.audit.flags.read_flags import read_flags
 from generator.core.config.county_config import CountyConfig, mask_digits
 from generator.core.language import _, translate_message
-from generator.publish.builder.config_cache import copied_histories
 from generator.read.folders.find_files import County
 
 
@@ -23,7 +22,7 @@ def open_flag_lines(
     by_file = {mask_digits(path): path for path in paths}
     rules = red_flags_of(config)
     # All villages are read, because one village's flag may cite another's list.
-    found = read_flags(config, county, day, workers=os.cpu_count() or 1, cache=copied_histories(config.root))
+    found = read_flags(config, county, day, workers=os.cpu_count() or 1)
     lines: dict[str, list[str]] = defaultdict(list)
     for flag, status in found.flags():
         if status.state is FlagState.CLOSED:

@@ -10,10 +10,11 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator.audit.flags.examined_village import ExaminedVillage, examine
 from generator.audit.flags.find_flags import VillageFlags, county_flags
 from generator.audit.flags.read_flags import corrected_books, read_books
 from generator.audit.flags.record_index import IndexedRecord, index_records
-from generator.audit.pages.worklist import ExaminedVillage, Worklist, examine, gather_worklist
+from generator.audit.pages.worklist import Worklist, gather_worklist
 from generator.check.check_village import CheckedVillage
 from generator.compare.corrections.published_corrections import read_corrections
 from generator.compare.versions.history_cache import PackedHistory

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import date
 
 from generator.admin.server.desk_gate import FLAGS
+from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.flag_log import read_flag_log
 from generator.audit.flags.record_index import IndexedRecord
-from generator.audit.pages.worklist import ExaminedVillage
 from generator.compare.versions.history_cache import PackedHistory
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_database import DamagedCacheError, open_copy
@@ -20,7 +20,7 @@ from generator.core.values.village import Village
 from generator.desk.stores.keyed_cache import KeyedCache
 from generator.publish.builder.digests import config_digest
 from generator.publish.builder.flag_cache import FlagCache
-from generator.publish.builder.flag_inputs import HashedFiles, flag_inputs, hash_files
+from generator.publish.builder.flag_inputs import HashedFiles, hash_files
 from generator.read.folders.find_files import list_files
 
 # This many slugs fit into one request to the gate.
@@ -72,9 +72,7 @@ class ServerFlags:
             (config, village, inputs.stats),
             lambda: hash_files(village, list_files(village, config), config),
         )
-        _commits, timeline = inputs.history.part()
-        digest = flag_inputs(files, timeline, config, setup, inputs.day)
-        if not cache.is_made_from(village.slug, digest, timeline.logged):
+        if not cache.is_made_from(village.slug, files, inputs.history, setup):
             return None
         examined = cache.load(village.slug)
         index = cache.load_index(village.slug)

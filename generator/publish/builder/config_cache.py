@@ -114,18 +114,33 @@ def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> Cou
     return county
 
 
+def current_config(root: Path, *, needs_private: bool = False) -> CountyConfig:
+    """Return the configuration, from the last build's cache if that is valid; raises SetupError."""
+    loaded, _county = _last_built(root, with_villages=False)
+    return loaded.config if loaded else load_config(root, needs_private=needs_private)
+
+
 def load_county(root: Path, *, needs_private: bool = False) -> tuple[CountyConfig, County]:
     """Return configuration and villages, from the last build's cache where it is valid; raises SetupError."""
-    path = BuildPaths.below(root).cache
-    before = racy_threshold()
-    loaded = county = None
-    if path.is_file():
-        program = engine_state()
-        with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
-            loaded = _config_in(cache, _config_key(root, before, program))
-            county = _load(cache, _VILLAGES, layout_digest(loaded, before), County) if loaded else None
+    loaded, county = _last_built(root, with_villages=True)
     config = loaded.config if loaded else load_config(root, needs_private=needs_private)
     return config, county or walk_county(config)
+
+
+def _last_built(root: Path, *, with_villages: bool) -> tuple[LoadedConfig | None, County | None]:
+    """Return the configuration and the villages of the last build; either is None if it is out of date."""
+    path = BuildPaths.below(root).cache
+    if not path.is_file():
+        return None, None
+    before = racy_threshold()
+    program = engine_state()
+    loaded = None
+    county = None
+    with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
+        loaded = _config_in(cache, _config_key(root, before, program))
+        if loaded and with_villages:
+            county = _load(cache, _VILLAGES, layout_digest(loaded, before), County)
+    return loaded, county
 
 
 def copied_histories(root: Path) -> tuple[CacheDatabase, str] | None:

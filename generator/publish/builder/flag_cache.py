@@ -16,6 +16,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.compare.versions.first_line import first_line_digest
+from generator.compare.versions.history_cache import PackedHistory
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from
 from generator.core.system.cache_database import CacheDatabase
@@ -23,6 +24,7 @@ from generator.core.system.packed_text import digest_of
 from generator.core.values.village import Village
 from generator.publish.builder.built_sites import BuiltSite
 from generator.publish.builder.config_cache import pickled_values, unpickled_values
+from generator.publish.builder.flag_inputs import HashedFiles, flag_inputs
 from generator.read.folders.stored_files import SALT_SUFFIX, format_of
 
 _FLAGS = "flags"
@@ -60,10 +62,11 @@ class FlagCache:
         self, database: CacheDatabase, as_of: date, config: CountyConfig, villages: Iterable[Village]
     ) -> None:
         self.database = database
+        self._config = config
+        self._as_of = as_of
         items = [item.name for item in config.catalogue.latest() if item.is_private]
         private = config.settings.private_content
         self._keys = {village.slug: key_from(_secrets(private, village, items)) for village in villages}
-        self._day = as_of.isoformat()
         # For each slug, two digests: one of the flags' inputs, and one of the flags themselves.
         self._states = {slug: state.decode().split() for slug, state in database.items(_STATE)}
 
@@ -72,7 +75,7 @@ class FlagCache:
         return slug in self._states and self._states[slug][0] == self._inputs(slug, site)
 
     def _inputs(self, slug: str, site: BuiltSite) -> str:
-        return digest_of(site.inputs, self._day, self._keys[slug])
+        return digest_of(site.inputs, self._as_of.isoformat(), self._keys[slug])
 
     def save(self, slug: str, site: BuiltSite, packed: PackedFlags) -> None:
         """Store a village's flags. Their digest covers the receipts too, because flag pages show receipts."""
@@ -112,11 +115,17 @@ class FlagCache:
         """Return the unpacked index of a village's records, as ``load`` returns its flags."""
         return unpickled_values(zlib.decompress(self.database.require(_INDEX, slug)))
 
-    def is_made_from(self, slug: str, inputs: str, logged: str) -> bool:
-        """Return whether a village's flags are valid for another clone's ``flag_inputs`` and log entries."""
+    def is_made_from(self, slug: str, files: HashedFiles, history: PackedHistory, setup: str) -> bool:
+        """Return whether a village's flags are valid for these files and this history, in any clone.
+
+        ``setup`` is the ``config_digest`` of the county.
+        """
         stored = self.database.get(_MADE_FROM, slug)
         if stored is None:
             return False
+        _commits, timeline = history.part()
+        inputs = flag_inputs(files, timeline, self._config, setup, self._as_of)
+        logged = timeline.logged
         own_inputs, own_logged, first_line = stored.decode().split(" ")
         # Flags are not made again after a village's first log entry, if the build predicted that entry.
         is_predicted = bool(first_line) and first_line == first_line_digest(logged)

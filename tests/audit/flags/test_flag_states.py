@@ -9,10 +9,11 @@ from pathlib import Path
 
 import pytest
 
+from generator.audit.flags.examined_village import examine
 from generator.audit.flags.find_flags import village_flags
 from generator.audit.flags.flag_log import FlagLog, Step, StepKind, parse_flag_log, with_step
 from generator.audit.pages.question_views import QuestionViews
-from generator.audit.pages.worklist import examine, gather_worklist
+from generator.audit.pages.worklist import gather_worklist
 from generator.audit.pages.worklist_addresses import Addresses
 from generator.check.books.village_books import Books
 from generator.core.values.flag import Flag

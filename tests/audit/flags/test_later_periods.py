@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
+from generator.audit.flags.examined_village import examine
 from generator.audit.flags.find_flags import village_flags
 from generator.audit.flags.flag_log import read_flag_log
 from generator.audit.flags.land.missing_contracts import LetWithoutContract
 from generator.audit.flags.land.unpaid_rent import UnpaidRent
 from generator.audit.pages.visits import next_visits
-from generator.audit.pages.worklist import examine, gather_worklist
+from generator.audit.pages.worklist import gather_worklist
 from generator.core.values.flag import NotCompared
 from generator.read.folders.find_files import County
 from tests.support.flags import money_tables

@@ -423,7 +423,7 @@ def test_a_failed_backup_is_read_beside_the_outcome(line: str, has_failed: bool)
 
 @pytest.mark.soak
 def test_a_code_host_makes_no_red_flags_and_a_server_tells_of_their_crash(county, capsys, monkeypatch):
-    monkeypatch.setattr("generator.audit.pages.worklist.examine", lambda _books: 1 / 0)
+    monkeypatch.setattr("generator.audit.flags.examined_village.examine", lambda _books: 1 / 0)
     county.correct()
     county.git("push", "--quiet", "origin", "main")
 

@@ -8,6 +8,7 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
+from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.find_flags import VillageFlags, red_flags_of
 from generator.audit.flags.flag_log import (
     FlagLog,
@@ -20,7 +21,7 @@ from generator.audit.flags.flag_log import (
 from generator.audit.flags.lot_seed import lot_seed
 from generator.audit.flags.spot_check import SpotCheck
 from generator.audit.pages.visits import next_visits
-from generator.audit.pages.worklist import ExaminedVillage, Worklist, gather_worklist
+from generator.audit.pages.worklist import Worklist, gather_worklist
 from generator.audit.pages.worklist_addresses import Addresses, Selection
 from generator.audit.pages.worklist_pages import WorklistPages
 from generator.core.values.flag import Flag, FlaggedRow, NotCompared
