@@ -12,6 +12,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from enum import IntEnum
+from itertools import chain
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import tables_as_shown
@@ -117,7 +118,8 @@ def read_county_corrections(
 ) -> CountyCorrections:
     """Return the corrections and the new records in the inclusive date range ``span``.
 
-    ``below`` limits the report to those paths, unless it is empty. Uncommitted changes are dated ``as_of``.
+    ``below`` limits the report to those paths, unless it is empty; other villages are not read. Uncommitted
+    changes are dated ``as_of``.
     """
     first, last = span
     content = config.settings.content
@@ -133,8 +135,10 @@ def read_county_corrections(
     new: list[NewRecord] = []
     site_changes: list[ChangeOfSite] = []
     for village in villages:
-        package = reader.read_package(village)
         village_timeline = _with_inherited_files(timelines[village.folder], timeline)
+        if not _may_have_records_below(village, village_timeline, below, config):
+            continue
+        package = reader.read_package(village)
         unchecked = CheckedVillage(package, (), as_of, None)
         of_files = read_corrections(unchecked, village_timeline, config)
         if of_files.has_undated:
@@ -213,6 +217,18 @@ def _with_inherited_files(timeline: Timeline, whole: Timeline) -> Timeline:
     }
     inherited = {path: whole.of(path) for path in logged_paths if path not in timeline.by_path}
     return replace(timeline, by_path={**timeline.by_path, **inherited})
+
+
+def _may_have_records_below(
+    village: Village, timeline: Timeline, folders: Collection[str], config: CountyConfig
+) -> bool:
+    """Return whether a village's present or former files may be in ``folders``, or no folder is given."""
+    roots = filter(None, (config.settings.content, config.settings.private_content))
+    own_folders = [config.display_path(root / village.folder) for root in roots]
+    if any(is_below(folder, own_folders) for folder in folders):
+        return True
+    former_paths = (version.path for versions in timeline.by_path.values() for version in versions)
+    return any(_is_below(path, folders) for path in chain(own_folders, timeline.by_path, former_paths))
 
 
 def _is_below(path: str, folders: Collection[str]) -> bool:
