@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from datetime import date
 from pathlib import Path
 
@@ -36,10 +37,19 @@ _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
 def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
     """Write the county's records into TARGET; exit 1 when a village had to be left out."""
     from generator.audit.query_lines import QUERY_LINES
+    from generator.publish.builder.config_cache import current_config
     from generator.render.exports.export_county import export_county
 
     day = effective_date(as_of, settings_without_lists(root).as_of)
-    result = export_county(root, target, form, as_of=day, query_lines=QUERY_LINES, progress=draw_progress)
+    result = export_county(
+        current_config(root),
+        target,
+        form,
+        as_of=day,
+        workers=os.cpu_count() or 1,
+        query_lines=QUERY_LINES,
+        progress=draw_progress,
+    )
     say(
         ngettext(
             "Exported {rows} row to {folder} (villages, townships and county: {villages})",

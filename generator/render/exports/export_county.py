@@ -1,4 +1,4 @@
-"""Exports all of a county's records for analysis, one village at a time."""
+"""Exports all of a county's records for analysis, village by village."""
 
 from __future__ import annotations
 
@@ -8,34 +8,29 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
+from functools import partial
 from pathlib import Path
 from typing import Protocol
 
 from generator.check.registry import require_valid_checks
 from generator.compare.corrections.published_corrections import with_log
 from generator.compare.versions.history_index import read_timeline
-from generator.core.config.county_config import CountyConfig, load_config
-from generator.core.config.translations import load_language, with_usual_title
-from generator.core.git.queries import NO_VERSIONS
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_term, use_language
-from generator.core.language.languages import ENGLISH, Language
-from generator.core.language.translate import lazy_messages
+from generator.core.language.languages import ENGLISH
+from generator.core.system.parallel_map import parallel_map
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import LogEntry, read_log
-from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import walk_county
-from generator.read.package_reader import PackageReader
-from generator.read.village_receipts import read_with_receipts
-from generator.render.data.load_village import load_village
-from generator.render.data.village_data import VillageData
 from generator.render.exports.csv_export import CsvWriter, PackageWriter
 from generator.render.exports.datasette_metadata import write_metadata
-from generator.render.exports.export_rows import log_rows, village_data_rows, village_rows
-from generator.render.exports.export_tables import TABLES, ExportTable, Row, fixed_tables, item_tables
+from generator.render.exports.export_rows import log_rows
+from generator.render.exports.export_tables import TABLES, ExportTable, Row, fixed_tables
 from generator.render.exports.parquet_export import ParquetWriter
 from generator.render.exports.sqlite_export import SqliteWriter
+from generator.render.exports.village_exporter import ExportedVillage, ExportLanguage, VillageExporter
 from generator.render.parts.place_names import county_title
 
 
@@ -101,23 +96,23 @@ class ExportResult:
 
 
 def export_county(
-    root: Path,
+    config: CountyConfig,
     target: Path,
     form: str,
     *,
     as_of: date,
+    workers: int = 1,
     progress: Callable[[int, int], None] = lambda done, total: None,
     query_lines: QueryLines | None = None,
 ) -> ExportResult:
     """Write all that a county discloses into the new folder ``target``, in one of FORMATS.
 
-    The export is in the county's language. One village is in memory at a time. Raises SetupError; then
+    The export is in the county's language. Each worker holds one village at a time. Raises SetupError; then
     ``target`` is left as it was. With ``query_lines``, the auditors' queries are written beside a SQLite
     database.
     """
     if target.exists() and (not target.is_dir() or any(target.iterdir())):
         raise SetupError(_("{folder} is not an empty folder").format(folder=target))
-    config = load_config(root)
     require_valid_checks(config.catalogue)
     require_private_root(config)
     temp_folder = target.with_name(f".{target.name}.part-{os.getpid()}")
@@ -126,7 +121,7 @@ def export_county(
         open_tables = _OpenTables(temp_folder, [form], config, config.settings.language)
         if form == "sqlite" and query_lines:
             _add_queries(temp_folder, open_tables, config, query_lines)
-        done = _export_villages(config, [open_tables], as_of, progress)
+        done = _export_villages(config, [open_tables], as_of, workers=workers, progress=progress)
         if form == "sqlite":
             write_metadata(temp_folder, open_tables.title, open_tables.begun.values())
         if target.exists():
@@ -146,7 +141,7 @@ def export_downloads(config: CountyConfig, folders: Mapping[str, Path], as_of: d
     for language, folder in folders.items():
         folder.mkdir(parents=True)
         exports.append(_OpenTables(folder, ["sqlite", "datapackage"], config, language))
-    return _export_villages(config, exports, as_of, lambda done, total: None)
+    return _export_villages(config, exports, as_of)
 
 
 def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, lines: QueryLines) -> None:
@@ -172,38 +167,29 @@ def _writer(form: str, folder: Path, name: str, title: str) -> TableWriter:
     return PackageWriter(folder, name, title)
 
 
-def _wording(config: CountyConfig, language: str) -> Language | None:
-    """Return the language of titles and notes. Like the names, they are English or simplified Chinese."""
-    if language != ENGLISH:
-        return None
-    return with_usual_title(load_language(config.root, ENGLISH), config.settings.county_name)
-
-
 class _OpenTables:
     """Writes the tables of an export in one language; an item's table is begun with its first row."""
 
     def __init__(self, folder: Path, forms: Sequence[str], config: CountyConfig, language: str) -> None:
         settings = config.settings
-        self._language = language
-        self._wording = _wording(config, language)
+        self.language = language
+        _code, self._wording, items = ExportLanguage.of(config, language)
         with use_language(self._wording):
             self.title = county_title(settings.title, settings.county_name)
-            self._items = item_tables(config.catalogue, language)
             fixed = fixed_tables(language)
         name = f"county-{settings.county_code}"
         self._writer = SeveralWriters([_writer(form, folder, name, self.title) for form in forms])
-        self._by_name = {table.name: table for table in self._items.values()}
+        self._by_name = {table.name: table for table in items.values()}
         self.begun: dict[str, ExportTable] = {}
         self._notes = {name: versions[-1].description for name, versions in config.catalogue.versions.items()}
         self.rows = 0
         for table in fixed:
             self._begin(table)
 
-    def add_village(self, village_data: VillageData) -> None:
+    def add_village(self, exported: ExportedVillage) -> None:
         """Add all rows of a village."""
         with use_language(self._wording):
-            self._put(village_rows(village_data.village))
-            self._put(village_data_rows(village_data, self._items, self._language))
+            self._put(exported.rows[self.language])
 
     def begin_item(self, name: str) -> None:
         """Begin an item's table even if it has no rows, provided that the county has the item."""
@@ -233,7 +219,12 @@ class _OpenTables:
 
 
 def _export_villages(
-    config: CountyConfig, exports: Sequence[_OpenTables], as_of: date, progress: Callable[[int, int], None]
+    config: CountyConfig,
+    exports: Sequence[_OpenTables],
+    as_of: date,
+    *,
+    workers: int = 1,
+    progress: Callable[[int, int], None] = lambda done, total: None,
 ) -> ExportResult:
     result = ExportResult()
     county = walk_county(config)
@@ -241,21 +232,21 @@ def _export_villages(
     display_path = config.display_path(content)
     folders = [village.folder for village in county.villages]
     timelines = with_log(read_timeline(content, display_path).split_by_folder(folders, display_path), config)
-    privacy_gate = PrivacyGate(config, county.townships, as_of)
-    package_reader = PackageReader(config)
-    for number, village in enumerate(county.villages, start=1):
+    languages = [open_tables.language for open_tables in exports]
+    exported_villages = parallel_map(
+        VillageExporter.export,
+        [(village, timelines[village.folder]) for village in county.villages],
+        workers=workers,
+        make_state=partial(VillageExporter, config, county.townships, as_of, languages),
+    )
+    for number, (village, exported) in enumerate(zip(county.villages, exported_villages, strict=True), 1):
         progress(number, len(county.villages))
-        if any(leak.is_error for leak in privacy_gate.leaks_of_records(village)):
+        if exported.has_leak:
             result.withheld.append(village.name)
             continue
-        with lazy_messages():
-            records = read_with_receipts(package_reader, village, config)
-            village_data = load_village(records, config, as_of, (NO_VERSIONS, timelines[village.folder]))
         for open_tables in exports:
-            open_tables.add_village(village_data)
-        result.held += sum(
-            resource.is_held_back for resource in village_data.checked_village.package.resources
-        )
+            open_tables.add_village(exported)
+        result.held += exported.held
         result.villages += 1
     log = config.root / LOG
     entries = read_log(log.read_bytes())[0] if log.is_file() else ()

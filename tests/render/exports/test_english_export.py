@@ -46,7 +46,7 @@ CHINESE_LEDGER = """\
 
 
 def exported(root: Path, target: Path, form: str) -> Path:
-    export_county(root, target, form, as_of=AS_OF, query_lines=QUERY_LINES)
+    export_county(load_config(root), target, form, as_of=AS_OF, query_lines=QUERY_LINES)
     return target
 
 

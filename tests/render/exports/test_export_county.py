@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 
 from generator.audit.query_lines import QUERY_LINES
+from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.render.exports.export_county import FORMATS, ExportResult, export_county
@@ -29,7 +30,9 @@ NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
 def exported(target: Path, form: str, root: Path | None = None) -> ExportResult:
-    return export_county(root or chinese_sample(), target, form, as_of=AS_OF, query_lines=QUERY_LINES)
+    return export_county(
+        load_config(root or chinese_sample()), target, form, as_of=AS_OF, query_lines=QUERY_LINES
+    )
 
 
 @pytest.fixture(scope="module")
@@ -245,3 +248,8 @@ def test_a_subsidy_list_is_exported_as_its_count_and_total(formats: Path):
     found = ask(formats / "sqlite", "SELECT recipients, amount FROM subsidy_lists WHERE village = 'qingshi'")
 
     assert set(found) >= set(expected) != set()
+
+
+def test_several_workers_write_the_same_export_as_one(formats: Path, tmp_path: Path):
+    export_county(load_config(chinese_sample()), tmp_path / "csv", "csv", as_of=AS_OF, workers=2)
+    assert tree(tmp_path / "csv") == tree(formats / "csv")

@@ -6,6 +6,7 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
+from generator.core.config.county_config import load_config
 from generator.render.exports.export_county import export_county
 from tests.support.pages.drawing import SmallCounty
 from tests.support.sample import AS_OF
@@ -14,7 +15,7 @@ from tests.support.sample import AS_OF
 def exported(folder: Path, path: str, text: str, query: str) -> list[tuple[object, ...]]:
     county = SmallCounty(folder / "county")
     county.put(path, text)
-    export_county(county.root, folder / "export", "sqlite", as_of=AS_OF)
+    export_county(load_config(county.root), folder / "export", "sqlite", as_of=AS_OF)
     with closing(sqlite3.connect(folder / "export/county.sqlite")) as database:
         return database.execute(query).fetchall()
 
