@@ -37,7 +37,7 @@ from generator.commands.common_options import (
     write_report,
 )
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import load_config, mask_digits
+from generator.core.config.county_config import mask_digits
 from generator.core.config.permissions import BANK_MARKS
 from generator.core.language import N_, _, for_user, in_user_language, translate_message
 from generator.core.language.report_lines import lines_text
@@ -45,6 +45,7 @@ from generator.core.system.atomic_write import write_atomic
 from generator.core.values.names import names_in, readers_language
 from generator.importer.bank.take_statement import BroughtFile, take_statement
 from generator.privacy.scan.private_folders import require_private_root
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 from generator.read.formats.bank.statement_names import COLUMN_NAMES
 from generator.read.package_reader import PackageReader
@@ -72,7 +73,7 @@ def _village_options(command: _Command) -> _Command:
 @contextmanager
 def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
     """Give the village's books; a BankError in the block becomes one sentence and exit code 1."""
-    config = load_config(root)
+    config = current_config(root)
     require_private_root(config)
     package = PackageReader(config).read_package(resolve_village(walk_county(config), village))
     day = effective_date(as_of, config.settings.as_of)

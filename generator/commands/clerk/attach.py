@@ -14,7 +14,7 @@ from generator.commands.arguments import resolve_item, resolve_stem, resolve_vil
 from generator.commands.clerk.attach_invoices import attach_proposed, read_stored, write_attached
 from generator.commands.common_options import as_of_option, effective_date, root_option
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import (
     N_,
     _,
@@ -44,6 +44,7 @@ from generator.importer.receipts.list_receipts import (
 )
 from generator.importer.receipts.propose_rows import described
 from generator.privacy.scan.private_folders import require_receipt_store
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
 from generator.read.formats.ocr.reader import ocr_problem, use_models
 from generator.read.registers.invoice_file import erase_invoices
@@ -169,7 +170,7 @@ def attach(
 ) -> None:
     """Attach ``files`` and print the outcome; exit 1 when a file must not be published."""
     require_owner(root)
-    config = load_config(root, needs_private=bool(erase))
+    config = current_config(root, needs_private=bool(erase))
     require_receipt_store(config, is_needed=bool(files))
     if erase:
         _erase(config, erase.lower(), " ".join(reason.split()))

@@ -15,12 +15,12 @@ from generator.commands.arguments import resolve_village
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
 from generator.compare.changes.later_changes import ClosingKind, LaterChange
-from generator.core.config.county_config import load_config
 from generator.core.language import N_, _, for_user, ngettext
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.importer.write.catch_up import catch_up
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import list_files, walk_county
 from generator.read.package_reader import PackageReader
 
@@ -37,7 +37,7 @@ from generator.read.package_reader import PackageReader
 def carry(village: str | None, root: Path, is_confirmed: bool) -> None:
     """Carry in VILLAGE, else in the village around this folder, else in all; exit 1 if work remains."""
     require_owner(root)
-    config = load_config(root)
+    config = current_config(root)
     county = walk_county(config)
     reader = PackageReader(config)
     day = effective_date(None, config.settings.check_as_of)

@@ -19,13 +19,13 @@ from generator.commands.common_options import root_option
 from generator.commands.terminal import say
 from generator.compare.changes.rows.running_numbers import has_running_number
 from generator.core.config.catalogue.describe_field import form_comment
-from generator.core.config.county_config import load_config
 from generator.core.config.county_language import county_language
 from generator.core.language import N_, _, translate_term
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.period import Period
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import list_files, walk_county
 from generator.read.folders.source_file import SourceFile
 from generator.read.folders.standing_files import stored_file
@@ -51,7 +51,7 @@ _LEDGER_ROLES = ("date", "lead", "income", "expense")
 def new(village: str, item: str, period: str, root: Path, full: bool = False) -> None:
     """Write a table's header, or a document's outline, at the record's path."""
     require_owner(root)
-    config = load_config(root)
+    config = current_config(root)
     found_village = resolve_village(walk_county(config), village)
     parsed_period, _slug = resolve_stem(period)
     version = resolve_item(config.catalogue, item, parsed_period)

@@ -16,7 +16,6 @@ from generator.commands.arguments import (
 )
 from generator.commands.common_options import DateParam, root_option
 from generator.commands.terminal import say
-from generator.core.config.county_config import load_config
 from generator.core.language import N_, _
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
@@ -24,6 +23,7 @@ from generator.core.values.period import stem_of
 from generator.core.values.resource import Package, RegisterKind
 from generator.importer.register.edit_register import RegisterStatement, StatementError, with_statement
 from generator.privacy.detectors.detect_personal_data import detect
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.registers.publications_file import empty_register
@@ -84,7 +84,7 @@ def register(
     if any(hit.is_error or hit.mask for text in statement.cells.values() for hit in detect(text)):
         raise click.UsageError(_("The register is public; do not include personal data"))
     require_owner(root)
-    config = load_config(root)
+    config = current_config(root)
     found = resolve_village(walk_county(config), village)
     covered, slug = resolve_stem(period)
     version = resolve_item(config.catalogue, item, covered)

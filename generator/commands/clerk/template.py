@@ -15,12 +15,12 @@ from generator.commands.arguments import (
 )
 from generator.commands.common_options import county_here, root_option
 from generator.commands.terminal import say
-from generator.core.config.county_config import load_config
 from generator.core.config.county_language import county_language
 from generator.core.language import N_, _
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.item import DisclosureItem
 from generator.importer.excel_output.workbook_template import form_period, form_title, template_bytes
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 
 _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
@@ -39,7 +39,7 @@ _UNSAFE = re.compile(r'[<>:"/\\|?*\x00-\x1f]')
 )
 def template(items: tuple[str, ...], root: Path, village: str, period: str, out: Path) -> None:
     """Write a workbook for each of ``items``; nothing that a clerk may have filled in is overwritten."""
-    config = load_config(root)
+    config = current_config(root)
     given_village = resolve_village(walk_county(config), village) if village else None
     given_period = resolve_period(period) if period else None
     workbooks = []

@@ -19,8 +19,9 @@ from generator.admin.county.reorganise_villages import (
 from generator.commands.arguments import resolve_township, resolve_village
 from generator.commands.common_options import DateParam, root_option
 from generator.commands.terminal import say
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 
 _day_option = click.option(
@@ -106,7 +107,7 @@ def move(old: str, township: str, into: tuple[str, ...], first: date, root: Path
 @root_option
 def rename(old: str, name: str, code: str, root: Path) -> None:
     """Give a village another name, another code or both."""
-    config = load_config(root)
+    config = current_config(root)
     county = walk_county(config)
     village = resolve_village(county, old)
     problem = name_problem(name, village.township, county, village.slug)
@@ -135,7 +136,7 @@ def rename(old: str, name: str, code: str, root: Path) -> None:
 def _replace_villages(
     root: Path, olds: Sequence[str], into: Sequence[str], township: str, first: date
 ) -> None:
-    config = load_config(root)
+    config = current_config(root)
     county = walk_county(config)
     closing = [resolve_village(county, old) for old in olds]
     folder = resolve_township(county, township) if township else closing[0].township

@@ -30,7 +30,7 @@ from generator.commands.common_options import (
     write_report_parts,
 )
 from generator.commands.terminal import detail, draw_progress, show_pictures_read, warn
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.engine_version import LOCK
 from generator.core.config.staff_language import county_around
 from generator.core.git.repository_health import require_readable_head
@@ -39,6 +39,7 @@ from generator.core.language.counts import finding_counts
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.publication_log import SET_UP
+from generator.publish.builder.config_cache import current_config
 
 if TYPE_CHECKING:
     from generator.check.reports.county_check import ReadRecords
@@ -202,7 +203,7 @@ def _check_files(
     if fixes:
         _fix_files(root, below)
     # A check of a few paths starts from the last build's cache; a check of everything trusts no cache.
-    loaded = load_county(root) if below else (load_config(root), None)
+    loaded = load_county(root) if below else (current_config(root), None)
     if not below:
         _require_valid_main_template(root, loaded[0])
     _warn_of_ignored_lists(root, settings.lists_folder)
@@ -444,7 +445,7 @@ def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     from generator.core.git.committed_file import is_committed
     from generator.read.fix_files import canonical_files
 
-    for fixed in canonical_files(load_config(root), below):
+    for fixed in canonical_files(current_config(root), below):
         path = Path(fixed.file.path)
         if fixed.removes_text and not is_committed(path, fixed.before):
             message = _(

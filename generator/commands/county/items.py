@@ -14,10 +14,11 @@ import click
 
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _, for_user, ngettext, pgettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.names import names_in
+from generator.publish.builder.config_cache import current_config
 
 
 @click.command()
@@ -31,7 +32,7 @@ from generator.core.values.names import names_in
 )
 def items(root: Path, form: str) -> None:
     """List the catalogue, newest version of each item."""
-    config = load_config(root)
+    config = current_config(root)
     all_items = (*config.catalogue.latest(), config.catalogue.register)
     entries = [item_facts(item, config) for item in sorted(all_items, key=lambda item: item.name)]
     if form == "json":

@@ -15,13 +15,14 @@ from generator.admin.county.village_list import read_village_list
 from generator.commands.arguments import resolve_township
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import county_language
 from generator.core.git.init_repository import commit_new_files
 from generator.core.language import N_, _, ngettext
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.finding import Finding, Place, SetupError
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.own_addresses import own_folders
 
@@ -78,7 +79,7 @@ def new_village(
     if bool(township) if village_list else not code:
         raise click.UsageError(_("Give either TOWNSHIP SLUG NAME CODE or --villages LIST"))
     require_owner(root)
-    config = load_config(root)
+    config = current_config(root)
     county = walk_county(config)
     if village_list is None:
         village = VillageAnswer(name, code, kind, resolve_township(county, township), slug)

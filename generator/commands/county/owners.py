@@ -10,11 +10,11 @@ from generator.admin.county.engine_lock import read_lock
 from generator.commands.common_options import output_option, root_option, write_report
 from generator.commands.terminal import warn
 from generator.core.config.code_owners import FORMS, code_owners
-from generator.core.config.county_config import load_config
 from generator.core.config.county_language import county_language
 from generator.core.config.engine_version import LOCK
 from generator.core.config.people import load_staff
 from generator.core.language import N_, _
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 
 
@@ -29,7 +29,7 @@ from generator.read.folders.find_files import walk_county
 @output_option
 def owners(form: str | None, root: Path, output: Path | None) -> None:
     """Write the owners of each village's files; exit 1 if people.yaml names an unknown place."""
-    config = load_config(root)
+    config = current_config(root)
     county = walk_county(config)
     people = load_staff(root)
     titles = {village.folder: village.name for village in county.villages}

@@ -23,9 +23,9 @@ from generator.core.language import N_, _
 def words(language: str, missing: bool, root: Path, output: Path | None) -> None:
     """Write the county's catalogue for LANGUAGE with existing translations, or list the missing ones."""
     from generator.admin.county.po_export import po_text, state_of
-    from generator.core.config.county_config import load_config
+    from generator.publish.builder.config_cache import current_config
 
-    state = state_of(load_config(root), language)
+    state = state_of(current_config(root), language)
     if missing:
         for message in state.missing:
             write_report(f"{message}\n", None)

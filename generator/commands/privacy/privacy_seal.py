@@ -28,11 +28,11 @@ _SALT_BYTES = 32
 @root_option
 def seal(root: Path) -> None:
     """Write a commitment for every list of persons that has no current one, and list them."""
-    from generator.core.config.county_config import load_config
+    from generator.publish.builder.config_cache import current_config
     from generator.publish.expire_lists import commit_to_lists
     from generator.read.folders.find_files import walk_county
 
-    config = load_config(root, needs_private=True)
+    config = current_config(root, needs_private=True)
     written = 0
     for committed in commit_to_lists(config, walk_county(config), lambda: secrets.token_hex(_SALT_BYTES)):
         written += 1
@@ -65,12 +65,12 @@ def seal(root: Path) -> None:
 def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
     """Drop the rows of every list whose display is over, and say what was removed."""
     from generator.commands.privacy.expiring_flags import open_flag_lines
-    from generator.core.config.county_config import load_config
     from generator.core.git.queries import find_top
+    from generator.publish.builder.config_cache import current_config
     from generator.publish.expire_lists import expire_lists
     from generator.read.folders.find_files import walk_county
 
-    config = load_config(root, needs_private=True)
+    config = current_config(root, needs_private=True)
     day = as_of or day_of_lists(config.settings, CLOCK.today())
     if not dry_run and not config.settings.is_demo:
         # A future --as-of must not delete a list that is still due to be displayed.

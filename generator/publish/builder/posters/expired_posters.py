@@ -9,9 +9,9 @@ from contextlib import suppress
 from datetime import date
 from pathlib import Path
 
-from generator.core.config.county_config import load_config
 from generator.core.system.atomic_write import write_unflushed
 from generator.publish.builder.build_paths import BuildPaths
+from generator.publish.builder.config_cache import current_config
 from generator.publish.display_periods import PublicationRegisters
 
 # A JSON file in the posters' folder: path to SHA-256 for each poster of a list ("" if it has no names).
@@ -35,7 +35,7 @@ def clear_posters(root: Path, today: date) -> Iterator[Path]:
     paths = [Path(name) for name in sorted(usual | set(notes)) if notes.get(name) != ""]
     if not (paths := [path for path in paths if path.is_file()]):
         return
-    config = load_config(root)
+    config = current_config(root)
     registers = PublicationRegisters(config)
     for path in paths:
         # Outside the default folder, leave a file alone if someone has overwritten it since.

@@ -8,7 +8,6 @@ from datetime import date
 from pathlib import Path
 
 from generator.check.registry import require_valid_checks
-from generator.core.config.county_config import load_config
 from generator.core.config.translations import load_language
 from generator.core.language import _, use_language
 from generator.core.language.languages import SOURCE, SOURCE_CODES, Language
@@ -19,6 +18,7 @@ from generator.core.values.publication_log import read_log
 from generator.core.values.resource import Resource
 from generator.core.values.site import File
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
+from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
@@ -144,7 +144,7 @@ def open_posters(root: Path, village: str, as_of: date, today: date | None = Non
     A list of persons may be printed before its display period, but not if that period has ended by the real
     date ``today``.
     """
-    config = load_config(root)
+    config = current_config(root)
     require_valid_checks(config.catalogue)
     county = walk_county(config)
     chosen = county.village_named(village)
@@ -173,7 +173,7 @@ def try_poster_templates(root: Path, as_of: date) -> None:
     renderer = Renderer(root / "site_config" / "theme")
     if renderer.is_stock:
         return
-    config = load_config(root)
+    config = current_config(root)
     reader = PackageReader(config)
     for village in walk_county(config).villages:
         records = read_with_receipts(reader, village, config)
