@@ -34,6 +34,7 @@ from generator.core.values.finding import Finding
 from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import WAIVED, Package, Publication, Resource, only_held_back
 from generator.read.tables.row_doubts import BESIDE_THE_ROWS
+from generator.subjects.rules.edition import RULES, is_amendment
 
 _ONE_DAY = timedelta(days=1)
 
@@ -112,7 +113,8 @@ def _checked_resources(package: Package, context: CheckContext) -> tuple[Resourc
     resources = [_with_findings(r, _single_table_findings(r, context)) for r in records]
     checked: list[Resource] = []
     for name, group in groupby(resources, key=lambda resource: resource.item.name):
-        checked.extend(_with_sequence_findings(list(group), nil_lines(package, name)))
+        of_item = _with_sequence_findings(list(group), nil_lines(package, name))
+        checked.extend(_with_amendment_findings(of_item, package) if name == RULES else of_item)
     context = replace(context, others=_usable_by_item(checked))
     return tuple(
         r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
@@ -183,6 +185,16 @@ def _with_findings(resource: Resource, findings: Iterable[Finding]) -> Resource:
 def _with_sequence_findings(resources: list[Resource], nil: Sequence[Publication]) -> list[Resource]:
     by_path = _by_path(check_sequence(resources, frozenset(read_stem(line.stem) for line in nil)))
     return [_with_findings(resource, by_path.get(resource.path, ())) for resource in resources]
+
+
+def _with_amendment_findings(rules: list[Resource], package: Package) -> list[Resource]:
+    if len(rules) == 1 and not is_amendment(rules[0]):
+        return rules
+    # Imported late, because most villages have one edition of their rules and no amendment.
+    from generator.check.amended_rules import amendment_findings
+
+    by_path = _by_path(amendment_findings(rules, package.shown))
+    return [_with_findings(resource, by_path.get(resource.path, ())) for resource in rules]
 
 
 def _by_path(findings: Iterable[Finding]) -> dict[str, list[Finding]]:

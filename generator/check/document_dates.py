@@ -10,13 +10,13 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
 from generator.core.values.resource import Package, Resource
 from generator.subjects.elections.role_rows import head_of
-from generator.subjects.rules.edition import Edition, read_edition, start_field
+from generator.subjects.rules.edition import Edition, read_text, start_field
 
 
 def document_dates(package: Package) -> Iterator[Finding]:
     """Yield a warning for each date that contradicts the file's name, or the adoption of the rules."""
     for resource in package.resources:
-        if edition := read_edition(resource):
+        if edition := read_text(resource):
             yield from _edition_dates(edition)
         elif resource.item.has_check(Ballots) and not resource.is_held_back:
             # Only the year is compared, because a file may be named for a later round or the announcement.

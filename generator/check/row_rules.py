@@ -28,6 +28,7 @@ from generator.core.values.finding import Finding
 from generator.core.values.resource import WAIVED, Resource
 from generator.core.values.table import Table
 from generator.subjects.finance.balances import Series
+from generator.subjects.rules.edition import is_amendment
 
 
 @dataclass(frozen=True)
@@ -251,6 +252,9 @@ class Continuous(Rule):
         ``by`` columns is a separate sequence. The ledger files of one period share their sequences.
         """
         gaps = gaps_in(serial_numbers(rows.table, self.column, self.by, rows.indexes))
+        if gaps and is_amendment(rows.resource):
+            # An amendment lists only the articles that it changes.
+            return
         of_period = self._gaps_of_period(rows) if gaps else None
         for gap in gaps:
             real = gap if of_period is None else next(filter(gap.includes, of_period), None)

@@ -195,7 +195,7 @@ def test_running_text_is_not_said_to_omit_its_stages(county: SmallCounty):
     assert "已报镇里备案" in text and "记录未显示" not in text
 
 
-@pytest.mark.parametrize("title", ["柳河村红白理事会章程", "村规民约补充条款", "柳河村一组村规民约"])
+@pytest.mark.parametrize("title", ["柳河村红白理事会章程", "柳河村一组村规民约"])
 def test_another_text_keeps_its_title_and_replaces_nothing(county: SmallCounty, title: str):
     adopt(county, "[扫路。]", 2021)
     county.put("village_rules/2026.yaml", f"名称: {title}\n通过日期: 2026-03-01\n{STAGES}条款: [从简。]\n")

@@ -16,6 +16,7 @@ from generator.compare.corrections.register_aspects import is_declaration_lost, 
 from generator.core.values.display_holds import HOLD
 from generator.core.values.page_rules import OPTIONAL, logged_rules
 from generator.core.values.shown_records import (
+    AMENDMENT,
     APART,
     BUILT_IN,
     CARRIES,
@@ -31,7 +32,7 @@ from generator.core.values.table import ZERO
 Aspects = Mapping[str, str]
 OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed", HOLD))
 # The aspects that depend on how the program reads a file.
-READ_ASPECTS = frozenset(("money", "cells", "order", APART, TEXT))
+READ_ASPECTS = frozenset(("money", "cells", "order", APART, TEXT, AMENDMENT))
 _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
 
 

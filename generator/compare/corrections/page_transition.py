@@ -22,6 +22,7 @@ from generator.compare.versions.public_versions import REGISTER_FILE
 from generator.core.values.publication_log import SET_UP
 from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.core.values.shown_records import (
+    AMENDMENT,
     APART,
     CURRENCY,
     MAPPED,
@@ -124,6 +125,9 @@ class PageTransition:
             names.remove(APART)
         if "look" in names and self._has_look_from_upgrade():
             names.remove("look")
+        if self._is_reread_as_amendment():
+            # The other digests differ for the same reason.
+            names = [AMENDMENT, *(name for name in names if name not in READ_ASPECTS)]
         yield from names
         if READ_ASPECTS.isdisjoint(names) and self._has_other_text() and self.is_reread([TEXT]):
             yield TEXT
@@ -133,6 +137,11 @@ class PageTransition:
                 content_of(self.after),
                 has_new_rules=self.rules_changed_while_hidden,
             )
+
+    def _is_reread_as_amendment(self) -> bool:
+        """Return whether an upgrade shows as an amendment what was published as an edition."""
+        is_new = AMENDMENT in self.after and AMENDMENT not in self.before and not is_away(self.before)
+        return is_new and self.has_new_reader and self.is_reread([AMENDMENT])
 
     def _follows_withdrawal(self) -> bool:
         """Return whether the same log entry withdrew a table that this record's warnings may concern.

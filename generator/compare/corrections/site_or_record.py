@@ -30,6 +30,7 @@ from generator.core.values.item import DisclosureItem
 from generator.core.values.publication_log import SET_UP
 from generator.core.values.shown_records import (
     ALTERED,
+    AMENDMENT,
     CARRIES,
     SCHEMAS,
     TEXT,
@@ -41,8 +42,8 @@ from generator.core.values.shown_records import (
 )
 from generator.core.values.site_change import ChangeOfSite
 
-# The aspects of a record that the county's configuration can change without changing the record.
-_OF_SITE = frozenset(("rules", "look", "cells"))
+# The aspects of a record that the configuration or the program can change without changing the record.
+_OF_SITE = frozenset(("rules", "look", "cells", AMENDMENT))
 # The aspects that have their own cause in the village, whatever the county changed at the same time.
 _OF_VILLAGE = OF_REGISTER | {"receipts"}
 # The settings that can change a record's masked text, its categories, and the figures of an election.

@@ -62,6 +62,8 @@ VALUES = "values"
 ALTERED = "altered"
 # The aspect of a document in Markdown, plain text or CSV: a digest of everything that was read from it.
 TEXT = "text"
+# The aspect of an amendment to village rules. Versions up to 0.7 lack it, and showed an edition instead.
+AMENDMENT = "amendment"
 # The aspect of a record whose file an error stops, so that the page shows the version before it.
 WAITS = "waits"
 # The aspect of a village that lacks lists or receipts only because their repository could not be reached.

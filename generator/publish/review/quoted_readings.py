@@ -34,9 +34,11 @@ def _quoted_figures(village: VillageData, resource: Resource) -> Reading:
 
 def _fixed_figures(village: VillageData, resource: Resource) -> str:
     # Most requests bring a ledger, and need not wait for the modules that answer questions.
+    from generator.render.answers.amendment_answer import amendment_sentence
     from generator.render.answers.editions import edition_facts, edition_of
     from generator.render.answers.elections.public_elections import public_election
     from generator.render.readings.main_figures import main_figures, vote_figures
+    from generator.subjects.rules.amendment import read_amendment
 
     if resource.item.is_private:
         return main_figures(village, resource)
@@ -44,6 +46,8 @@ def _fixed_figures(village: VillageData, resource: Resource) -> str:
         candidates = tuple(replace(one, post=_standard_post(one.post)) for one in vote.candidates)
         recalls = tuple(replace(one, post=_standard_post(one.post)) for one in vote.recalls)
         return vote_figures(replace(vote, candidates=candidates, recalls=recalls))
+    if amendment := read_amendment(resource):
+        return amendment_sentence(village, amendment)
     edition = edition_of(village, resource)
     return edition_facts(village, edition) if edition else ""
 

@@ -2,22 +2,59 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.period import Period
+from generator.read.documents.prose.days import DAY, day_in
+from generator.read.formats.cells.date_parser import MONTH_NAME
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.simplified import simplified
+from generator.read.formats.cells.title_dates import without_times
 
 _DRAFT = MeaningWords("draft")
+_AMENDMENT = MeaningWords("amendment")
+_REVISED = MeaningWords("revised_text")
 _GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")
 _PLACE = lazy_regex(r"^.*(?:村|社区|village)")
 _EDITION = lazy_regex(
     r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
-    "revised|revision|amended|edition|version"
+    r"\bas (?:revised|amended)[^)]*|revised|revision|amended|edition|version"
 )
+_DATE = lazy_regex(rf"(?i){DAY.pattern}|(?:\d\w* (?:{MONTH_NAME})|(?:{MONTH_NAME}) \d\w*),? \d{{4}}")
+_YEAR_OR_MONTH = lazy_regex(r"(?<!\d)([12]\d{3})(?!\d)(?:[-年](0?[1-9]|1[0-2])(?!\d))?")
 
 
 def says_draft(title: str) -> bool:
     """Return whether a title calls its text a draft."""
     return bool(_DRAFT.find(title))
+
+
+def says_amendment(title: str) -> bool:
+    """Return whether a title calls its text an amendment to other rules."""
+    return bool(_AMENDMENT.find(title))
+
+
+def says_revised(title: str) -> bool:
+    """Return whether a title calls its text the whole of the revised rules."""
+    return bool(_REVISED.find(title))
+
+
+def amended_subject(title: str, village_name: str) -> str:
+    """Return what the title of an amendment says beyond that it is one, in the form of ``subject_in``."""
+    undated = _AMENDMENT.removed_from(without_times(title))
+    return "".join(filter(str.isalpha, subject_in(_AMENDMENT.without_fillers(undated), village_name)))
+
+
+def periods_in(text: str) -> list[Period]:
+    """Return the dates in a text that names an edition. Without one, return its months or years."""
+    days = filter(None, (day_in(match[0], None) for match in _DATE.finditer(text)))
+    if periods := [Period.holding(day, "day") for day in days]:
+        return periods
+    for year, month in _YEAR_OR_MONTH.findall(text):
+        first_day = date(int(year), int(month or 1), 1)
+        periods.append(Period.holding(first_day, "month" if month else "year"))
+    return periods
 
 
 def mentions_rules(title: str) -> bool:
@@ -32,4 +69,4 @@ def subject_in(title: str, village_name: str) -> str:
     rest = _DRAFT.removed_from(simplified(title).lower().replace(village, "村"))
     rest = _PLACE.sub("", _GENERAL_NAME.sub("", rest))
     rest = rest.replace(village.removesuffix("村"), "")
-    return "".join(filter(str.isalnum, _EDITION.sub("", rest)))
+    return "".join(filter(str.isalnum, _REVISED.removed_from(_EDITION.sub("", rest))))

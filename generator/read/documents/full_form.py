@@ -14,6 +14,7 @@ from typing import Any
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.values.english_names import english_name
 from generator.core.values.item import TableSchema
+from generator.read.documents.amendments.amendment_form import amendment_form
 from generator.read.documents.document_keys import (
     KeyedRow,
     field_for,
@@ -27,10 +28,10 @@ from generator.read.documents.document_keys import (
 from generator.read.documents.elections.election_rows import complete_election
 from generator.read.documents.elections.named_winners import listed_winners
 from generator.read.documents.elections.stated_round import take_stated_round
-from generator.read.documents.elections.tally_dates import settle_dates
 from generator.read.documents.list_entries import ListEntries, ShapeError, caption_cell, tally_keys
 from generator.read.documents.prose.rules_dates import date_by_amendment
 from generator.read.documents.quoted_values import quote_undated_votes, quote_values_in_words
+from generator.read.documents.split_sentences import with_whole_sentences
 from generator.read.documents.typed_articles import (
     is_rule,
     mark_unnumbered,
@@ -38,6 +39,7 @@ from generator.read.documents.typed_articles import (
     take_chapters,
     take_own_keys,
 )
+from generator.read.documents.unordered_dates import settle_dates
 from generator.read.formats.cells.article_numbers import is_article
 from generator.read.formats.cells.normalise_label import listed_word
 
@@ -54,6 +56,8 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
     if not isinstance(document.value, dict):
         return document
     document = _unwrapped(document, head, parts)
+    if main and parts[main].is_rule_book and head.name_of("text"):
+        document = amendment_form(with_whole_sentences(document), head, main, parts[main])
     rest = dict(document.value)
     doubts = list(document.doubts)
     lists: _Lists = {}
@@ -87,8 +91,9 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
         doubts += complete_election(top, lists, head, parts)
         cells = {name: [row.cells for row in rows] for name, rows in lists.items()}
         take_stated_round(top.cells, cells, parts, file)
-        settle_dates([(top, head), *((row, parts[name]) for name in lists for row in lists[name])], file)
+        settle_dates(top, lists, head, parts, file)
     elif lists.get(main) and parts[main].name_of("label"):
+        settle_dates(top, lists, head, parts, file)
         if date_by_amendment(top, head):
             quote_undated_votes(top, lists, head, parts)
         take_own_keys(top, lists[main], head, parts[main])

@@ -45,7 +45,7 @@ def _is_withheld(key: str, head: TableSchema) -> bool:
     return key.lower() in head.unshown or bool(personal_heading(key, of_persons=True))
 
 
-def _belongs_to_article(key: str, value: object, head: TableSchema) -> bool:
+def belongs_to_article(key: str, value: object, head: TableSchema) -> bool:
     """Return whether an unknown key inside an article holds a rule, or a short value that is not personal."""
     if is_rule(key, value, head):
         return True
@@ -73,7 +73,7 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
         key
         for row in rows
         for key in row.cells.keys() - known
-        if _belongs_to_article(key, row.cells[key], head)
+        if belongs_to_article(key, row.cells[key], head)
     }
     for cells in (row.cells for row in rows if keys & row.cells.keys()):
         own = [key for key in cells if cells[key] and key in (text, *keys)]

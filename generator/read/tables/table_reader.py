@@ -18,6 +18,7 @@ from generator.core.values.mapped_item import mapped_schema
 from generator.core.values.table import Table
 from generator.read.formats.cells.amounts import long_decimal, number_form
 from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
+from generator.read.formats.cells.date_orders import choice_of_dates
 from generator.read.formats.cells.quoting import is_long_number, quoted, quoted_heading
 from generator.read.tables.column_parsers import ColumnParser
 from generator.read.tables.frictionless_adapter import FrictionlessValidator
@@ -244,6 +245,9 @@ class TableReader:
             expected = _("a value that satisfies “{constraint}”").format(constraint=rule)
             value = self._quotable(field, text)
             return Finding.of("cell-type", place, value=value, expected=expected, example="")
+        if constraint == "type" and field.type == "date" and (hint := choice_of_dates(text)):
+            expected = _("a date with only one meaning")
+            return Finding.of("cell-type", place, value=text, expected=expected, example="", first_hint=hint)
         return Finding.of(
             _CONSTRAINT_CODES.get(constraint, "cell-type"),
             place,

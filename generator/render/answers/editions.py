@@ -12,12 +12,21 @@ from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, publishable
 from generator.read.documents.edition_titles import mentions_rules
+from generator.render.answers.amendments import (
+    amended_rules,
+    amendment_remarks,
+    edition_amended_by,
+    is_effective,
+    last_amended,
+)
 from generator.render.answers.answer import Answer
 from generator.render.answers.documents import change_remarks, day_of, head_cell
 from generator.render.answers.remarks.doubts import record_doubts
 from generator.render.answers.time_spans import begun, source_of
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import capitalised, day
+from generator.subjects.rules.amendment import read_amendment
+from generator.subjects.rules.consolidation import AmendedRules
 from generator.subjects.rules.edition import RULES, Edition, read_edition, subject_of, title_of
 from generator.subjects.rules.succession import (
     earliest,
@@ -31,7 +40,7 @@ from generator.subjects.rules.succession import (
     versions_of,
 )
 
-_LEAD = "summary"
+LEAD = "summary"
 
 
 class EditionStatus(NamedTuple):
@@ -45,6 +54,8 @@ class EditionStatus(NamedTuple):
     later: tuple[Resource, ...]
     replaced_by: Resource | None
     is_coming: bool
+    # The edition with the amendments that have taken effect.
+    amended: AmendedRules
     rivals: tuple[Resource, ...] = ()
 
     @property
@@ -83,6 +94,7 @@ def _edition_status(village_data: VillageData, resource: Resource) -> EditionSta
         later=tuple(one for one in others if _may_follow(one, resource)),
         replaced_by=next(iter(newer), None),
         is_coming=not _has_begun(village_data, resource),
+        amended=amended_rules(village_data, text),
         rivals=rivals if is_in_force else (),
     )
 
@@ -148,11 +160,28 @@ def edition_name(village_data: VillageData, resource: Resource) -> str:
 
 
 def edition_note(village_data: VillageData, resource: Resource) -> str:
-    """Return that an edition is replaced or yet to come; "" for any other record."""
+    """Return that rules are replaced, yet to come or amended; "" for any other record."""
+    edition = edition_of(village_data, resource)
+    is_amended = edition is not None and bool(edition.amended.amendments)
+    return force_note(village_data, resource) or (_("Since amended") if is_amended else "")
+
+
+def force_note(village_data: VillageData, resource: Resource) -> str:
+    """Return that an edition or an amendment is replaced or yet to come; "" for any other record."""
+    if amendment := read_amendment(resource):
+        if not is_effective(village_data, amendment):
+            return _("Not yet in force")
+        amended = edition_amended_by(village_data, amendment)
+        return force_note(village_data, amended.resource) if amended else ""
     edition = edition_of(village_data, resource)
     if edition and edition.replaced_by:
         return _("No longer in use") if edition.is_repealed else _("A newer edition exists")
     return _("Not yet in force") if edition and edition.is_coming else ""
+
+
+def may_be_quoted(village_data: VillageData, edition: EditionStatus) -> bool:
+    """Return whether an edition's articles, as amended, are known to be those that apply."""
+    return not (edition.rivals or edition.amended.unapplied or force_note(village_data, edition.resource))
 
 
 def rules_statement(village_data: VillageData) -> Answer | None:
@@ -170,7 +199,8 @@ def rules_statement(village_data: VillageData) -> Answer | None:
         )
     resource = edition.resource
     headline = edition.text.title if subject_of(resource) else capitalised(_sized(village_data, edition))
-    return answer._replace(headline=headline, dateline=_since(village_data, resource))
+    dateline = last_amended(edition.amended) or _since(village_data, resource)
+    return answer._replace(headline=headline, dateline=dateline)
 
 
 def edition_answer(village_data: VillageData, edition: EditionStatus) -> Answer:
@@ -182,7 +212,7 @@ def edition_answer(village_data: VillageData, edition: EditionStatus) -> Answer:
     has_own_title = bool(text_key(resource))
     if has_own_title:
         rules = edition.text.title or rules
-    asked = next((rule.asked for rule in item.answers if rule.name == _LEAD), ())
+    asked = next((rule.asked for rule in item.answers if rule.name == LEAD), ())
     if edition.replaced_by:
         question = _("Previous edition")
         asked = ()
@@ -210,11 +240,11 @@ def edition_answer(village_data: VillageData, edition: EditionStatus) -> Answer:
         remarks = (
             *record_doubts(resource),
             *_remarks(village_data, edition),
-            edition_note(village_data, resource),
+            force_note(village_data, resource),
         )
     return Answer(
         item=item.name,
-        name=_LEAD,
+        name=LEAD,
         asked=(question, *asked),
         sentence=sentence,
         span=resource.period.title,
@@ -226,10 +256,13 @@ def edition_answer(village_data: VillageData, edition: EditionStatus) -> Answer:
 
 
 def edition_facts(village_data: VillageData, edition: EditionStatus) -> str:
-    """Return the name of an edition, with its number of articles and its date if the text gives them."""
-    return pgettext("clauses", ", ").join(
-        filter(None, (_sized(village_data, edition), _since(village_data, edition.resource)))
+    """Return the name of an edition, with its number of articles and its dates if the texts give them."""
+    facts = (
+        _sized(village_data, edition),
+        _since(village_data, edition.resource),
+        last_amended(edition.amended),
     )
+    return pgettext("clauses", ", ").join(filter(None, facts))
 
 
 def _is_surely_in_force(edition: EditionStatus) -> bool:
@@ -262,7 +295,7 @@ def _has_begun(village_data: VillageData, resource: Resource) -> bool:
 
 def _sized(village_data: VillageData, edition: EditionStatus) -> str:
     name = edition_name(village_data, edition.resource)
-    count = edition.text.article_count
+    count = edition.amended.article_count
     if count is None:
         return name
     return ngettext("{edition} ({count} article)", "{edition} ({count} articles)", count).format(
@@ -326,6 +359,7 @@ def _since(village_data: VillageData, resource: Resource) -> str:
 
 def _remarks(village_data: VillageData, edition: EditionStatus) -> Iterator[str]:
     yield from change_remarks(village_data, edition.resource)
+    yield from amendment_remarks(village_data, edition.amended)
     if edition.rivals:
         yield _("There is another edition, and the records do not show which is later.")
     for later in edition.later:

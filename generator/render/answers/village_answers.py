@@ -22,6 +22,7 @@ from generator.core.values.book_kinds import (
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource, publishable
 from generator.read.formats.cells.units import money_factor
+from generator.render.answers.amendment_answer import amendment_answer
 from generator.render.answers.answer import Answer
 from generator.render.answers.answer_rows import AnswerRows
 from generator.render.answers.balance_notices import balance_notices
@@ -66,7 +67,8 @@ from generator.render.answers.year_answers import answers_of_year, parts_of_year
 from generator.render.data.lookups.thing_finder import Thing
 from generator.render.data.village_data import VillageData
 from generator.subjects.elections.committee import winners_of
-from generator.subjects.rules.edition import subject_of
+from generator.subjects.rules.amendment import read_amendment
+from generator.subjects.rules.edition import is_amendment, subject_of
 from generator.subjects.rules.succession import latest, text_key
 
 # Search covers this many events of one item.
@@ -194,6 +196,8 @@ def _leads(village_data: VillageData, resource: Resource) -> Iterator[Answer]:
         yield team_answer(village_data, winners_of(vote))
     elif edition := edition_of(village_data, resource):
         yield edition_answer(village_data, edition)
+    elif amendment := read_amendment(resource):
+        yield amendment_answer(village_data, amendment)
     elif resource.path in village_data.tables:
         for rule in resource.item.answers:
             if not rule.each:
@@ -265,6 +269,8 @@ def _current(village_data: VillageData, item_name: str) -> list[Resource]:
     """Return the records that hold now, the newest first: one of each scheme, or those of the last period."""
     shown = publishable(reversed(village_data.items.get(item_name, ())))
     if shown and (shown[0].item.schemes or shown[0].item.cadence == "standing"):
+        # The answer of an edition speaks for its amendments.
+        shown = [resource for resource in shown if not is_amendment(resource)] or shown
         by_text: dict[str, list[Resource]] = {}
         for resource in shown:
             by_text.setdefault(text_key(resource), []).append(resource)

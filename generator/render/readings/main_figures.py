@@ -5,6 +5,7 @@ from __future__ import annotations
 from generator.check.arithmetic.stray_totals import entry_rows
 from generator.core.language import NP_, _, join_texts, ngettext, npgettext
 from generator.core.values.resource import Resource
+from generator.render.answers.amendment_answer import amendment_sentence
 from generator.render.answers.editions import edition_facts, edition_of
 from generator.render.answers.elections.election_answers import outcome_of, post_name
 from generator.render.answers.elections.election_result import with_votes
@@ -15,6 +16,7 @@ from generator.render.data.public_table import totals_of_closed
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import YUAN, in_unit, join_sentences, plain_amount
 from generator.subjects.elections.election import Election
+from generator.subjects.rules.amendment import read_amendment
 
 _MOST_DETAILS = 2
 
@@ -27,6 +29,8 @@ def main_figures(village: VillageData, resource: Resource) -> str:
         return vote_figures(vote)
     if edition := edition_of(village, resource):
         return edition_facts(village, edition)
+    if amendment := read_amendment(resource):
+        return amendment_sentence(village, amendment)
     lead = page_lead(village, resource)
     if lead is None:
         return _("shown as written")

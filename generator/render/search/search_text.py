@@ -18,7 +18,7 @@ from generator.core.values.site import Page
 from generator.core.values.table import Table
 from generator.render.answers.named_persons import lists_persons
 from generator.render.data.ledger_summary import LedgerSummary
-from generator.render.data.lookups.articles import read_articles
+from generator.render.data.lookups.articles import ShownArticle, read_articles
 from generator.render.data.money_sums import MoneySums
 from generator.render.parts.html_tables import format_cell, format_column
 from generator.render.parts.number_text import day, in_unit, is_implied_by_label
@@ -100,8 +100,13 @@ def _sentence_html(content: str) -> Iterator[str]:
         start = content.find(_SENTENCE_START, end)
 
 
-def document_texts(resource: Resource, wording: IndexWording = AS_WRITTEN) -> Iterator[Group]:
-    """Yield what a document says outside tables: its text, its header fields, its articles and steps."""
+def document_texts(
+    resource: Resource, wording: IndexWording = AS_WRITTEN, amended: Sequence[ShownArticle] = ()
+) -> Iterator[Group]:
+    """Yield what a document says outside tables: its text, its header fields, its articles and steps.
+
+    ``amended`` are the articles that the page shows in place of the file's, if there are such.
+    """
     if not resource.item.is_document or not len(resource.table):
         return
     yield PLAIN, 0, list(_header_lines(resource.table, wording))
@@ -110,7 +115,7 @@ def document_texts(resource: Resource, wording: IndexWording = AS_WRITTEN) -> It
         if not len(table):
             continue
         if is_rule_book(table):
-            yield ARTICLE, articles, list(_article_lines(table))
+            yield ARTICLE, articles, list(_article_lines(amended or read_articles(table)))
             articles += len(table)
         elif table.schema.is_steps:
             yield STEP, steps, list(_step_lines(table, wording))
@@ -282,8 +287,8 @@ def _labelled(field: Field, text: str, wording: IndexWording) -> str:
     return f"{wording.term(field.name)} {wording.term(text)}" if text and _needs_heading(field) else text
 
 
-def _article_lines(table: Table) -> Iterator[str]:
-    for article in read_articles(table):
+def _article_lines(articles: Sequence[ShownArticle]) -> Iterator[str]:
+    for article in articles:
         yield one_line(f"{article.cited} {article.title}{CELL}{' '.join(article.texts)}")
 
 

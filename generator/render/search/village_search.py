@@ -14,7 +14,7 @@ from generator.core.values.site import TITLES, File, NavEntry, Page
 from generator.core.values.spoken_references import row_keys
 from generator.read.formats.pinyin import letter_of, order_of
 from generator.render.answers.documents import lapse_of, title_notes
-from generator.render.answers.editions import edition_note, edition_of
+from generator.render.answers.editions import edition_note, edition_of, may_be_quoted
 from generator.render.answers.later_votes import vote_kind
 from generator.render.answers.named_persons import lists_persons
 from generator.render.data.village_data import VillageData, searchable
@@ -36,6 +36,7 @@ from generator.render.search.search_text import (
 from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.entitlement.latest_lists import latest_lists
+from generator.render.village.period.statute_view import articles_on_page
 from generator.render.village.year.comparison_url import comparison_url
 from generator.subjects.rules.edition import RULES
 
@@ -164,7 +165,7 @@ def _rules_in_force(village_data: VillageData) -> Iterator[str]:
     """Yield the addresses of the editions whose articles may be quoted as an answer."""
     for resource in searchable(village_data):
         edition = edition_of(village_data, resource)
-        if edition and not edition.rivals and not edition_note(village_data, resource):
+        if edition and may_be_quoted(village_data, edition):
             yield _relative_url(village_data, village_data.resource_url(resource))
 
 
@@ -311,7 +312,7 @@ def _page_entries(
                 _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
             )
             if resource.path in village_data.tables:
-                groups += document_texts(resource, wording)
+                groups += document_texts(resource, wording, articles_on_page(village_data, resource))
             yield (
                 _relative_url(village_data, url),
                 page_by_url[url].title,

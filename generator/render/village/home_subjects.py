@@ -224,10 +224,11 @@ def _rules_rows(village_data: VillageData) -> Iterator[AnswerLine]:
     """Yield what the current edition changed, or else the titles or texts of its first articles."""
     edition = editions.current_edition(village_data)
     statute = statute_view(village_data, edition.resource) if edition else None
-    if edition is None or statute is None:
+    # An amendment in prose may have changed any article, so none is quoted or counted.
+    if edition is None or statute is None or edition.amended.unapplied:
         return
     # A text whose articles cannot be counted has no count of changed articles either.
-    if statute.changes and edition.text.article_count:
+    if (statute.changes or statute.history) and edition.text.article_count:
         # A rewritten article must not be counted both as new and as removed.
         gone = () if statute.may_be_rewritten else statute.gone
         for mark, articles in (*statute.changes, (_("Deleted"), gone)):

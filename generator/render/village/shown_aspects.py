@@ -65,6 +65,7 @@ from generator.render.village.period.period_view import PeriodView, period_view,
 from generator.render.village.period.receipt_list import hidden_columns
 from generator.render.village.period.table_warnings import public_warnings
 from generator.subjects.finance.totals import total_of
+from generator.subjects.rules.edition import is_amendment
 
 # An upgrade gives these columns to rules whose files have not changed.
 _ARTICLE_ROLES = ("chapter", "label", "former")
@@ -172,6 +173,7 @@ class ShownAspects:
             cells=_cells(village_data, digested, obligation),
             order=_order(digested),
             text=text_digest(digested),
+            amendment="yes" if is_amendment(resource) else "",
             apart=_set_apart(village_data, resource),
             receipts=_lost_receipts(village_data, resource, lines),
             look=effect.digest,

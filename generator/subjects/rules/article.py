@@ -10,7 +10,7 @@ from generator.core.language import _
 from generator.core.values.item import TableSchema
 from generator.core.values.table import Table
 from generator.core.values.text_layout import NO_LAYOUT, Layout, Layouts, layout_key
-from generator.read.formats.cells.article_numbers import UNNUMBERED, usual_label
+from generator.read.formats.cells.article_numbers import UNNUMBERED, section_number, usual_label
 
 
 class ArticleLine(NamedTuple):
@@ -44,6 +44,22 @@ class Article:
         if self.written_label or not self.is_numbered:
             return self.written_label
         return _("Article {number}").format(numeral=usual_label(self.number)[1:-1], number=self.number)
+
+    @property
+    def letters(self) -> str:
+        """Return the article's text in the form in which wordings are compared."""
+        return letters_of("".join(line.text for line in self.lines))
+
+    def is_in_section(self, section: str) -> bool:
+        """Return whether a heading above the article has the words ``section``, or the same number."""
+        if number := section_number(section):
+            return number in map(section_number, self.chapter)
+        return any(letters_of(section) in letters_of(heading) for heading in self.chapter)
+
+
+def letters_of(text: str) -> str:
+    """Return a text in lower case, without spaces and punctuation."""
+    return "".join(filter(str.isalnum, text.lower()))
 
 
 def citations(articles: Sequence[Article]) -> list[str]:

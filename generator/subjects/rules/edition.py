@@ -5,16 +5,17 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property, lru_cache
-from itertools import chain, dropwhile
+from itertools import chain, dropwhile, takewhile
 
 from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.core.values.text_layout import PREAMBLE
-from generator.read.documents.edition_titles import says_draft, subject_in
+from generator.read.documents.amendments.change_marks import KeyRole, has_mark, linked_text, read_link
+from generator.read.documents.edition_titles import periods_in, says_amendment, says_draft, subject_in
 from generator.read.documents.prose.frame import is_annex
 from generator.read.documents.prose.rules_dates import Amendment, latest_amendment, mentions_adoption
-from generator.read.formats.cells.article_numbers import is_article
+from generator.read.formats.cells.article_numbers import UNNUMBERED, is_article
 from generator.subjects.rules.article import Article, ArticleLine, articles_in_table, lines_in
 
 RULES = "village_rules"
@@ -40,7 +41,7 @@ class Edition:
         """Return the text above the first article."""
         head = self.resource.table
         cell = "".join(head.texts.get(head.schema.name_of("text") or "", ()))
-        return lines_in(cell, PREAMBLE, head.layouts)
+        return tuple(line for line in lines_in(cell, PREAMBLE, head.layouts) if not _names_edition(line.text))
 
     @property
     def earliest_start(self) -> date:
@@ -89,9 +90,61 @@ class Edition:
         return any(map(is_article, from_adoption))
 
 
+def _names_edition(paragraph: str) -> bool:
+    """Return whether a paragraph only names an edition by its date, which pages do in their own words."""
+    link = read_link(paragraph)
+    return link is not None and not any(map(str.isalpha, link[1]))
+
+
 def read_edition(resource: Resource) -> Edition | None:
-    """Return a record as an edition of rules; None for a held-back edition and for any other record."""
+    """Return a record as an edition of rules; None if it is held back, an amendment or not rules."""
+    return None if is_amendment(resource) else read_text(resource)
+
+
+def read_text(resource: Resource) -> Edition | None:
+    """Return the title, dates and rows of an edition or an amendment, unless it is held back."""
     return _read_standing(resource) if resource.item.cadence == "standing" else None
+
+
+def is_amendment(resource: Resource) -> bool:
+    """Return whether a record changes other rules, and so is no edition. The record may be held back."""
+    return resource.item.name == RULES and _is_amendment(resource)
+
+
+@per_village
+def _is_amendment(resource: Resource) -> bool:
+    opening = opening_paragraphs(resource)
+    if linked_text(opening, KeyRole.AMENDS):
+        return True
+    texts = _article_texts(resource)
+    # A whole text may mark the few articles that a revision added or repealed.
+    marked = [has_mark(text) for text, is_numbered in texts if is_numbered or has_mark(text)]
+    if marked and all(marked):
+        return True
+    if periods_in(linked_text(opening, KeyRole.REPLACES)):
+        return False
+    return says_amendment(title_of(resource) or resource.slug)
+
+
+def opening_paragraphs(resource: Resource) -> list[str]:
+    """Return the preamble of rules, and the unnumbered passages above their first article."""
+    head = resource.table
+    passages = takewhile(lambda row: not row[1], _article_texts(resource))
+    cells = (
+        *head.texts.get(head.schema.name_of("text") or "", ()),
+        *(text for text, _is_numbered in passages),
+    )
+    return [paragraph.strip() for cell in cells for paragraph in cell.splitlines()]
+
+
+def _article_texts(resource: Resource) -> list[tuple[str, bool]]:
+    """Return the text of each row of articles, and whether the row is numbered."""
+    table = next((table for table in resource.parts.values() if table.schema.is_rule_book), None)
+    if table is None:
+        return []
+    texts = table.texts.get(table.schema.name_of("text") or "", ())
+    labels = table.texts.get(table.schema.name_of("label") or "") or [""] * len(texts)
+    return [(text, label != UNNUMBERED) for text, label in zip(texts, labels, strict=True)]
 
 
 @per_village
@@ -162,4 +215,7 @@ def subject_of(resource: Resource) -> str:
 def _subject_of_rules(resource: Resource) -> str:
     if article_table(resource) is None:
         return ""
+    if is_amendment(resource):
+        # An amendment is not a version of any other text.
+        return f"amendment {resource.stem}"
     return subject_in(title_of(resource), resource.village.name)

@@ -17,6 +17,7 @@ from generator.subjects.rules.edition import (
     RULES,
     adoption_date,
     amendment_of,
+    is_amendment,
     read_edition,
     start_date,
     subject_of,
@@ -62,6 +63,8 @@ def versions_of(resource: Resource, records: Iterable[Resource]) -> list[Resourc
 def _is_version(record: Resource, key: str, slug: str) -> bool:
     if record.item.name != RULES or not record.is_held_back:
         return text_key(record) == key
+    if is_amendment(record):
+        return False
     if title := title_of(record):
         return subject_in(title, record.village.name) == key
     # The error may be that the file cannot be read, and then only its name connects it with a text.

@@ -155,7 +155,7 @@ def test_editions_that_are_filed_out_of_order_are_named_after_their_dates(county
     [
         ("名称: 红白理事会章程", True),
         ("名称: 红白理事会章程\n施行日期: 2026-02-30", True),
-        ("名称: 村规民约补充条款", False),
+        ("名称: 村规民约实施细则", False),
         ("名称: 村规民约\n施行日期: 2026-02-30", False),
     ],
 )

@@ -46,6 +46,11 @@ UNCONFIRMED = {
     CHINESE: ("content/dong/bei", "subsidy/2026Q3--longzhou.sealed.yaml"),
     ENGLISH: ("content/east/willow", "subsidy/2026Q3--hiv-support.sealed.yaml"),
 }
+# The release showed each of these amendments as an edition of one article.
+AMENDMENTS = {
+    CHINESE: ("content/dong/xi", "village_rules/2026-09-25.yaml"),
+    ENGLISH: ("content/east/willow", "village_rules/2026-10-18.yaml"),
+}
 
 
 @pytest.fixture
@@ -59,9 +64,10 @@ def english_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def expected_aspects(county: Path, release: str) -> dict[tuple[str, str], str]:
-    """Return what the release logged, except that the list of an unconfirmed scheme shows only totals."""
+    """Return what the release logged, but with an unconfirmed list closed and an amendment marked as one."""
     logged = released_aspects(county)
     logged[UNCONFIRMED[release]] = f"state=closed,{logged[UNCONFIRMED[release]]}"
+    logged[AMENDMENTS[release]] = logged[AMENDMENTS[release]].replace("signed=", "amendment=yes,signed=")
     return logged
 
 
@@ -92,7 +98,7 @@ def test_the_logged_corrections_stay_and_the_upgrade_adds_none(
 
 
 def test_the_logged_title_threshold_and_template_are_changes_of_the_site(english_county: Path):
-    changes = site_changes(english_county)
+    _upgrade, *changes = site_changes(english_county)
 
     named = {setting["key"]: setting for change in changes for setting in change["settings"]}
     assert sorted(named) == ["theme", "thresholds.large_expense", "title"]
@@ -159,6 +165,25 @@ def test_an_english_record_stays_at_its_address(
 )
 def test_a_chinese_record_stays_at_its_address(county: Path, village: str, address: str, words: list[str]):
     assert missing(words, text(county, village, address)) == []
+
+
+@pytest.mark.parametrize(
+    ("release", "village", "address", "words"),
+    [
+        (CHINESE, "xi", "2026-08-08", ["婚宴不超过20桌", "不在田里烧秸秆", "这一条的修改经过"]),
+        (ENGLISH, "en/willow", "2026-08-20", ["sort glass", "Do not burn straw", "History of this article"]),
+    ],
+)
+def test_an_amendment_that_was_shown_as_an_edition_is_applied_as_a_change_of_the_program(
+    tmp_path_factory: pytest.TempPathFactory, release: str, village: str, address: str, words: list[str]
+):
+    county = upgraded_county(release, tmp_path_factory)
+
+    changes = [change for change in site_changes(county) if "/".join(AMENDMENTS[release]) in change["files"]]
+
+    assert missing(words, text(county, village, f"village_rules/{address}")) == []
+    assert [change["settings"][-1]["key"] for change in changes] == ["program"]
+    assert corrections(county) == CORRECTIONS[release]
 
 
 def test_an_unconfirmed_list_shows_totals_and_upgrade_says_how_to_confirm_it(

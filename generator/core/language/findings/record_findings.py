@@ -942,6 +942,27 @@ RECORDS: dict[str, Wording] = {
         "warning",
         example="village_rules/2026--new.yaml | other=content/qingxi/qingshi/village_rules/2026.yaml",
     ),
+    "edition-unknown": Wording(
+        N_("This is an amendment, but it does not name an earlier edition of the rules that is on file"),
+        N_(
+            "Write “amends:” and the name of the edition's file (on file: {known}). "
+            "If the edition is missing, add it first"
+        ),
+        example="village_rules/2026-11-18.yaml | known=2026-07-20",
+    ),
+    "edition-unclear": Wording(
+        N_("It is unclear whether this text replaces the rules of {edition} or amends them: {what}"),
+        N_(
+            "If it is the whole of the rules, write the line “replaces: {edition}” at the top, without "
+            "“amends”. Otherwise, write “amends: {edition}” and list only the changes"
+        ),
+        example="village_rules/2027.yaml | edition=2026 | what=作为新版，它会废止原来的大部分条款",
+    ),
+    "amendment-misfit": Wording(
+        N_("This change does not fit the rules of {edition}: {what}"),
+        N_("Correct the amendment. {remedy}"),
+        example="village_rules/2026-11-18.yaml 第 5 行 | edition=2026 | what=现行条文里没有这一条 | remedy=请按这一版网页上的编号写。新增的条款，请写「操作: 新增」",
+    ),
     "candidate-or-count": Wording(
         N_("“{label}” has no result, and could be either a candidate or a count of voters or ballots"),
         N_(

@@ -16,17 +16,17 @@ from generator.read.formats.cells.simplified import simplified
 ADOPTION = "通过日期"
 START = "施行日期"
 # The patterns match a clause without its spaces, and with @ in place of its date.
-_THESE_RULES = r"本《?\w{0,6}(?:约|章程|办法|制度|规定|细则)》?|theserules"
+_THESE_RULES = r"本《?\w{0,6}(?:约|章程|办法|制度|规定|细则|修正案|决定)》?|theserules|thisamendment"
 _ASSEMBLY = r"[经由]?\w{0,20}(?:民|代表|成员|社员|股东)大?会议?"
 _DECIDED = r"(?:表决|审议|讨论|一致|第\w次|并)*(?:通过|修[订正改])"
 _SUBJECT = lazy_regex(_THESE_RULES)
 _FORMS = {
     ADOPTION: lazy_regex(
         rf"已?[于经]?@?(?:{_ASSEMBLY})?(?:于?@)?(?:{_DECIDED})+(?:(?:日期|时间)?[:：]@)?"
-        r"|(?:were)?(?:adopted|amended|revised)(?:by\w+?)?(?:on|[:：])?@"
+        r"|(?:were|was)?(?:adopted|amended|revised)(?:by\w+?)?(?:on|[:：])?@"
     ),
     START: lazy_regex(
-        r"并?[自从于]?@起?(?:正式|开始)?(?:施行|实施|执行|生效)|(?:takeeffect|effective)(?:on|from)?@"
+        r"并?[自从于]?@起?(?:正式|开始)?(?:施行|实施|执行|生效)|(?:takes?effect|effective)(?:on|from)?@"
     ),
 }
 

@@ -19,12 +19,14 @@ from generator.read.formats.cells.article_numbers import (
     NUMBER,
     Label,
     article_number,
+    section_number,
 )
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.office.text_blocks import Paragraph
 
 _COLONS = ("：", ":")
 _LONGEST_HEADING = 40
+_LONGEST_SECTION_HEADING = 100
 _Lines = Sequence[Paragraph]
 
 
@@ -58,6 +60,7 @@ def read_outline(lines: _Lines) -> Outline:
     own = {at: label for at, label in labels.items() if label.style == style}
     headings |= {at for at in labels if at not in own and lines[at].is_section and style == NAMED}
     headings |= _bare_headings(lines, labels, own, headings)
+    headings |= _counted_sections(lines, labels, own)
     headings -= _table_of_contents(lines, headings, min(own, default=0))
     try:
         if not labels:
@@ -173,6 +176,17 @@ def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[
             found.add(at)
     # Words before a colon usually introduce points. They are headings if the first article follows some too.
     return found | with_colon if first - 1 in with_colon and len(with_colon) > 1 else found
+
+
+def _counted_sections(lines: _Lines, labels: Labels, articles: Labels) -> set[int]:
+    """Return the positions of the lines above each restart of the count, if their own numbers count too.
+
+    The numbers prove that such lines are headings, whatever their words and punctuation.
+    """
+    starts = [at for at, label in articles.items() if label.number == (1,) and at and at - 1 not in labels]
+    above = [at - 1 for at in starts if len(lines[at - 1].text) <= _LONGEST_SECTION_HEADING]
+    numbers = [section_number(lines[at].text) for at in above]
+    return set(above) if len(above) > 1 and numbers == list(range(1, len(above) + 1)) else set()
 
 
 def _table_of_contents(lines: _Lines, headings: set[int], first_article: int) -> set[int]:

@@ -16,8 +16,9 @@ from generator.read.formats.cells.article_numbers import is_article
 from generator.read.formats.cells.simplified import simplified
 
 _YEAR_OR_MONTH = lazy_regex(rf"({YEAR})(?:年(?:({MONTH_OR_DAY})月)?|(?=[./-]\d|修))")
-# 修订的 (which was amended) describes another document, such as a law that the preamble cites.
-_AMENDED = lazy_regex(r"修[订訂正改](?!.{0,3}的)|(?i:amended|revised)")
+# 修订的 (which was amended) describes another document, such as a law that the preamble cites. 本修正案 (this
+# amendment) is a subject, and dates no revision.
+_AMENDED = lazy_regex(r"(?<!本)修[订訂正改](?!.{0,3}的)|(?i:amended|revised)")
 # With one of these words, a vote is a plan or a condition, as in 须经村民会议通过 (must be adopted).
 _PENDING = lazy_regex("[后待须需应将拟尚未再]|方[可能]|才|提[交请]")
 _LONGEST_DATE_LINE = 120

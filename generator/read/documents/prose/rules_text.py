@@ -57,7 +57,7 @@ def rules_document(
     document, text = _split_front_matter(text)
     lines = join_wrapped(markdown_lines(text.split("\n")), is_markdown=is_markdown)
     name = main_list(parts)
-    if not lines and name in document.value:
+    if not lines and document.value:
         return document
     front_matter = replace(document, value=dict(document.value), lines={})
     body, newly_read = _read_into(document, lines, head, parts)

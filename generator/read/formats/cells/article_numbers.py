@@ -37,6 +37,7 @@ LABEL = lazy_regex(
     (?P<mark>\s*[、.．:：,，]|\ [–—-](?=\ ))?
     """
 )
+_SECTION_WORD = lazy_regex("^(?i:chapter|part|section) ")
 CHAPTER = lazy_regex(
     rf"第\s*{NUMBER}\s*(?:[章节節编編]|部分)[^，。；]{{0,30}}|(?i:chapter|part) [0-9IVX]+\b.{{0,60}}(?<!\.)"
 )
@@ -113,6 +114,13 @@ def article_number(text: str) -> str:
         return ""
     number = _read_numeral(match[1])[1]
     return str(number) if number or match[1].isdecimal() else ""
+
+
+def section_number(text: str) -> int:
+    """Return 2 for the heading 第二章 卫生, "Section II. Pets" or "2"; 0 for a heading without a number."""
+    label = read_label(_SECTION_WORD.sub("", text))
+    is_number = label and (label.is_set_apart or CHAPTER.fullmatch(text)) and label.style not in ("A", "a")
+    return label.number[0] if label and is_number else 0
 
 
 def style_of(text: str) -> str:

@@ -33,6 +33,9 @@ def unclear_words(text: RecordText, *, is_of_rules: bool) -> str:
         return words
     # Every title names its record, and so does the preamble of rules.
     is_remark = text.role is TextRole.NOTE and not is_of_rules
+    if text.role is TextRole.TITLE:
+        # The exceptions are removed first, because the full stop of "No. 1" would end a clause.
+        written = _NEGATION.without_exceptions(written)
     for clause in clauses_of(written):
         if _is_understood(clause):
             continue

@@ -11,6 +11,7 @@ from generator.core.values.resource import Resource, only_held_back
 from generator.render.answers.time_spans import series_of
 from generator.render.data.village_data import VillageData
 from generator.render.data.withdrawals import was_withdrawn, withdrawn_notice
+from generator.subjects.rules.edition import is_amendment
 from generator.subjects.rules.succession import precedes
 
 
@@ -19,6 +20,8 @@ def later_records(village_data: VillageData, resource: Resource) -> Iterator[str
     later = [one for one in reversed(series_of(village_data, resource)) if one.period > resource.period]
     # Rules may be filed under a later year than the edition that replaced them.
     later = [one for one in later if not precedes(one, resource)]
+    # The answer of an edition says which amendments it includes.
+    later = [one for one in later if not is_amendment(one)]
     for held in only_held_back(later):
         yield _("{title} is awaiting correction, so this shows the earlier position.").format(
             title=held.title

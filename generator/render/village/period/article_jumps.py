@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.table import Table
-from generator.render.data.lookups.articles import FEW_ARTICLES, is_rule_book, read_articles
+from generator.render.data.lookups.articles import FEW_ARTICLES, ShownArticle, is_rule_book, read_articles
 
-__all__ = ["Article", "articles_of", "is_rule_book", "jumps_to"]
+__all__ = ["Article", "articles_of", "as_tuples", "is_rule_book", "jumps_to"]
 
 # Heading (第三条), title and paragraphs.
 Article = tuple[str, str, tuple[str, ...]]
@@ -16,7 +16,12 @@ Article = tuple[str, str, tuple[str, ...]]
 
 def articles_of(table: Table) -> tuple[Article, ...]:
     """Return the articles of a rule book."""
-    return tuple((one.cited, one.title, one.texts) for one in read_articles(table))
+    return as_tuples(read_articles(table))
+
+
+def as_tuples(articles: Sequence[ShownArticle]) -> tuple[Article, ...]:
+    """Return ``articles`` in the form that templates unpack."""
+    return tuple((one.cited, one.title, one.texts) for one in articles)
 
 
 def jumps_to(

@@ -33,11 +33,11 @@ from generator.render.parts.page_language import with_page_punctuation
 from generator.render.village.disclosure_lines import (
     resource_title,
 )
-from generator.render.village.period.article_jumps import articles_of, is_rule_book, jumps_to
+from generator.render.village.period.article_jumps import articles_of, as_tuples, is_rule_book, jumps_to
 from generator.render.village.period.period_tables import (
     part_html,
 )
-from generator.render.village.period.statute_view import StatuteView, statute_view
+from generator.render.village.period.statute_view import StatuteView, articles_on_page, statute_view
 
 _MOST_LATER = 3
 
@@ -109,7 +109,8 @@ def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentB
         if not len(table):
             continue
         if is_rule_book(table):
-            articles = articles_of(table)
+            amended = articles_on_page(village_data, resource)
+            articles = as_tuples(amended) if amended else articles_of(table)
             yield DocumentBlock(title, None, articles=articles, jumps=jumps_to(articles))
         elif table.schema.is_steps:
             yield DocumentBlock(title, None, stages=tuple(_stages(table)))

@@ -12,11 +12,13 @@ from markupsafe import Markup, escape
 from generator.core.language import _, translate_term
 from generator.core.values.resource import Resource
 from generator.core.values.text_layout import without_spaces
+from generator.render.answers.amendments import edition_amended_by
 from generator.render.answers.editions import (
+    EditionStatus,
     adoption_words,
     edition_name,
-    edition_note,
     edition_of,
+    force_note,
     is_dated_by_amendment,
     predates_edition,
 )
@@ -24,25 +26,31 @@ from generator.render.data.lookups.articles import FEW_ARTICLES, ShownArticle, s
 from generator.render.data.village_data import VillageData
 from generator.render.parts.formatted_text import Block, text_blocks
 from generator.render.parts.number_text import capitalised, day
+from generator.render.village.period.amended_view import (
+    AmendmentLink,
+    HistoryLine,
+    MarkedArticle,
+    amendment_articles,
+    amendment_links,
+    history_of,
+    marked_by_amendments,
+)
 from generator.render.village.period.row_folds import row_folds
+from generator.subjects.rules.amendment import AmendingText, read_amendment
 from generator.subjects.rules.article import ArticleLine
+from generator.subjects.rules.consolidation import AmendedRules
 from generator.subjects.rules.edition import Edition
 
 # An article that keeps its number and this share of its text is an amendment of the former one.
 _LEAST_KEPT = 0.75
 
 
-class MarkedArticle(NamedTuple):
-    """An article, the ``mark`` of its change, and the former articles that it ``was``."""
-
-    article: ShownArticle
-    mark: str = ""
-    was: tuple[ShownArticle, ...] = ()
-    tone: str = "due"
-
-
 class StatuteView(NamedTuple):
-    """The page of an edition. ``gone`` are the articles of the ``former`` one that no article continues."""
+    """The page of an edition or an amendment.
+
+    ``gone`` are the articles of the ``former`` edition that no article continues. Once amendments have
+    changed an edition's articles, the edition is compared with itself as it was adopted.
+    """
 
     adopted: str
     note: str
@@ -61,6 +69,12 @@ class StatuteView(NamedTuple):
     former_preamble: str = ""
     # Whether an article that seems new may be one of those that are ``gone``, in other words.
     may_be_rewritten: bool = False
+    # For an amended edition: the changes to each article by its index, and the view before any of them.
+    history: Mapping[int, tuple[HistoryLine, ...]] = {}
+    as_adopted: StatuteView | None = None
+    amendments: tuple[AmendmentLink, ...] = ()
+    # For an amendment: the address of its edition.
+    edition_url: str = ""
 
     def unformatted(self) -> StatuteView:
         """Return the view as older templates show it: plain, and without changes to the preamble."""
@@ -99,16 +113,77 @@ class StatuteView(NamedTuple):
 
 
 def statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
-    """Return the view of an edition; None for any other record."""
+    """Return the view of an edition or an amendment; None for any other record."""
     return village_data.once(_statute_view, resource)
 
 
+def articles_on_page(village_data: VillageData, resource: Resource) -> tuple[ShownArticle, ...]:
+    """Return the articles of an amendment or of an amended edition; none for any other record."""
+    view = statute_view(village_data, resource)
+    if view is None or not (view.history or view.edition_url):
+        return ()
+    return tuple(marked.article for marked in view.articles)
+
+
 def _statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
-    if (edition := edition_of(village_data, resource)) is None or resource.item.layout != "document":
+    if resource.item.layout != "document":
         return None
+    if amendment := read_amendment(resource):
+        return _amendment_view(village_data, amendment)
+    edition = edition_of(village_data, resource)
+    if edition is None:
+        return None
+    view = _adopted_view(village_data, edition)
+    view = view._replace(amendments=tuple(amendment_links(village_data, edition.amended)))
+    if any(entry.steps for entry in edition.amended.articles):
+        return _amended_view(village_data, edition.amended, view)
+    return view
+
+
+def _amendment_view(village_data: VillageData, amendment: AmendingText) -> StatuteView:
+    edition = edition_amended_by(village_data, amendment)
+    return StatuteView(
+        adopted=capitalised(_adopted(village_data, amendment.text)),
+        note=force_note(village_data, amendment.resource),
+        newer_url="",
+        former="",
+        articles=amendment_articles(village_data, amendment),
+        gone_title="",
+        gone=(),
+        preamble=amendment.text.preamble,
+        folds=_folds(village_data, amendment.text),
+        edition_url=village_data.resource_url(edition.resource) if edition else "",
+    )
+
+
+def _amended_view(village_data: VillageData, rules: AmendedRules, as_adopted: StatuteView) -> StatuteView:
+    articles, gone = marked_by_amendments(rules)
+    index_by_anchor = {marked.article.anchor: index for index, marked in enumerate(articles)}
+    anchors = [marked.article.anchor for marked in as_adopted.articles]
+    name = edition_name(village_data, rules.edition.resource)
+    return as_adopted._replace(
+        former=_("{edition} as adopted").format(edition=name),
+        articles=articles,
+        gone_title=_("Articles removed"),
+        gone=gone,
+        may_be_rewritten=False,
+        preamble_mark="",
+        folds={index_by_anchor[anchors[index]]: fold for index, fold in as_adopted.folds.items()},
+        history={
+            index: history_of(village_data, entry)
+            for index, entry in enumerate(rules.articles)
+            if entry.steps
+        },
+        as_adopted=as_adopted,
+    )
+
+
+def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteView:
+    """Return an edition as it was adopted, compared with the rules that it replaced."""
+    resource = edition.resource
     former = edition_of(village_data, edition.former) if edition.former else None
     articles = shown_articles(edition.text.articles)
-    before = shown_articles(former.text.articles) if former and articles else ()
+    before = shown_articles(former.amended.standing) if former and articles else ()
     # Only the clerk can tell a new article from a rewritten one.
     named = {number for one in articles for number in _named(one)}
     is_stated = bool(named) and named <= {one.number for one in before}
@@ -120,7 +195,7 @@ def _statute_view(village_data: VillageData, resource: Resource) -> StatuteView 
     may_be_rewritten = bool(gone) and not is_stated and not all(sources)
     return StatuteView(
         adopted=capitalised(_adopted(village_data, edition.text)),
-        note=edition_note(village_data, resource),
+        note=force_note(village_data, resource),
         newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
         former=edition_name(village_data, former.resource) if former else "",
         articles=tuple(
@@ -133,13 +208,14 @@ def _statute_view(village_data: VillageData, resource: Resource) -> StatuteView 
         gone_title=_("Articles removed") if is_stated else _("Articles rewritten or removed"),
         gone=gone,
         may_be_rewritten=may_be_rewritten,
-        folds={
-            index: fold
-            for name, table in resource.parts.items()
-            if table is edition.text.table
-            for index, fold in row_folds(village_data, resource, table, name).items()
-        },
+        folds=_folds(village_data, edition.text),
     )
+
+
+def _folds(village_data: VillageData, text: Edition) -> dict[int, tuple[str, Markup]]:
+    resource = text.resource
+    name = next(name for name, table in resource.parts.items() if table is text.table)
+    return row_folds(village_data, resource, text.table, name)
 
 
 def _preamble(text: Edition) -> str:

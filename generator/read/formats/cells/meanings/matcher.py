@@ -97,6 +97,14 @@ class MeaningWords:
         for match in self._matches(_comparable(text)):
             yield match.string[: match.start()], match[0], match.string[match.end() :]
 
+    def without_exceptions(self, text: str) -> str:
+        """Return ``text`` with a space in place of each phrase that only looks as if it had this meaning."""
+        return self._words.sub(lambda match: " " if match["exception"] else match[0], _comparable(text))
+
+    def without_fillers(self, text: str) -> str:
+        """Return ``text`` with a space in place of each filler."""
+        return self._fillers.sub(" ", _comparable(text))
+
     def has_only_fillers(self, text: str) -> bool:
         """Return whether ``text`` has no other words than fillers."""
         return not self._has_other_words(_comparable(text))

@@ -1,8 +1,8 @@
-"""Reads an election's dates such as 20/09/2026, in which either the day or the month may come first."""
+"""Reads a document's dates such as 20/09/2026, in which either the day or the month may come first."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow
@@ -13,8 +13,15 @@ from generator.read.formats.cells.grid import text_cell
 from generator.read.tables.saved_table import period_of
 
 
-def settle_dates(rows: Sequence[tuple[KeyedRow, TableSchema]], file: str) -> None:
+def settle_dates(
+    top: KeyedRow,
+    lists: Mapping[str, Sequence[KeyedRow]],
+    head: TableSchema,
+    parts: Mapping[str, TableSchema],
+    file: str,
+) -> None:
     """Rewrite the dates if only one order fits them all, or puts a vote in the period of the file's name."""
+    rows = [(top, head), *((row, parts[name]) for name in lists for row in lists[name])]
     cells = []
     matches = []
     for row, schema in rows:
