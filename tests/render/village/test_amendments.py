@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from generator.render.answers.editions import current_edition
@@ -9,6 +11,7 @@ from tests.support.pages.amendments import (
     ARTICLES,
     CHINESE_HEAD,
     HEAD,
+    TODAY,
     amended,
     page_articles,
     rules_findings,
@@ -157,3 +160,19 @@ def test_a_whole_text_is_an_edition(county: SmallCounty, text: str):
 
     assert rules_findings(village) == []
     assert current_edition(village).resource.stem == "2026-11-18"
+
+
+def test_a_date_is_read_if_the_name_of_its_file_settles_the_order(county: SmallCounty):
+    county.put("village_rules/2026-10.yaml", "adopted: 01/10/2026\narticles: [Be kind.]")
+
+    assert current_edition(county.book(TODAY)).text.adopted_on == date(2026, 10, 1)
+
+
+def test_a_date_with_two_meanings_is_refused_with_both(county: SmallCounty):
+    county.put("village_rules/2026.yaml", "adopted: 01/10/2026\narticles: [Be kind.]")
+
+    (rules,) = county.book(TODAY).items["village_rules"]
+
+    (error,) = (finding for finding in rules.findings if finding.is_error)
+    assert "2026-01-10" in error.hint
+    assert "2026-10-01" in error.hint

@@ -12,6 +12,7 @@ from generator.read.documents.prose.days import is_signers
 from generator.read.documents.prose.frame import is_annex, organisations
 from generator.read.documents.prose.labels import Labels, ends_sentence, find_labels
 from generator.read.documents.prose.rules_dates import is_date_line, mentions_adoption
+from generator.read.documents.prose.sections import section_headings
 from generator.read.formats.cells.article_numbers import (
     BARE,
     CHAPTER,
@@ -19,14 +20,12 @@ from generator.read.formats.cells.article_numbers import (
     NUMBER,
     Label,
     article_number,
-    section_number,
 )
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.office.text_blocks import Paragraph
 
 _COLONS = ("：", ":")
 _LONGEST_HEADING = 40
-_LONGEST_SECTION_HEADING = 100
 _Lines = Sequence[Paragraph]
 
 
@@ -60,7 +59,7 @@ def read_outline(lines: _Lines) -> Outline:
     own = {at: label for at, label in labels.items() if label.style == style}
     headings |= {at for at in labels if at not in own and lines[at].is_section and style == NAMED}
     headings |= _bare_headings(lines, labels, own, headings)
-    headings |= _counted_sections(lines, labels, own)
+    headings |= section_headings(lines, labels, own)
     headings -= _table_of_contents(lines, headings, min(own, default=0))
     try:
         if not labels:
@@ -161,6 +160,8 @@ def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[
         # A short point at the end of an article is not a heading, unless its style began before the articles.
         if at in labels and (first - 1 not in labels or labels[first - 1].style != labels[at].style):
             continue
+        if _leads_into_list(at, lines, labels):
+            continue
         opens = at + 1 in articles if articles else below.label == BULLET or not BARE.fullmatch(below.text)
         if not opens or _is_sign_off(text) or (not articles and _is_sign_off(below.text)):
             continue
@@ -178,15 +179,10 @@ def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[
     return found | with_colon if first - 1 in with_colon and len(with_colon) > 1 else found
 
 
-def _counted_sections(lines: _Lines, labels: Labels, articles: Labels) -> set[int]:
-    """Return the positions of the lines above each restart of the count, if their own numbers count too.
-
-    The numbers prove that such lines are headings, whatever their words and punctuation.
-    """
-    starts = [at for at, label in articles.items() if label.number == (1,) and at and at - 1 not in labels]
-    above = [at - 1 for at in starts if len(lines[at - 1].text) <= _LONGEST_SECTION_HEADING]
-    numbers = [section_number(lines[at].text) for at in above]
-    return set(above) if len(above) > 1 and numbers == list(range(1, len(above) + 1)) else set()
+def _leads_into_list(at: int, lines: _Lines, labels: Labels) -> bool:
+    """Return whether the last line of a paragraph begins a sentence that the point below continues."""
+    is_in_paragraph = lines[at].follows_soft_break and at - 1 not in labels
+    return is_in_paragraph and at + 1 in labels and labels[at + 1].rest[:1].islower()
 
 
 def _table_of_contents(lines: _Lines, headings: set[int], first_article: int) -> set[int]:

@@ -35,6 +35,8 @@ def join_wrapped(lines: Lines, *, is_markdown: bool) -> list[tuple[int, Paragrap
     wrapped: set[int] = set()
     for block in _blocks(paragraphs, labels):
         ends = [at for at in block if ends_sentence(paragraphs[at].text)]
+        if _ends_in_lead_in(block, paragraphs, labels):
+            ends.append(block[-1])
         # The lines after the last sentence are headings, signatures or verses.
         inner = range(block.start, max(ends, default=0))
         broken = {
@@ -58,6 +60,15 @@ def _blocks(lines: Sequence[Paragraph], labels: Labels) -> Iterator[range]:
             yield range(start, position)
             start = position
     yield range(start, len(lines))
+
+
+def _ends_in_lead_in(block: range, lines: Sequence[Paragraph], labels: Labels) -> bool:
+    """Return whether a block stops in the middle of a sentence, and a list follows."""
+    if not block or block.stop == len(lines):
+        return False
+    last = lines[block[-1]].text
+    is_above_list = block.stop in labels or lines[block.stop].is_numbered
+    return is_above_list and last[:1].islower() and not ends_sentence(last)
 
 
 def _is_alone(line: Paragraph) -> bool:

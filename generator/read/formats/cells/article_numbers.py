@@ -37,7 +37,7 @@ LABEL = lazy_regex(
     (?P<mark>\s*[、.．:：,，]|\ [–—-](?=\ ))?
     """
 )
-_SECTION_WORD = lazy_regex("^(?i:chapter|part|section) ")
+_SECTION_WORD = lazy_regex(rf"^(?i:chapter|part|section) |^第\s*({NUMBER})\s*(?:[章节節编編]|部分)")
 CHAPTER = lazy_regex(
     rf"第\s*{NUMBER}\s*(?:[章节節编編]|部分)[^，。；]{{0,30}}|(?i:chapter|part) [0-9IVX]+\b.{{0,60}}(?<!\.)"
 )
@@ -118,7 +118,7 @@ def article_number(text: str) -> str:
 
 def section_number(text: str) -> int:
     """Return 2 for the heading 第二章 卫生, "Section II. Pets" or "2"; 0 for a heading without a number."""
-    label = read_label(_SECTION_WORD.sub("", text))
+    label = read_label(_SECTION_WORD.sub(lambda word: f"{word[1]}、" if word[1] else "", text))
     is_number = label and (label.is_set_apart or CHAPTER.fullmatch(text)) and label.style not in ("A", "a")
     return label.number[0] if label and is_number else 0
 

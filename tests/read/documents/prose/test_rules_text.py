@@ -424,3 +424,53 @@ def test_only_a_pending_or_later_vote_puts_the_start_in_doubt(opening: str, clos
     head = read(f"公约\n{opening}\n1、扫路。\n2、拴狗。\n本约自2026年10月1日起施行{closing}。", "txt")[0]
 
     assert list(head.texts["施行日期"]) == [start]
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("SECTION I. NOISE, LIGHTS, GRILLS:", "SECTION II. PETS:"),
+        ("SECTION I. NOISE, LIGHTS:", "SECTION III. PETS, BEES:"),
+        ("Part 1 - Noise, lights.", "Part 2 - Pets; bees."),
+        ("Noise, lights and grills", "Pets, poultry and bees"),
+        ("Noise, lights:", "Pets, bees:"),
+        ("第一章 噪音，灯光", "第二章 养狗，养鸡。"),
+        ("噪音，灯光：", "养狗，养鸡："),
+    ],
+)
+def test_sections_keep_their_articles_whatever_their_punctuation(first: str, second: str):
+    text = f"Village rules\n\n{first}\n1. Be quiet.\n2. No glare.\n{second}\n1. Two dogs.\n2. No hives.\n"
+
+    _head, parts, *_rest = read(text, "txt")
+
+    assert outline(parts) == f"#{first} [1.]Be quiet. [2.]No glare. #{second} [1.]Two dogs. [2.]No hives."
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "1. Be kind.\n2. Owners of dogs must at all times\n   make sure that they\n   1. sit\n   2. stay\n",
+        "- Keep the lane clear.\n  This applies in particular\n  to the following\n  1. cars\n  2. straw\n",
+        "1. Be kind.\n\nEvery household pays its share.\nThe share depends on\n1. its size.\n2. its land.\n",
+    ],
+)
+def test_half_a_sentence_above_a_list_is_not_a_heading(text: str):
+    _head, parts, *_rest = read(f"# Village rules\n\n{text}")
+
+    assert "#" not in outline(parts)
+
+
+@pytest.mark.parametrize(
+    ("articles", "texts"),
+    [
+        ("[Do not dump rubbish, ash or stones.]", ["Do not dump rubbish, ash or stones."]),
+        ("[The fine is 1,000 yuan., Be kind.]", ["The fine is 1,000 yuan.", "Be kind."]),
+        ("[{text: No rubbish, ash or stones.}]", ["No rubbish, ash or stones."]),
+        ("[No litter, No noise]", ["No litter", "No noise"]),
+        ("\n  - No litter\n  - and no noise", ["No litter", "and no noise"]),
+    ],
+)
+def test_a_comma_inside_yaml_brackets_does_not_split_a_sentence(articles: str, texts: list[str]):
+    _head, parts, *_rest = read(f"articles: {articles}\n", "yaml")
+
+    assert [article.texts[0] for article in read_articles(parts["条款"])] == texts
