@@ -84,6 +84,42 @@ def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root:
     assert text == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
+KEYED = """月份: 2026-02
+opening_balance: 250.00  # from January
+entries:
+  - {date: 2026-02-12, description: Lamps, expense: 100.00}
+closing_balance: 150.00
+"""
+
+
+@pytest.mark.parametrize("root", [False], indirect=True)
+def test_commands_keep_the_keys_beside_the_list_and_update_their_balances(root: Path):
+    written(root, FEBRUARY, KEYED)
+    changed(root, f"{FINANCE}/2026-01.csv", (",50.00,250.00", ",60.00,240.00"))
+    carried = KEYED.replace("250.00", "240.00").replace("150.00", "140.00")
+    photo = root.parent / "receipt.jpg"
+    photo.write_bytes(photograph())
+
+    assert run(root, "carry", "xi", "--yes") == carried
+
+    attached = run(root, "attach", photo, *WHERE, "--row", "001", "--looked-at").splitlines()
+    assert "sha256:" in attached.pop(3)
+    assert attached == [line for line in carried.splitlines() if "Lamps" not in line]
+
+
+@pytest.mark.parametrize("root", [False], indirect=True)
+def test_a_ledger_with_keys_is_imported_and_a_broken_one_is_reported_at_its_line(root: Path):
+    written(root, FEBRUARY, KEYED)
+    corrected = KEYED.replace("100.00", "90.00").replace("150.00", "160.00")
+    written(root.parent, "new.yaml", corrected)
+
+    assert run(root, "import", root.parent / "new.yaml", *WHERE, "--replace") == corrected
+
+    written(root.parent, "new.yaml", KEYED + "more:\n  - {date: 2026-02-13}\n")
+    refused = cunwu("import", root.parent / "new.yaml", *WHERE, "--root", root)
+    assert "[yaml-table]" in refused.stdout
+
+
 def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):
     written(root, FEBRUARY, "- [\n")
     refused = cunwu("import", root.parent / "2026-02.csv", *WHERE, "--replace", "--root", root)

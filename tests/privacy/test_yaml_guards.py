@@ -109,6 +109,24 @@ def test_the_key_above_a_list_is_a_title_that_concerns_every_row():
     assert [(leak.kind, leak.line) for leak in leaks] == [("welfare", 3)]
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "opening_balance: 900\nentries:\n- {date: 2026-10-20, description: 张大山, expense: 3}\ntitle: 低保户慰问\n",
+        "note: 慰问低保户张大山\nentries:\n- {date: 2026-10-20, description: 修路, expense: 3}\n",
+    ],
+)
+def test_a_key_beside_the_list_is_scanned_and_masked_with_the_rows(text: str):
+    name = f"{VILLAGE}/finance/2026-10.yaml"
+
+    leaks = LeakScanner().scan(name, read_file(name, text.encode()), is_content=True)
+    masked = masked_file(name, text.encode(), lambda _column, _kind: False).decode()
+
+    assert len(list(leaks)) == 1
+    assert "张大山" not in masked
+    assert masked.count("\n") == text.count("\n")
+
+
 RELIEF = "- {date: 2026-10-20, description: Cancer relief, expense: 300}\n"
 WAGES = "- date: 2026-10-21\n  description: Day labour\n"
 

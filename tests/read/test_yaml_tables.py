@@ -79,6 +79,43 @@ def test_the_key_above_the_list_is_read_as_a_title(root: Path):
     assert ledgers(root)["2026-02.yaml"].table.column("收入")[2] == Decimal(18_000_000)
 
 
+@pytest.mark.parametrize(
+    ("keys", "code"),
+    [
+        ("month: 3\nyear: 2026\nopening_balance: 150\nclosing_balance: 250\nversion: 2\n", None),
+        ("村: 西村\n月份: 3月\n期初余额: 150\n期末余额: 250\n", None),
+        ("balances: {opening: 150, closing: 250}\nnotes: [Posted on the board]\n", None),
+        ("closing_balance: 251\nopening_balance: 150\n", "total-wrong"),
+        ("month: April\n", "title-period"),
+        ("月份: 4\n", "title-period"),
+        ("year: 2025\n", "title-period"),
+        ("村: 李家村\n", "title-village"),
+        ("bank_charges: 12\n", "yaml-amount"),
+        ("借款: 500\n", "yaml-amount"),
+    ],
+)
+def test_keys_beside_the_list_are_checked_as_lines_of_the_title(root: Path, keys: str, code: str | None):
+    written(root, MARCH, f"{keys}entries:\n{ENTRY}")
+
+    assert errors(root) == ([("2026-03.yaml", 1, code)] if code else [])
+
+
+@pytest.mark.parametrize("head", ["unit: 10,000 yuan\nentries:\n", '"Unit: 10,000 yuan":\n'])
+def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Path, head: str):
+    written(root, MARCH, head + ENTRY)
+
+    march = ledgers(root)["2026-03.yaml"]
+
+    assert list(march.table.column("收入")) == [Decimal(1_000_000)]
+    assert "line-unread" not in [finding.code for finding in march.findings]
+
+
+def test_a_remark_in_square_brackets_needs_no_quotation_marks(root: Path):
+    written(root, MARCH, ENTRY.replace("}", ", note: [separate entry]}"))
+
+    assert errors(root) == []
+
+
 def test_an_empty_list_is_a_month_without_entries(root: Path):
     written(root, MARCH, "[]\n")
 

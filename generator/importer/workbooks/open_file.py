@@ -7,11 +7,13 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from pathlib import PurePath
 
+from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.language import N_, _, pgettext, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, FindingError, Place
 from generator.core.values.size_limits import LIMITS
 from generator.importer.workbooks.picture_sheet import FORM, is_picture, read_picture_grids
+from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.grid import (
     BLANK,
     XML_LIMIT,
@@ -28,7 +30,7 @@ from generator.read.formats.decode_text import has_common_characters
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
 from generator.read.formats.sheets.stale_formulas import without_stale_results
 from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
-from generator.read.formats.yaml_table import as_csv, size_problem
+from generator.read.formats.yaml_table import YamlTable, as_csv, read_yaml_table, size_problem
 from generator.read.grids.cell_findings import CellFinding
 
 SIZE_LIMIT = 32 * 1024 * 1024
@@ -223,10 +225,18 @@ def _open_text(content: bytes, file: str) -> Workbook:
     if kind:
         raise FindingError("sheet-other", what=translate_message(kind))
     encoding, text = new_text(content)
-    if problem := size_problem(text):
+    if problem := _yaml_problem(file, text):
         raise TextProblem(problem.code, problem.line, dict(problem.facts))
     grid = read_text_grid(as_csv(text), PurePath(file).stem)
     return _require_sheets(Workbook(file, encoding, (with_doubtful_months(grid),)))
+
+
+def _yaml_problem(file: str, text: str) -> YamlProblem | None:
+    """Return why a YAML table cannot be read. Text under any other name is read as CSV if it is not YAML."""
+    if format_of(file) != "yaml":
+        return size_problem(text)
+    table = read_yaml_table(text)
+    return None if isinstance(table, YamlTable) else table[0]
 
 
 def _file_warnings(workbook: Workbook, place: Place) -> Iterator[Finding]:

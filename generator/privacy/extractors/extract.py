@@ -28,7 +28,12 @@ from generator.privacy.extractors.json_text import (
 from generator.privacy.extractors.markdown_text import read_as_shown, read_markdown
 from generator.privacy.extractors.titles import has_telling_name, name_title, with_titles
 from generator.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
-from generator.privacy.extractors.yaml_text import read_yaml_masks, read_yaml_rows, read_yaml_text
+from generator.privacy.extractors.yaml_text import (
+    read_yaml_masks,
+    read_yaml_rows,
+    read_yaml_text,
+    scanned_table,
+)
 from generator.read.formats.csv_text import read_csv_cells, read_masks
 from generator.read.formats.decode_text import decode_or_none, readings, searchable_texts
 from generator.read.formats.raw_runs import raw_runs
@@ -45,7 +50,6 @@ from generator.read.formats.text_piece import (
     unreadable,
     with_location,
 )
-from generator.read.formats.yaml_table import yaml_table
 
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
@@ -205,9 +209,9 @@ def extract_text(
             yield from read_csv_cells(text, is_tsv=suffix == "tsv")
         elif "*" in text:
             yield from read_masks(text, is_tsv=suffix == "tsv")
-    elif suffix in ("yaml", "yml") and (table := yaml_table(text)):
+    elif suffix in ("yaml", "yml") and (table := scanned_table(name, text)):
         rows = table.csv_text()
-        if "#" in text or "*" in rows or _may_hold_hits(name, rows):
+        if "#" in text or "*" in rows or table.other_keys or _may_hold_hits(name, rows):
             yield from read_yaml_rows(text, table)
     elif suffix in ("yaml", "yml"):
         plain = _without_digests(text)

@@ -70,7 +70,8 @@ def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
             if not any(piece.column for piece in extracted.pieces):
                 titles = (titles + _title_pieces(above))[:_MOST_TITLES]
                 above = extracted.pieces
-                yield PieceRow(extracted.pieces, of_file)
+                if not extracted.is_title_only:
+                    yield PieceRow(extracted.pieces, of_file)
                 continue
             if _is_list_heading(piece.text for piece in above):
                 titles = ()

@@ -12,9 +12,10 @@ from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.masking import may_need_mask
 from generator.privacy.extractors.yaml_comments import comment_start, comments_by_subject
+from generator.read.folders.stored_files import record_stem
 from generator.read.formats.csv_layout import labels_of
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
-from generator.read.formats.yaml_table import YamlTable
+from generator.read.formats.yaml_table import YamlTable, yaml_table
 
 # A mapping with more fields is no record, and comparing each with all others would take long.
 _MAX_FIELDS = 60
@@ -42,6 +43,14 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
     yield from _outside_blocks(chain.from_iterable(comments.values()), block_lines)
 
 
+def scanned_table(name: str, text: str) -> YamlTable | None:
+    """Return the table in a YAML file. Settings have keys beside a list too, but no period in their name."""
+    table = yaml_table(text)
+    if table is None or (table.other_keys and not record_stem(name)):
+        return None
+    return table
+
+
 def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
     """Yield the rows that the same table has in CSV, but with the lines of ``text``.
 
@@ -50,8 +59,12 @@ def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
     lines = text.split("\n")
     block_lines: set[int] = set()
     comments = comments_by_subject(text)
-    if table.title:
-        yield PieceRow((Piece(table.title, table.line_of(1)),))
+    if table.other_keys:
+        # These may be the fields of a document, which are read with their keys, and with each other.
+        yield from _values(table.other_keys, (), None, table.document, lines, block_lines, comments)
+    for row, title in enumerate(table.titles, 1):
+        is_list_key = title.path == (table.list_key,)
+        yield PieceRow((Piece(title.text, table.line_of(row)),), is_title_only=not is_list_key)
     labels = dict(zip(table.keys, labels_of(table.keys), strict=True))
     if labels:
         yield PieceRow(

@@ -12,7 +12,7 @@ from generator.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_ce
 from generator.privacy.detectors.named_facts import TITLE
 from generator.privacy.extractors.markdown_text import read_markdown
 from generator.privacy.extractors.titles import titles_above, with_titles
-from generator.privacy.extractors.yaml_text import read_yaml_text
+from generator.privacy.extractors.yaml_text import read_yaml_text, scanned_table
 from generator.privacy.leaks import Match
 from generator.privacy.piece_hits import hits_in
 from generator.read.folders.stored_files import format_of
@@ -20,6 +20,7 @@ from generator.read.formats.csv_text import format_csv, rows_as_written, split_t
 from generator.read.formats.decode_text import decode_or_none, encoded_like
 from generator.read.formats.text_piece import Notice, Piece, PieceRow
 from generator.read.formats.yaml_table import YamlTable, yaml_table
+from generator.read.formats.yaml_titles import with_title_cells
 
 _BOM = "\ufeff"
 
@@ -35,7 +36,7 @@ def masked_file(
     text = text.removeprefix(_BOM)
     if suffix == "csv":
         masked = _masked_csv(name, text, is_allowed, offices)
-    elif suffix == "yaml" and (table := yaml_table(text)):
+    elif suffix == "yaml" and (table := scanned_table(name, text)):
         masked = _masked_yaml_table(name, text, table, is_allowed, offices)
     else:
         masked = masked_document(name, text, is_allowed, offices)
@@ -90,9 +91,16 @@ def _masked_yaml_table(
         cells = dict(zip(table.keys, row, strict=True))
         if changed := {key: cells[key] for key, cell in entry.items() if cells[key] != cell}:
             edits[index] = table.as_written(index, changed)
-    masked = masked_document(name, with_entries(text, table.title, edits), is_allowed, offices)
+    edited = with_entries(text, table.list_key, edits)
+    for title, cells_of_title in zip(table.titles, rows, strict=False):
+        if title.value and cells_of_title != title.cells:
+            edited = with_title_cells(edited, title, cells_of_title)
+    masked = masked_document(name, edited, is_allowed, offices)
     result = yaml_table(masked or "")
-    return masked if result is not None and result.csv_text() == masked_csv else None
+    if result is None:
+        return None
+    masked_rows = result.csv_text()
+    return masked if _masked_csv(name, masked_rows, is_allowed, offices) == masked_rows else None
 
 
 def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[str]) -> str | None:

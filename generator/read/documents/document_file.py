@@ -84,7 +84,7 @@ def read_document(
     if (
         _is_yaml(file)
         and _may_be_full(typed.value, schemas)
-        and not _has_other_keys(typed.value, head.schema, schemas)
+        and not _other_keys(typed.value, head.schema, schemas)
     ):
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings and not _needs_tally_reader(typed.value, head.schema, schemas, file):
@@ -192,7 +192,7 @@ def known_values(
     return known
 
 
-def _has_other_keys(record: object, head: TableSchema, parts: Mapping[str, TableSchema]) -> bool:
+def _other_keys(record: object, head: TableSchema, parts: Mapping[str, TableSchema]) -> bool:
     return isinstance(record, dict) and known_values(record, head, parts) != record
 
 
@@ -240,7 +240,7 @@ def _read_tables(
     record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}
     titles = NO_TITLES
-    if has_others := _has_other_keys(record, head.schema, schemas):
+    if has_others := _other_keys(record, head.schema, schemas):
         from generator.read.documents.extra_keys import key_findings, unknown_key_texts
 
         findings += key_findings(document, file, head, schemas)

@@ -11,6 +11,7 @@ from generator.core.config.strict_yaml.yaml_result import Span
 from generator.read.editing.sheet import EditedRow, Sheet
 from generator.read.formats.csv_text import format_csv
 from generator.read.formats.yaml_table import YamlTable
+from generator.read.formats.yaml_titles import TitleLine, with_title_cells
 
 
 class YamlSheet(Sheet):
@@ -18,7 +19,7 @@ class YamlSheet(Sheet):
 
     def __init__(self, text: str, table: YamlTable, header: Sequence[str]) -> None:
         keys = table.keys or header
-        titles = [[table.title or ""]] if table.has_title_row else []
+        titles = [title.cells for title in table.titles]
         entries = [[entry.get(key, "") for key in keys] for entry in table.entries]
         super().__init__([*titles, keys, *entries])
         self._end = "\r\n" if "\r\n" in text else "\n"
@@ -26,7 +27,7 @@ class YamlSheet(Sheet):
         self._table = table
         self._first = table.header_row
         self._keys = self.rows[self._first - 1]
-        self._list_path = () if table.title is None else (table.title,)
+        self._list_path = () if table.list_key is None else (table.list_key,)
 
     def csv_text(self) -> str:
         """Return the table as CSV."""
@@ -39,13 +40,21 @@ class YamlSheet(Sheet):
         for row in rows:
             if row.origin is not None and not self._is_unchanged(row):
                 edits[row.origin - self._first] = self._changed_cells(row, row.origin)
-        text = with_entries(self._text, self._table.title, edits)
+        text = with_entries(self._text, self._table.list_key, edits)
         if [row.origin for row in rows] != list(range(self._first, len(self._stored))):
             text = self._rearranged(text, rows)
-        if self._table.has_title_row and not self._is_unchanged(self.rows[0]):
-            start = read_spans(text)[0][self._list_path].start
-            text = text[:start] + text[start:].replace(self._stored[0][0], self.rows[0].cells[0], 1)
+        for title, row in zip(self._table.titles, self.rows, strict=False):
+            cells = list(filter(None, row.cells.values()))
+            if cells != title.cells:
+                text = self._with_title(text, title, cells)
         return text
+
+    def _with_title(self, text: str, title: TitleLine, cells: Sequence[str]) -> str:
+        """Return ``text`` with other ``cells`` in a line of the title, such as a new closing balance."""
+        if title.value:
+            return with_title_cells(text, title, cells)
+        start = read_spans(text)[0][title.path].start
+        return text[:start] + text[start:].replace(title.label, cells[0], 1)
 
     def _changed_cells(self, row: EditedRow, origin: int) -> dict[str, str]:
         stored = dict(enumerate(self._stored[origin]))

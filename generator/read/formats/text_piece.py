@@ -69,11 +69,13 @@ class Piece:
 class PieceRow:
     """The pieces of one row, scanned together because a name makes the words beside it personal.
 
-    ``titles``, such as the name of the file, say something about every row, as a column would.
+    ``titles``, such as the name of the file, say something about every row, as a column would. A row
+    that ``is_title_only`` repeats other pieces, and serves only as a title of the rows below it.
     """
 
     pieces: tuple[Piece, ...]
     titles: tuple[Piece, ...] = ()
+    is_title_only: bool = False
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlPath, YamlProblem, YamlText
@@ -19,39 +19,49 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.normalise_label import folded, plain_heading
 from generator.read.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
 from generator.read.formats.csv_text import format_csv
+from generator.read.formats.yaml_titles import TitleLine, title_lines
 
 # Any blank lines, comments and markers of a document, then perhaps one key, then the beginning of a list.
 _PREAMBLE = r"(?:\s++|[#%][^\r\n]*+|---(?=\s))*+"
 # A key in quotation marks may contain a colon, as "Unit: 10,000 yuan" does.
 _KEY = r"""(?:"[^\r\n"]*+" *|'[^\r\n']*+' *|[^\r\n:]++):"""
 _LIST_START = lazy_regex(rf"\ufeff?{_PREAMBLE}(?:{_KEY}{_PREAMBLE})?(?:-\s|\[)")
+_KEY_START = lazy_regex(rf"\ufeff?{_PREAMBLE}{_KEY}")
+_LATER_LIST = lazy_regex(rf"[\r\n](?![\s#%]){_KEY}{_PREAMBLE}(?:-\s|\[)")
 _FIRST_LINE = 1_000
+# The reader looks for the headings only in a table's first rows.
+_MOST_TITLE_LINES = 18
 _SIZE_CODES = ("rows-too-many", "columns-too-many")
 
 
 class YamlTable(NamedTuple):
-    """A list of entries. Its keys are the headings, and the key above the list, if any, is the ``title``.
+    """A list of entries. Its keys are the headings, and ``list_key`` is the key above the list, if any.
 
     A key that the file spells in several ways has its first spelling in ``keys`` and in all ``entries``.
     """
 
     document: YamlText
-    title: str | None
+    list_key: str | None
     keys: tuple[str, ...]
     entries: tuple[Mapping[str, str], ...]
-    # Whether the CSV text has the title as a row above its headings.
-    has_title_row: bool = False
+    # The rows of the CSV text above its headings.
+    titles: tuple[TitleLine, ...] = ()
+
+    @property
+    def other_keys(self) -> dict[str, object]:
+        """Return the keys beside the list, with their values. Documents and settings have such keys too."""
+        if self.list_key is None:
+            return {}
+        return {key: value for key, value in self.document.value.items() if key != self.list_key}
 
     @property
     def header_row(self) -> int:
         """Return the number, from 1, of the row of the CSV text that has the headings."""
-        return 2 if self.has_title_row else 1
+        return len(self.titles) + 1
 
     def csv_text(self, blank_header: Sequence[str] = ()) -> str:
         """Return the table as CSV. A list without entries has no keys, and gets ``blank_header``."""
-        rows: list[Sequence[str]] = []
-        if self.has_title_row:
-            rows.append([self.title or ""])
+        rows: list[Sequence[str]] = [title.cells for title in self.titles]
         rows.append(self.keys or blank_header)
         for entry in self.entries:
             rows.append([entry.get(key, "") for key in self.keys])
@@ -59,7 +69,7 @@ class YamlTable(NamedTuple):
 
     def entry_path(self, index: int) -> YamlPath:
         """Return the path of an entry in the document."""
-        return (index,) if self.title is None else (self.title, index)
+        return (index,) if self.list_key is None else (self.list_key, index)
 
     def entry_line(self, index: int) -> int:
         """Return the line on which an entry begins."""
@@ -67,7 +77,7 @@ class YamlTable(NamedTuple):
 
     def written_key(self, index: int, key: str) -> str:
         """Return ``key`` as an entry spells it in the file; unchanged if the entry lacks that key."""
-        entries = self.document.value if self.title is None else self.document.value[self.title]
+        entries = self.document.value if self.list_key is None else self.document.value[self.list_key]
         entry: Mapping[str, str] = entries[index]
         if key in entry:
             return key
@@ -82,11 +92,13 @@ class YamlTable(NamedTuple):
 
         A heading is on the line where its key first appears.
         """
+        if 0 < row < self.header_row:
+            return self.document.line_of(*self.titles[row - 1].path)
         index = row - self.header_row - 1
         if index == -1 and key in self.keys:
             index = next(number for number, entry in enumerate(self.entries) if key in entry)
         if not 0 <= index < len(self.entries):
-            return self.document.line_of(self.title or 0)
+            return self.document.line_of(self.list_key or 0)
         return self.document.line_of(*self.entry_path(index), self.written_key(index, key))
 
 
@@ -119,12 +131,14 @@ def size_problem(text: str) -> YamlProblem | None:
 
 
 def may_be_yaml_table(text: str) -> bool:
-    """Return whether ``text`` begins as a YAML list does, alone or under a key."""
+    """Return whether ``text`` is a YAML list at first sight, alone or under one of its keys."""
     # Most CSV files begin with a heading, and the commit hook then need not compile the pattern.
     first_line = text[:_FIRST_LINE].partition("\n")[0]
     if first_line.removeprefix("\ufeff")[:1].isalnum() and ":" not in first_line:
         return False
-    return _LIST_START.match(text) is not None
+    if _LIST_START.match(text):
+        return True
+    return bool(_KEY_START.match(text) and _LATER_LIST.search(text))
 
 
 # One file is converted for the privacy scan, for the reader and for its download.
@@ -134,25 +148,43 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
     document = read_yaml(text.removeprefix("\ufeff"))
     if document.problems:
         return list(document.problems)
-    title = None
+    list_key = None
     entries = document.value
-    if isinstance(entries, dict) and len(entries) == 1:
-        [(title, entries)] = entries.items()
+    if list_keys := _list_keys(entries):
+        if len(list_keys) > 1:
+            return [_shape_problem(document.line_of(list_keys[1]), _("a second list of entries begins here"))]
+        list_key = list_keys[0]
+        entries = entries[list_key]
     if not isinstance(entries, list) or not may_be_yaml_table(text):
-        return [_shape_problem(document.line_of(title or ""), _("the file is not one list of entries"))]
+        return [_shape_problem(document.line_of(list_key or ""), _("the file is not one list of entries"))]
+    titles = () if list_key is None else tuple(title_lines(document, list_key))
+    if len(titles) > _MOST_TITLE_LINES:
+        line = document.line_of(*titles[_MOST_TITLE_LINES].path)
+        return [_shape_problem(line, _("there are too many keys beside the list"))]
     if len(entries) > ROW_LIMIT:
         return [YamlProblem("rows-too-many", 1, {"limit": str(ROW_LIMIT)})]
     # Count the columns first, because the search for problems reads a line once for each of its keys.
     if len({key for entry in entries if isinstance(entry, dict) for key in entry}) > COLUMN_LIMIT:
         return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
-    table = YamlTable(document, title, (), ())
+    table = YamlTable(document, list_key, (), ())
     lines = re.split("\r\n?|\n", text)
+    entries = [_with_bracketed_texts(entry, table, index, lines) for index, entry in enumerate(entries)]
     problems = list(_entry_problems(table, entries, lines))
     if problems:
         return problems
     entries = [_without_nulls(entry, table, index) for index, entry in enumerate(entries)]
     entries = with_one_spelling(entries)
-    return YamlTable(document, title, _ordered_keys(entries), tuple(entries), has_title_row=bool(title))
+    return YamlTable(document, list_key, _ordered_keys(entries), tuple(entries), titles)
+
+
+def _list_keys(value: object) -> list[str]:
+    """Return the top-level keys that hold entries. If none does, a table without entries has one list."""
+    if not isinstance(value, dict):
+        return []
+    lists = [key for key, inner in value.items() if isinstance(inner, list)]
+    of_entries = [key for key in lists if any(isinstance(entry, dict) for entry in value[key])]
+    empty = [key for key in lists if not value[key]]
+    return of_entries or empty[:1] or lists[:1]
 
 
 def with_one_spelling(entries: Sequence[Mapping[str, str]]) -> list[dict[str, str]]:
@@ -210,6 +242,19 @@ def _cell_problems(key: str, value: object, line: int, source: str) -> Iterator[
     elif not value and not _has_colon(key, source):
         # In {income: 1,200}, YAML ends the value at the comma, and reads 200 as another key.
         yield YamlProblem("yaml-quotes", line, {"what": _("the value contains a comma")})
+
+
+def _with_bracketed_texts(entry: Any, table: YamlTable, index: int, lines: Sequence[str]) -> Any:
+    """Return an entry in which a cell such as [separate entry] is text, although YAML reads it as a list."""
+    if not isinstance(entry, dict):
+        return entry
+    cells = dict(entry)
+    for key, value in entry.items():
+        if isinstance(value, list) and len(value) == 1:
+            text = f"[{value[0]}]"
+            if text in lines[table.document.line_of(*table.entry_path(index), key) - 1]:
+                cells[key] = text
+    return cells
 
 
 def _has_colon(key: str, source: str) -> bool:

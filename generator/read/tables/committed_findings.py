@@ -130,7 +130,8 @@ def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]
     if finding.code in _UNPLACED or (finding.code == "sheet-above-heading" and _has_amount(reading, place)):
         return Finding.of("row-unread", place)
     if finding.code in ("sheet-figure-unplaced", "line-unread"):
-        return Finding.of("line-unread", place)
+        states_unit = (place.line or 0) - 1 in reading.unit.rows
+        return None if states_unit else Finding.of("line-unread", place)
     if finding.code == "counter-account-unused":
         # The column may hold the sub-accounts of another one, which was understood.
         category = reading.schema.name_of("category") or ""

@@ -46,7 +46,7 @@ from generator.read.grids.sums.ledger_claims import LedgerClaims
 from generator.read.grids.table_reading import TableReading
 from generator.read.grids.titles.sheet_book import SheetBook
 from generator.read.grids.titles.table_texts import table_texts
-from generator.read.grids.titles.title_conflicts import period_findings, title_texts
+from generator.read.grids.titles.title_conflicts import labelled_period_findings, period_findings, title_texts
 from generator.read.tables.committed_findings import are_accounts, file_findings, heading_findings
 from generator.read.tables.committed_grid import (
     account_sheets,
@@ -129,9 +129,12 @@ def read_committed(
     findings += (Finding.of("row-swallowed", Place(file, line)) for line in swallowed)
     marked_lines = lines_with_inner_markers(grid) if has_markers else []
     markers = [Finding.of("row-unmerged", Place(file, line)) for line in marked_lines]
+    cited = {finding.place.line for finding in findings}
+    labelled = labelled_period_findings(title_texts(grid, tables), file, period)
+    other_periods = [finding for finding in labelled if finding.place.line not in cited]
     saved = replace(
         saved,
-        mistakes=[one for one in findings if one.code in MISTAKES] + markers,
+        mistakes=[one for one in findings if one.code in MISTAKES] + markers + other_periods,
         unconfirmed_unit="" if states_closing else unit,
         has_scale_word=any(reading.unit.has_scale_word for reading in readings),
         other_currency=max(reading.other_currency for reading in readings),

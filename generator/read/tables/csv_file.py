@@ -317,8 +317,8 @@ def decode_table(
     source = yaml_table(text)
     if source is None:
         return TableText(text, is_utf8, None)
-    if source.has_title_row and _is_title_idle(source, file, reader, village):
-        source = source._replace(has_title_row=False)
+    if source.titles and not source.other_keys and _is_title_idle(source, file, reader, village):
+        source = source._replace(titles=())
     header = [field.name for field in reader.schema.columns_of(())]
     return TableText(source.csv_text(header), is_utf8, source)
 
@@ -335,7 +335,7 @@ def _is_title_idle(source: YamlTable, file: str, reader: TableReader, village: V
         values = _read_columns(saved.columns, saved.lines, file, reader)[0].values if saved.lines else {}
         return values, codes, saved.unconfirmed_unit, saved.states_opening
 
-    return meaning(source) == meaning(source._replace(has_title_row=False))
+    return meaning(source) == meaning(source._replace(titles=()))
 
 
 def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:

@@ -15,6 +15,7 @@ from generator.read.tables.table_reader import TableReader
 
 # A file with one mistake in every entry needs no more examples than this.
 _MOST_PROBLEMS = 20
+_UNPLACED = ("line-unread", "row-unread")
 
 
 def yaml_errors(text: str, file: str) -> list[Finding]:
@@ -30,18 +31,35 @@ def at_yaml_lines(
 ) -> tuple[Table, list[Finding]]:
     """Return what was read from the CSV text of ``source``, with the lines of the YAML file."""
     table = replace(table, lines=[source.line_of(row) for row in table.lines])
-    if source.title:
-        title = RecordText(
-            readable_label(source.title), TextRole.TITLE, source.document.line_of(source.title)
-        )
-        table = replace(table, titles=replace(table.titles, texts=(title,)))
+    if source.list_key:
+        table = replace(table, titles=replace(table.titles, texts=_title_texts(table, source)))
     if signed := table.signed_amount:
         line = source.line_of(signed.line, signed.heading)
         table = replace(table, signed_amount=replace(signed, line=line))
     keys = {key: key for key in source.keys}
     keys |= column_keys(source.keys, reader)
     doubts = [_finding(doubt, file) for doubt in source.document.doubts]
+    findings = [_asked_about_key(finding, source) for finding in findings]
     return table, [*(_moved(finding, source, keys) for finding in findings), *doubts]
+
+
+def _title_texts(table: Table, source: YamlTable) -> tuple[RecordText, ...]:
+    """Return the titles and notes of a table that is under a key, with the lines of the YAML file."""
+    if source.other_keys:
+        return tuple(text._replace(line=source.line_of(text.line or 0)) for text in table.titles.texts)
+    key = source.list_key or ""
+    return (RecordText(readable_label(key), TextRole.TITLE, source.document.line_of(key)),)
+
+
+def _asked_about_key(finding: Finding, source: YamlTable) -> Finding:
+    """Return a question in place of a finding about an amount beside the list that could not be placed.
+
+    Whoever gives an amount a key of its own means it to count, so it is not left out with a warning.
+    """
+    row = finding.place.line or 0
+    if finding.code not in _UNPLACED or not 0 < row < source.header_row or not source.other_keys:
+        return finding
+    return Finding.of("yaml-amount", Place(finding.place.file, row))
 
 
 def column_keys(headings: Sequence[str], reader: TableReader) -> dict[str, str]:

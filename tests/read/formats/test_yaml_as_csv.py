@@ -28,6 +28,21 @@ PERSONAL_CELLS = ("慰问低保户张大山", "电话 13800138000", "内部往�
 PERSONAL_COLUMNS = (("收款人", "张大山"), ("姓名", "张大山"), ("payee", "John Smith"), ("其他", "王小明"))
 
 
+# Keys beside a list, each with the line that the same CSV has above its headings.
+KEYS = (
+    ("opening_balance: 100", ["Opening balance:", "100"]),
+    ("closing_balance: 250.00", ["Closing balance:", "250.00"]),
+    ("期初余额: 1,200", ["期初余额:", "1,200"]),
+    ("village: Xi", ["Village: Xi"]),
+    ("村: 李家村", ["村: 李家村"]),
+    ("month: 2019-01", ["Month: 2019-01"]),
+    ("unit: 10,000 yuan", ["Unit: 10,000 yuan"]),
+    ("单位: 万元", ["单位: 万元"]),
+    ("status: draft", ["Status: draft"]),
+    ("title: 低保户慰问", ["Title: 低保户慰问"]),
+)
+
+
 def cell_of(field: Field, number: int, period: Period, item: DisclosureItem) -> str:
     if field.type == "date":
         return period.start.isoformat()
@@ -69,11 +84,15 @@ def write_tables(as_csv: Repo, as_yaml: Repo, rng: random.Random) -> set[str]:
         kind = next((kind for kind in FOLDERS if kind in item.applies_to), "village")
         path = f"content/{FOLDERS[kind]}/{name}/{period.text}"
         rows = table_of(item, period, rng)
-        as_csv.write(f"{path}.csv", csv_of(rows))
         key = rng.choice(("", "entries"))
+        keys = rng.sample(KEYS, rng.randint(0, 3)) if key else []
+        # Only a ledger has balances. In YAML, any other amount beside the list is a question.
+        keys = [(line, title) for line, title in keys if item.is_ledger or len(title) == 1]
+        titles = [*(title for _line, title in keys), [key]] if keys else []
+        as_csv.write(f"{path}.csv", csv_of([*titles, *rows]))
         # The first entry names every column, as the header of the CSV file does.
         text = yaml_of(rows, key=key, is_flow=rng.random() < 0.5, full_rows=rng.choice((1, 3)))
-        as_yaml.write(f"{path}.yaml", text)
+        as_yaml.write(f"{path}.yaml", "".join(f"{line}\n" for line, _title in keys) + text)
         names.add(name)
     return names
 

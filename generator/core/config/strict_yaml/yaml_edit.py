@@ -60,12 +60,15 @@ def with_entries(text: str, key: str | None, edits: Mapping[int, Mapping[str, st
     return editor.text
 
 
-def with_cells(text: str, cells: Mapping[str, str]) -> str:
-    """Return a mapping with other ``cells`` at its top level, as ``with_entries`` does for a list."""
+def with_cells(text: str, cells: Mapping[str, str], path: YamlPath = ()) -> str:
+    """Return a text with other ``cells`` in the mapping at ``path``, as ``with_entries`` does for a list."""
     if not cells:
         return text
+    mapping = read_yaml(text).value
+    for key in path:
+        mapping = mapping[key]
     editor = _Editor(text)
-    editor.change_cells((), read_yaml(text).value, cells)
+    editor.change_cells(path, mapping, cells)
     return editor.text
 
 

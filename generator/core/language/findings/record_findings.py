@@ -879,10 +879,18 @@ RECORDS: dict[str, Wording] = {
     "yaml-table": Wording(
         N_("This cannot be read as a table: {what}"),
         N_(
-            "Write one list, alone or under one key. Begin each entry on a new line with “- ”, and give it "
+            "Write all entries in one list. Begin each entry on a new line with “- ”, and give it "
             "one “column: value” for each cell. You can also save the table as CSV"
         ),
         example="finance/2026-03.yaml 第 3 行 | what=这一格里又套了列表或别的栏目",
+    ),
+    "yaml-amount": Wording(
+        N_("This amount is beside the list, but is not a balance or a total of the whole table"),
+        N_(
+            "Write it as an entry of the list, as you would the opening balance of each of several accounts. "
+            "If it is only a remark, begin its line with “#”"
+        ),
+        example="finance/2026-03.yaml 第 3 行",
     ),
     "yaml-depth": Wording(
         N_("The content is nested too deeply"),

@@ -45,19 +45,20 @@ def is_yaml(name: str) -> bool:
     return format_of(name) == "yaml"
 
 
-def is_yaml_document(name: str, content: bytes, items: Iterable[DisclosureItem], named: str) -> bool:
+def is_yaml_document(name: str, content: bytes, items: Sequence[DisclosureItem], named: str) -> bool:
     """Return whether a file is YAML, and not a table; ``named`` is the item that the clerk chose, or ""."""
     if not is_yaml(name):
         return False
+    if chosen := [item for item in items if item.name == named]:
+        return chosen[0].is_document
     text = decode_or_none(content) or ""
     table = yaml_table(text)
     if table is None:
         return size_problem(text) is None
     documents = [item for item in items if item.is_document]
-    if named:
-        return any(item.name == named for item in documents)
     # A document may consist of one list, such as the candidates of an election.
-    return any(names_list(table.title or "", part, item.schema) for item in documents for part in item.parts)
+    key = table.list_key or ""
+    return any(names_list(key, part, item.schema) for item in documents for part in item.parts)
 
 
 def read_record(

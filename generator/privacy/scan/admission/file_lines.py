@@ -12,12 +12,13 @@ from generator.privacy.extractors.extract import is_image, is_markup, read_all_t
 from generator.privacy.extractors.html_text import read_markup
 from generator.privacy.extractors.markdown_text import read_markdown
 from generator.privacy.extractors.yaml_comments import comments_of
+from generator.privacy.extractors.yaml_text import scanned_table
 from generator.privacy.scan.admission.yaml_rows import guarded_csv
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.csv_text import read_csv_cells, split_table
 from generator.read.formats.decode_text import searchable_texts
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
-from generator.read.formats.yaml_table import YamlTable, yaml_table
+from generator.read.formats.yaml_table import YamlTable
 
 _LIST_MARK = lazy_regex(r"^[\s#>*+•·-]*(?:[(（]?\d{1,4}[.)）、](?!\d)\s*)?")
 # Punctuation, and spaces that do not join two words in Latin letters. A comma inside a figure parts nothing.
@@ -51,18 +52,19 @@ def file_lines(name: str, content: bytes, is_own_key: IsOwnKey | None = None) ->
     """Return the lines of a file. ``is_own_key`` is given for the record of an item that has documents."""
     suffix = format_of(name)
     if suffix in ("csv", "tsv", "yaml", "json") and (texts := searchable_texts(content)):
-        return [line for text in texts for line in _data_lines(text, suffix, is_own_key)]
+        return [line for text in texts for line in _data_lines(name, text, is_own_key)]
     if is_image(content):
         return []
     return list(_extracted_lines(read_all_text(name, content, _every_piece)))
 
 
-def _data_lines(text: str, suffix: str, is_own_key: IsOwnKey | None) -> Iterator[FileLine]:
-    table = yaml_table(text)
+def _data_lines(name: str, text: str, is_own_key: IsOwnKey | None) -> Iterator[FileLine]:
+    suffix = format_of(name)
+    table = scanned_table(name, text)
     if table is None and suffix in ("csv", "tsv"):
         yield from _csv_lines(text, is_tsv=suffix == "tsv")
         return
-    if table is None:
+    if table is None or (is_own_key and table.other_keys):
         yield from _document_lines(text, is_own_key)
     else:
         yield from _yaml_table_lines(table)
@@ -82,6 +84,8 @@ def _csv_lines(text: str, *, is_tsv: bool = False) -> Iterator[FileLine]:
 
 
 def _yaml_table_lines(table: YamlTable) -> Iterator[FileLine]:
+    if table.other_keys:
+        yield from _value_lines(table.document, table.other_keys, (), "", None)
     yield FileLine(table.line_of(table.header_row), table.keys, table.keys, is_table_row=True)
     for index, entry in enumerate(table.entries):
         yield FileLine(table.entry_line(index), list(entry.values()), list(entry), is_table_row=True)

@@ -7,10 +7,14 @@ from collections.abc import Iterator, Sequence
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
 from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.meanings.matcher import MeaningWords
+from generator.read.formats.cells.name_dates import period_in_name
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import find_dates, written_time
 from generator.read.grids.heading.split_tables import SheetTable, row_texts
 from generator.read.grids.titles.sheet_texts import Where, texts_in
+
+_TITLE_LABEL = MeaningWords("title_label")
 
 
 def title_texts(grid: Grid, tables: Sequence[SheetTable]) -> list[tuple[int, str]]:
@@ -49,6 +53,29 @@ def period_findings(
             yield Finding.of(
                 "title-period", Place(file, line), stated=written_time(text), period=period.title
             )
+
+
+def labelled_period_findings(
+    texts: Sequence[tuple[int, str]], file: str, period: Period | None
+) -> Iterator[Finding]:
+    """Yield an error for each text such as "Month: 8" whose label announces a period, but not the file's."""
+    if period is None:
+        return
+    for line, text in texts:
+        label, _colon, value = text.partition(":")
+        kind = _TITLE_LABEL.value_of(_TITLE_LABEL.find(label)) if _TITLE_LABEL.is_all_of(label) else None
+        if kind in (None, "other"):
+            continue
+        stated = _named_period(value, kind, period.start.year)
+        if stated is not None and not stated.overlaps(period):
+            yield Finding.of("title-period", Place(file, line), stated=stated.title, period=period.title)
+
+
+def _named_period(value: str, kind: str | None, year: int) -> Period | None:
+    """Return the period that ``value`` names after a label of this ``kind``; ``year`` is the file's."""
+    if kind in ("month", "quarter") and value.isdigit() and len(value) <= 2:
+        return period_in_name(f"{year}-{value:0>2}" if kind == "month" else f"{year}Q{value}")
+    return period_in_name(value) or period_in_name(f"{year} {value}")
 
 
 def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:
