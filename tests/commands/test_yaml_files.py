@@ -87,7 +87,7 @@ def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root:
 KEYED = """月份: 2026-02
 opening_balance: 250.00  # from January
 entries:
-  - {date: 2026-02-12, description: Lamps, expense: 100.00}
+  - {date: 2026-02-12, account: 现金, description: Lamps, expense: 100.00}
 closing_balance: 150.00
 """
 

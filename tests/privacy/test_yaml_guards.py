@@ -112,7 +112,7 @@ def test_the_key_above_a_list_is_a_title_that_concerns_every_row():
 @pytest.mark.parametrize(
     "text",
     [
-        "opening_balance: 900\nentries:\n- {date: 2026-10-20, description: 张大山, expense: 3}\ntitle: 低保户慰问\n",
+        "entries:\n- {date: 2026-10-20, description: 张大山, expense: 3}\ntitle: 低保户慰问\n",
         "note: 慰问低保户张大山\nentries:\n- {date: 2026-10-20, description: 修路, expense: 3}\n",
     ],
 )

@@ -15,6 +15,7 @@ from tests.support.yaml_tables import converted
 FINANCE = "content/dong/xi/finance"
 MARCH = f"{FINANCE}/2026-03.yaml"
 ENTRY = "- {date: 2026-03-05, description: Rent, income: 100}\n"
+BANK_ENTRY = ENTRY.replace("}", ", account: 银行}")
 BLOCK = "# March\n- date: 2026-03-05\n  description: Rent\n  income: 100\n\n- date: 2026-03-06\n"
 LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 60))
 
@@ -95,7 +96,7 @@ def test_the_key_above_the_list_is_read_as_a_title(root: Path):
     ],
 )
 def test_keys_beside_the_list_are_checked_as_lines_of_the_title(root: Path, keys: str, code: str | None):
-    written(root, MARCH, f"{keys}entries:\n{ENTRY}")
+    written(root, MARCH, f"{keys}entries:\n{BANK_ENTRY}")
 
     assert errors(root) == ([("2026-03.yaml", 1, code)] if code else [])
 
@@ -111,7 +112,7 @@ def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Pa
 
 
 def test_a_remark_in_square_brackets_needs_no_quotation_marks(root: Path):
-    written(root, MARCH, ENTRY.replace("}", ", note: [separate entry]}"))
+    written(root, MARCH, BANK_ENTRY.replace("}", ", note: [separate entry]}"))
 
     assert errors(root) == []
 
@@ -138,7 +139,7 @@ def test_a_row_has_the_line_of_its_entry_and_a_wrong_cell_that_of_its_key(root: 
         (f"{ENTRY}---\n{ENTRY}", 2, "yaml-documents"),
         (BLOCK + "  expense: {cash: 1, bank: 2}\n", 7, "yaml-table"),
         (ENTRY + "- Rent\n", 2, "yaml-table"),
-        (f"income:\n{ENTRY}expense:\n{ENTRY}", 1, "yaml-table"),
+        (f"income:\n{ENTRY}expense:\n{ENTRY}", 3, "yaml-table"),
         (f"[{ENTRY[2:-1]}, {ENTRY[2:]}]", 1, "yaml-table"),
         ("date,description,income\n2026-03-05,Rent,100\n", 1, "yaml-table"),
         ("", 1, "yaml-table"),
@@ -196,7 +197,7 @@ def test_totals_in_yaml_are_read_from_the_folder_of_the_lists(root: Path):
     ("name", "text", "error"),
     [
         ("2026Q1.yaml", "- {姓名: 张大山, 金额: 500}\n", ("subsidy", None, "item-must-be-private")),
-        ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B]}\n", ("2026Q1.yaml", 2, "private-unread-file")),
+        ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B, C]}\n", ("2026Q1.yaml", 2, "private-unread-file")),
         (
             "2026Q1.yaml",
             "- {name: Heating, households: 4, amount: 5}",
