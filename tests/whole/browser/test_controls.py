@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.browser.browsing import LARGE_TYPE, hosted
+from tests.support.browser.browsing import DESK, LARGE_TYPE, hosted
 from tests.support.browser.passing_on import WATCH_PEN, shared
 from tests.support.build.sample_site import build
 from tests.support.git.recording import Records
@@ -60,6 +60,7 @@ def ask_about(page: Page, row: str) -> None:
 
 
 def test_the_name_box_keeps_to_the_chosen_group_and_says_that_others_have_a_match(page: Page):
+    page.set_viewport_size(DESK)
     visit(page, f"qingshi/{LIST}")
     rows = page.locator(".payees tbody tr:visible")
     status = page.locator("[data-name-box] [role=status]")
@@ -68,6 +69,7 @@ def test_the_name_box_keeps_to_the_chosen_group_and_says_that_others_have_a_matc
 
     expect(rows).to_have_count(0)
     expect(status).to_contain_text("二组里没有找到")
+    expect(page.locator(".payees caption")).to_be_hidden()
 
     tap_group(page, "二组")
     expect(rows.locator(".day")).to_have_text(["三组", "六组"])
