@@ -19,6 +19,8 @@ from generator.core.system.disk_errors import is_disk_full
 from generator.core.values.finding import SetupError
 from generator.desk.accounts.account import AccountError
 from generator.desk.accounts.rights import Action
+from generator.desk.forms.answer_pages import show_answer_page
+from generator.desk.forms.guard import answer_if_repeated, guard_forms
 from generator.desk.forwarding.busy_pages import interrupted_page
 from generator.desk.forwarding.forward import Forwarder
 from generator.desk.pages.administrator.administration_routes import administration
@@ -96,6 +98,7 @@ def create_app(context: AppContext) -> Flask:
         if context.county_desk is None:
             app.before_request(_check_access)
         app.before_request(forwarder.deliver)
+        app.before_request(show_answer_page)
     if context.county_desk is not None:
         add_sessions(app, context.county_desk)
         app.before_request(require_account)
@@ -107,6 +110,7 @@ def create_app(context: AppContext) -> Flask:
     CSRFProtect(app)
     # After all checks, so that only an admitted request takes room in the queue.
     app.before_request(forwarder.forward)
+    guard_forms(app)
     app.after_request(_add_security_headers)
     app.context_processor(_template_globals)
     for blueprint in (
@@ -199,8 +203,9 @@ def _register_error_handlers(app: Flask) -> None:
     def stale_form(_error: Exception) -> Response:
         return problem_page(400)
 
-    def upload_gone(_error: Exception) -> Response:
-        return problem_page(404)
+    def upload_gone(_error: Exception) -> AnyResponse:
+        # The first request of a double click may have submitted or discarded the draft.
+        return answer_if_repeated() or problem_page(404)
 
     def bad_form(error: Exception) -> Response:
         return problem_page(422, _("Please change this before you submit"), str(error))

@@ -19,7 +19,7 @@ from openpyxl import Workbook
 from generator.core.values.village import Village
 from tests.bench import ledgers
 from tests.bench.desk_server import PASSWORD, DeskServer
-from tests.support.desk.running import Visitor, multipart
+from tests.support.desk.running import Visitor, guard_fields, multipart
 
 MONTH, ROWS = "2026-10", 300
 _LAST_DAY = 19
@@ -79,7 +79,7 @@ class Office:
 
     def upload(self, board: str, name: str, content: bytes, kind: str = "ledger") -> str:
         """Put a file in, and return the address of its draft once its reconciliation is there."""
-        fields = {"csrf_token": field_in(board, "csrf_token"), "village": self.village.slug}
+        fields = {**guard_fields(board), "village": self.village.slug}
         body, form = multipart(fields, {name: content})
         return _found(
             r"/works/[0-9a-f]{16}", self._timed(kind, self.clerk, "/works", body, Content_Type=form)
@@ -125,7 +125,7 @@ class Office:
         self.tally.seconds["served"].append(time.monotonic() - self.approved_at)
 
     def _sent(self, kind: str, browser: Visitor, path: str, page: str, **form: str) -> str:
-        body = urllib.parse.urlencode({"csrf_token": field_in(page, "csrf_token"), **form}).encode()
+        body = urllib.parse.urlencode({**guard_fields(page), **form}).encode()
         return self._timed(kind, browser, path, body)
 
     def _timed(

@@ -15,7 +15,7 @@ from generator.core.values.village import Village
 from tests.bench.desk_clerks import MONTH, StepFailed, field_in, ledger_of, ledger_text
 from tests.bench.desk_server import ACCOUNTANT, PASSWORD, DeskServer
 from tests.support.bank import export, export_rows
-from tests.support.desk.running import Visitor, multipart
+from tests.support.desk.running import Visitor, guard_fields, multipart
 
 _POLL_SECONDS = 0.3
 _BOARDS = 5
@@ -34,7 +34,7 @@ def one_packet(server: DeskServer) -> dict[str, float]:
     """Return the figures of one drop, of the board that shows it, and of its hand-in."""
     browser = Visitor(server.address)
     board = browser.post("/sign-in", login=ACCOUNTANT, password=PASSWORD).text
-    form = {"csrf_token": field_in(board, "csrf_token"), "month": MONTH}
+    form = {**guard_fields(board), "month": MONTH}
     files = {}
     for village in server.packet:
         files[f"ledger-{village.slug}.xlsx"] = ledger_of(server, village)

@@ -215,6 +215,13 @@ class AccountStore:
             rows = connection.execute(query, (account.number, _LISTED_EVENTS)).fetchall()
         return [AccountEvent(_moment(when, zone), EventKind(kind), actor or "") for when, kind, actor in rows]
 
+    def revision(self, account: Account) -> int:
+        """Return how often an account's password has been set or taken away."""
+        kinds = (EventKind.ACCEPTED, EventKind.PASSWORD_CHANGED, EventKind.RESET, EventKind.CLOSED)
+        query = "SELECT count(*) FROM events WHERE account = ? AND kind IN (?, ?, ?, ?)"
+        with self._database.transaction() as connection:
+            return int(connection.execute(query, (account.number, *kinds)).fetchone()[0])
+
     def note_submission(self, name: str, account: Account) -> None:
         """Record that an account handed in the submission ``name``, or, as a supervisor, approved it."""
         with self._database.transaction() as connection:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from concurrent.futures import Future, wait
 
-from flask import Response, redirect, request
+from flask import Response, g, redirect, request
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.desk.forwarding.busy_pages import (
@@ -21,7 +21,7 @@ from generator.desk.forwarding.busy_pages import (
 from generator.desk.forwarding.forwarded_request import ForwardedResponse
 from generator.desk.forwarding.request_jobs import is_download, is_for_pool, request_job
 from generator.desk.forwarding.tickets import Tickets, is_of_form
-from generator.desk.pages.sign_in.signing_in import signed_in_account
+from generator.desk.pages.sign_in.signing_in import signed_in_number
 from generator.desk.pool.job_queue import QueueFullError
 from generator.desk.web.app_context import current_context
 
@@ -44,10 +44,11 @@ class Forwarder:
             response: Future[ForwardedResponse] = context.pool.submit(request_job(context))
         except QueueFullError:
             return queue_full_page(context)
+        g.pool_response = response
         if not _can_show_waiting_page() or _arrives_soon(response):
             return response.result().as_response()
-        ticket = self._tickets.issue(response, _account_number(), is_form=request.method == "POST")
-        return waiting_page(context, ticket, _account_number())
+        ticket = self._tickets.issue(response, signed_in_number(), is_form=request.method == "POST")
+        return waiting_page(context, ticket, signed_in_number())
 
     def deliver(self) -> AnyResponse | None:
         """Answer a request that has a ticket; return None for any other.
@@ -58,13 +59,20 @@ class Forwarder:
         ticket = request.args.get(TICKET)
         if ticket is None or request.method != "GET":
             return None
-        response = self._tickets.find(ticket, _account_number())
+        response = self._tickets.find(ticket, signed_in_number())
         if response is None:
             return interrupted_page() if is_of_form(ticket) else redirect(own_url())
         if not _arrives_soon(response):
-            return waiting_page(current_context(), ticket, _account_number())
+            return waiting_page(current_context(), ticket, signed_in_number())
         self._tickets.forget(ticket)
-        return response.result().as_response()
+        answer = response.result().as_response()
+        # A ticket serves once, so a form's page is shown at the address that can be reloaded.
+        kept_at = answer.headers.get("Content-Location")
+        if kept_at is None:
+            return answer
+        onward = redirect(kept_at)
+        onward.headers.setlist("Set-Cookie", answer.headers.getlist("Set-Cookie"))
+        return onward
 
 
 def _can_show_waiting_page() -> bool:
@@ -75,10 +83,3 @@ def _can_show_waiting_page() -> bool:
 
 def _arrives_soon(response: Future[ForwardedResponse]) -> bool:
     return bool(wait([response], PATIENCE_SECONDS).done)
-
-
-def _account_number() -> int | None:
-    if current_context().county_desk is None:
-        return None
-    account = signed_in_account()
-    return account.number if account else None

@@ -127,8 +127,41 @@
     });
   }
 
+  // Text that is typed and not sent yet survives a change of language. Passphrases are not stored.
+  var TYPED_KEY = "cunwu-typed";
+  function typedBoxes() {
+    return Array.from(document.querySelectorAll("form textarea, form select, form input")).filter(function (box) {
+      return box.name && !/^(hidden|password|file)$/.test(box.type);
+    });
+  }
+  function isTicked(box) { return box.type === "checkbox" || box.type === "radio"; }
+  function isChanged(box) {
+    if (box.options) return box.selectedIndex >= 0 && !box.options[box.selectedIndex].defaultSelected;
+    return isTicked(box) ? box.checked !== box.defaultChecked : box.value !== box.defaultValue;
+  }
+  function boxId(box, index) { return index + " " + box.name; }
+  document.querySelectorAll("a.language").forEach(function (link) {
+    link.addEventListener("click", function () {
+      var values = {};
+      typedBoxes().forEach(function (box, index) {
+        if (isChanged(box)) values[boxId(box, index)] = isTicked(box) ? box.checked : box.value;
+      });
+      window.sessionStorage.setItem(TYPED_KEY, JSON.stringify(values));
+    });
+  });
+  try {
+    var typedBefore = JSON.parse(window.sessionStorage.getItem(TYPED_KEY)) || {};
+    window.sessionStorage.removeItem(TYPED_KEY);
+    typedBoxes().forEach(function (box, index) {
+      var value = typedBefore[boxId(box, index)];
+      if (value === undefined) return;
+      box[isTicked(box) ? "checked" : "value"] = value;
+      if (!isTicked(box) && !box.options && box.closest("details")) box.closest("details").open = true;
+    });
+  } catch (storageIsOff) { /* The page then opens as it is stored. */ }
+
   // A long form is saved every few seconds, so that a closed window loses nothing.
-  var long = document.querySelector("form.document"), waits = null;
+  var long = document.querySelector("form.document"), waits = null, isSaving = false;
   if (long && window.fetch) {
     long.addEventListener("input", function (event) {
       if (event.target.type === "file" || event.target.name === "pasted" || waits) return;
@@ -137,13 +170,16 @@
     long.addEventListener("submit", function () { window.clearTimeout(waits); });
   }
   function keep() {
+    // Only one autosave runs at a time, so that an older one never overwrites a newer one.
+    waits = isSaving ? window.setTimeout(keep, 1000) : null;
+    if (isSaving) return;
+    isSaving = true;
     var sent = new FormData(long);
     sent.delete("text"); sent.delete("pasted"); sent.set("act", "keep");
     window.fetch(long.action, { method: "POST", body: sent, credentials: "same-origin" }).then(function (answer) {
       if (!answer.ok) return;
-      waits = null;
       return answer.text().then(function (version) { long.elements.version.value = version; });
-    }).catch(function () { waits = null; });
+    }).catch(function () {}).then(function () { isSaving = false; });
   }
 
   // Two touches on a picture, at opposite corners, add one area to black out.

@@ -44,6 +44,7 @@ from generator.desk.stores.page_data import PageDataLoader
 from generator.desk.stores.preview_site import DraftChange, Previewer
 from generator.desk.stores.record_status import RecordKey, RecordStatus, StatusCache
 from generator.desk.stores.row_drafts import TablesSoFar, row_draft
+from generator.desk.stores.sent_forms import SentForms
 from generator.desk.stores.served_site import ServedSite
 from generator.desk.stores.uploads import TableHints, Upload, UploadStore
 from generator.desk.stores.village_cache import VillageCache
@@ -123,6 +124,7 @@ class AppContext:
     office: SubmissionService
     previewer: Previewer = field(default_factory=Previewer)
     pending: PendingForms = field(default_factory=PendingForms)
+    sent_forms: SentForms = field(default_factory=SentForms)
     county_desk: CountyDesk | None = None
     account: Account | None = None
     statuses: StatusCache = field(default_factory=StatusCache)
@@ -196,6 +198,7 @@ class AppContext:
             ImportCache(owner.uploads, office.reverted_content),
             office,
             pending=owner.pending,
+            sent_forms=owner.sent_forms,
             county_desk=county_desk,
             drop_progress=owner.drop_progress,
             erasures=owner.erasures,
@@ -240,6 +243,7 @@ class AppContext:
         deletions = self.office.deletions
         steps: tuple[Callable[[], object], ...] = (
             deletions.retry,
+            lambda: self.sent_forms.forget_old_pages(moment),
             lambda: delete_old(self.home, self.uploads, self.originals, deletions, moment),
             self.whole_county,
             self.follow_erasures,
@@ -302,6 +306,7 @@ class AppContext:
         self.previewer = Previewer()
         self.pages = PageDataLoader()
         self.pending = PendingForms()
+        self.sent_forms.forget_pages()
         self.villages = VillageCache()
         if self.pool is not None:
             self.pool.renew()

@@ -8,7 +8,7 @@ Code that runs under ``in_user_language`` must therefore not store or cache its 
 
 from __future__ import annotations
 
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, ExitStack
 from dataclasses import replace
 from datetime import timedelta
 
@@ -37,7 +37,7 @@ def add_languages(app: Flask) -> None:
     """Let the application answer each request in its reader's language. Call it before adding other hooks."""
     app.before_request(_enter_language)
     app.teardown_request(_leave_language)
-    app.context_processor(_template_globals)
+    app.context_processor(language_globals)
     app.register_blueprint(languages)
 
 
@@ -49,7 +49,7 @@ def flash(message: str) -> None:
 @languages.get("/language/<code>")
 def choose(code: str) -> Response:
     """Remember a language in this browser, and return to the page on which it was chosen."""
-    if code not in _offered_codes():
+    if code not in offered_codes():
         abort(404)
     page = (request.referrer or "").removeprefix(request.host_url.removesuffix("/"))
     response = redirect(local_target(request.args.get("next") or page))
@@ -63,19 +63,29 @@ def _county_code() -> str:
     return current_context().counties.last().config.settings.language or SOURCE
 
 
-def _offered_codes() -> list[str]:
+def offered_codes() -> list[str]:
+    """Return the codes of the languages in which the desk can be read."""
     return list(dict.fromkeys((SOURCE, ENGLISH, _county_code())))
 
 
-def _enter_language() -> None:
+def reader_code() -> str:
+    """Return the code of the language that this browser has chosen, or else the county's."""
     code = request.cookies.get(_COOKIE, "")
-    if code not in _offered_codes():
-        code = _county_code()
+    return code if code in offered_codes() else _county_code()
+
+
+def reading_in(code: str) -> AbstractContextManager[object]:
+    """Return a context within which texts are translated for a reader of the language ``code``."""
     language = None
     if code != SOURCE:
         language = _with_places(load_user_language(current_context().root, code, _county_code()))
+    return reader_reads(language)
+
+
+def _enter_language() -> None:
+    reading = reading_in(reader_code())
     g.language_scope = ExitStack()
-    g.language_scope.enter_context(reader_reads(language))
+    g.language_scope.enter_context(reading)
 
 
 def _with_places(language: Language) -> Language:
@@ -94,13 +104,12 @@ def _leave_language(_error: BaseException | None) -> None:
         scope.close()
 
 
-def _template_globals() -> dict[str, object]:
+def language_globals() -> dict[str, object]:
+    """Return the variables by which a page names its language and offers the others."""
     language = user_language()
     current = language.code if language else SOURCE
-    others = [code for code in _offered_codes() if code != current]
+    others = [code for code in offered_codes() if code != current]
     return {
         "page_language": language.code if language else "zh-CN",
         "other_languages": {code: _NAMES[code] for code in others},
-        # The answer to a form cannot be opened again by its address.
-        "after_choice": None if request.method == "GET" else "/",
     }

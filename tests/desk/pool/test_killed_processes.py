@@ -20,7 +20,7 @@ from generator.desk.submission_service import SubmissionService
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PASSPHRASE, git, one_village
 from tests.support.desk.processes import is_running, own_processes, pool_of
-from tests.support.desk.running import Seen, Visitor, multipart, wait_until
+from tests.support.desk.running import Seen, Visitor, guard_fields, multipart, wait_until
 from tests.support.soak import in_turn
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")]
@@ -58,7 +58,7 @@ class RunningDesk:
             self.process = subprocess.Popen(command, stdout=log, stderr=log, env=variables)
         wait_until(self._addresses, self.log)
         self.browser = Visitor(self._addresses()[0])
-        self.token = field_in(self.browser.get("/").text, "csrf_token")
+        self.home_page = self.browser.get("/").text
 
     def _addresses(self) -> list[str]:
         return re.findall(r"http://127\.0\.0\.1:\d+(?=/)", self.log.read_text("utf-8"))
@@ -71,7 +71,7 @@ class RunningDesk:
         wait_until(lambda: not any(map(is_running, processes)), self.log, 30)
 
     def upload(self) -> Seen:
-        body, form = multipart({"csrf_token": self.token}, {"名单.csv": (LIST + PADDING).encode()})
+        body, form = multipart(guard_fields(self.home_page), {"名单.csv": (LIST + PADDING).encode()})
         return self.browser.open_page("/works", body, Content_Type=form)
 
     def drafts(self) -> list[str]:
@@ -79,16 +79,17 @@ class RunningDesk:
 
     def submit(self) -> Seen:
         path = f"{self.drafts()[0]}/submit"
-        return self._send(path, role="报账员", version=field_in(self.browser.open_page(path).text, "version"))
+        page = self.browser.open_page(path).text
+        return self._send(path, page, role="报账员", version=field_in(page, "version"))
 
     def waiting(self) -> list[str]:
         return re.findall(r'href="(/review/[0-9a-f]{16})"', self.browser.open_page("/review").text)
 
-    def approve(self, review: str) -> Seen:
-        return self._send(review, act="pass", reviewer=self.reviewer, passphrase=PASSPHRASE)
+    def approve(self, review: str, page: str) -> Seen:
+        return self._send(review, page, act="pass", reviewer=self.reviewer, passphrase=PASSPHRASE)
 
-    def _send(self, path: str, **form: str) -> Seen:
-        body = urllib.parse.urlencode({"csrf_token": self.token, **form}).encode()
+    def _send(self, path: str, page: str, **form: str) -> Seen:
+        body = urllib.parse.urlencode({**guard_fields(page), **form}).encode()
         return self.browser.open_page(path, body)
 
 
@@ -154,10 +155,11 @@ def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(
     else:
         assert "已提交" in desk.submit().text
     (review,) = desk.waiting()
+    page = desk.browser.open_page(review).text
 
     if step == "approval":
-        interrupt(desk, victim, lambda: desk.approve(review), pause_after_commit(desk.root))
-    assert "审核通过" in desk.approve(review).text
+        interrupt(desk, victim, lambda: desk.approve(review, page), pause_after_commit(desk.root))
+    assert "审核通过" in desk.approve(review, page).text
 
     assert len(git(desk.root, "rev-list", "--merges", "HEAD").split()) == 1
     assert (desk.waiting(), git(desk.root, "status", "--porcelain")) == ([], "")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import secrets
 import subprocess
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta, timezone
@@ -15,6 +16,7 @@ from typing import Any
 import pytest
 
 from generator.desk.app import create_app
+from generator.desk.forms.stamps import STAMP, Stamp, subject_at
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.render.templating.template_compiler import HashedBytecodeCache
@@ -162,9 +164,17 @@ class Clerk:
         return Page(self.client.get(url, **self._from()))
 
     def post(self, url: str, form: Mapping[str, Any] | None = None, *, token: str | None = None) -> Page:
-        """Send a form with the token of a page that was opened before."""
+        """Send a form as from a page that has just been opened, unless it brings a ``stamp`` of its own."""
         sent = {"csrf_token": self.token() if token is None else token, **(form or {})}
+        if STAMP not in sent:
+            sent[STAMP] = self._fresh_stamp(url)
         return Page(self.client.post(url, data=sent, content_type="multipart/form-data", **self._from()))
+
+    def _fresh_stamp(self, url: str) -> str:
+        """Return the stamp that a page would now give a form for ``url``, without the time to render one."""
+        with self.client.application.test_request_context():
+            subject = subject_at(url)
+            return str(Stamp(secrets.token_hex(12), subject.state(self.context) if subject else ""))
 
     def token(self) -> str:
         """Return the token that every form carries; it holds while the session's cookie is the same."""

@@ -109,8 +109,13 @@ class Visitor:
 
     def post(self, path: str, **form: str) -> Seen:
         """Open a page, and send its form."""
-        token = re.findall('name="csrf_token" value="([^"]+)"', self.get(path).text)[0]
-        return self.get(path, urllib.parse.urlencode({"csrf_token": token, **form}).encode())
+        fields = guard_fields(self.get(path).text)
+        return self.get(path, urllib.parse.urlencode({**fields, **form}).encode())
+
+
+def guard_fields(page: str) -> dict[str, str]:
+    """Return the token and the stamp of the first form on a page."""
+    return {name: re.findall(f'name="{name}" value="([^"]+)"', page)[0] for name in ("csrf_token", "stamp")}
 
 
 def certificate_in(folder: Path) -> tuple[Path, Path]:

@@ -16,15 +16,14 @@ class DeskBrowser:
         self._session = requests.Session()
         self._session.trust_env = False
         self.get("/")
-        self._token = self.field("csrf_token")
 
     def get(self, path: str) -> str:
         """Open a page."""
         return self._open("GET", path)
 
     def post(self, path: str, upload: tuple[str, bytes] | None = None, **form: str) -> str:
-        """Send a form, and return the page that it leads to."""
-        return self._open("POST", path, data={"csrf_token": self._token, **form}, files={"files": upload})
+        """Send a form of the last page that had one, and return the page that it leads to."""
+        return self._open("POST", path, data={**self._guard_fields, **form}, files={"files": upload})
 
     def find(self, pattern: str) -> str:
         """Return the first group of ``pattern`` in the last page."""
@@ -41,4 +40,6 @@ class DeskBrowser:
         assert answer.ok, answer.text
         self.path = answer.request.path_url
         self.html = answer.text
+        if 'name="stamp"' in self.html:
+            self._guard_fields = {name: self.field(name) for name in ("csrf_token", "stamp")}
         return self.html

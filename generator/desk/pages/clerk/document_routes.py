@@ -17,6 +17,7 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator.core.language import _
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
+from generator.desk.forms.guard import note_autosave
 from generator.desk.pages.clerk.documents.begin_document import (
     begin_document,
     filled_from_source,
@@ -140,9 +141,9 @@ def _load_published_document(
     return hints, fields_of(item, file.read_bytes(), file.name)
 
 
-def _store_source(context: AppContext, key: str) -> bool:
+def _store_source(context: AppContext, key: str, form: Form) -> bool:
     """Store the file or pasted text of the posted form, and return whether there was one."""
-    pasted = request.form.get("pasted", "")
+    pasted = form.get("pasted", "")
     files = request.files.getlist("text")
     if not pasted.strip() and not any(file.filename for file in files):
         return False
@@ -161,7 +162,6 @@ def save(key: str) -> AnyResponse:
     """Store the document's fields, and redirect according to the pressed button."""
     context = current_context()
     snapshot = context.snapshot()
-    has_text = _store_source(context, key)
 
     def edit(upload: Upload, form: Form) -> Upload:
         if upload.document is None or is_row(upload):
@@ -181,7 +181,8 @@ def save(key: str) -> AnyResponse:
         if period and period in {candidate.text for candidate in period_choices(context, item, hints)}:
             hints = replace(hints, period=period)
         fields = tidy_fields(item, with_link(item, typed, form))
-        if has_text:
+        # An outdated form must not replace the source either.
+        if form.get("version") == str(upload.version) and _store_source(context, key, form):
             village = context.snapshot().county.village_named(hints.village)
             found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1], village)
             hints = hints if fields else with_stated_period(hints, item, found.fields, found.period)
@@ -197,6 +198,8 @@ def save(key: str) -> AnyResponse:
         # Autosave while the clerk types; the page continues with the version in the response.
         response = apply_edit(context, key, edit, "")
         is_saved = response.status_code == HTTPStatus.FOUND
+        if is_saved:
+            note_autosave()
         return Response(
             str(context.uploads.load(key).version), 200 if is_saved else 409, mimetype="text/plain"
         )

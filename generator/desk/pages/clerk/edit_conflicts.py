@@ -16,6 +16,7 @@ from werkzeug.wrappers import Response
 
 from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
 from generator.core.language.translate import desk_term
+from generator.desk.forms.guard import autosaved_version
 from generator.desk.pages.views.row_choices import answer_titles
 from generator.desk.stores.uploads import EditConflictError, TableHints, Upload
 from generator.desk.web.app_context import AppContext
@@ -70,10 +71,10 @@ def apply_edit(context: AppContext, key: str, edit: Edit, next_url: str) -> Resp
 def _form_of(context: AppContext) -> MultiDict[str, str]:
     """Return the posted form, or the pending form that the post confirms."""
     pending = context.pending.take(request.form.get("pending", ""))
-    if pending is None:
-        return MultiDict(request.form)
-    form: MultiDict[str, str] = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
-    form["version"] = request.form.get("version", "")
+    form: MultiDict[str, str] = MultiDict(request.form)
+    if pending is not None:
+        form = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
+    form["version"] = autosaved_version() or request.form.get("version", "")
     return form
 
 

@@ -100,6 +100,8 @@ def hand_in() -> AnyResponse:
         ]
         if not tables:
             raise BadFormError(_("Tick the items that did not happen."))
+        if len(tables) < len(ticked):
+            raise GitRefusedError(_("Tables for some of them have just been submitted; please look again."))
         lines = tuple(open_line(table.item, table.stem, NOTHING) for table in tables)
         notices = nil_notices(context, DraftChange(village, (), lines))
         is_barred = any(notice.is_barred for notice in notices)

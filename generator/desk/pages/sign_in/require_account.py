@@ -72,6 +72,7 @@ def _ask_to_sign_in() -> AnyResponse:
     if request.method in ("GET", "HEAD"):
         target = request.full_path.removesuffix("?")
         return redirect(url_for("account.sign_in_form", next=None if target == "/" else target))
+    request.max_content_length = _LARGEST_FORM
     referrer = urlsplit(request.referrer or "")
     target = referrer.path if referrer.netloc == request.host else "/"
     held = _held_form()
@@ -86,7 +87,7 @@ def _ask_to_sign_in() -> AnyResponse:
             "All drafts are still there: sign in and do it again."
         )
     )
-    page = sign_in_page(problem, request.path if held else target, held)
+    page = sign_in_page(problem, request.full_path.removesuffix("?") if held else target, held)
     return Response(page, 401, mimetype="text/html")
 
 
@@ -95,7 +96,6 @@ def _held_form() -> str:
     is_typed = requested_action() in _HELD_ACTIONS or request.blueprint == "settings"
     if not is_typed or (request.content_length or 0) > _LARGEST_FORM // 4:
         return ""
-    request.max_content_length = _LARGEST_FORM
     try:
         # Only a form of this desk is held; one that another site sends would be a forged request.
         validate_csrf(request.form.get("csrf_token"))

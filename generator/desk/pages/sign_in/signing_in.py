@@ -50,6 +50,14 @@ def signed_in_account() -> Account | None:
     return current_user.account if current_user.is_authenticated else None
 
 
+def signed_in_number() -> int | None:
+    """Return the number of that account; None without a session, and on the desk of one PC."""
+    if current_context().county_desk is None:
+        return None
+    account = signed_in_account()
+    return account.number if account else None
+
+
 def sign_in(account: Account) -> None:
     """Begin a new session in this browser, in place of any that it had."""
     context = current_context()

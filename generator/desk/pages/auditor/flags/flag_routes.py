@@ -88,15 +88,25 @@ def _pages(context: AppContext, worklist: Worklist, *, draws_lots: bool = False)
 
 def _drawn(
     draw: Callable[_Arguments, Page], *arguments: _Arguments.args, **options: _Arguments.kwargs
-) -> Page:
-    """Return a page of the worklist in the reader's language. The cached flags must be fetched beforehand."""
-    with use_language(user_language()):
-        return draw(*arguments, **options)
+) -> Callable[[], Page]:
+    """Return the function that draws a page of the worklist in the language of whoever reads it.
+
+    The cached flags must be fetched beforehand.
+    """
+
+    def in_readers_language() -> Page:
+        with use_language(user_language()):
+            return draw(*arguments, **options)
+
+    return in_readers_language
 
 
-def _shown(page: Page, **form: object) -> str:
-    content = Markup(page.content)  # noqa: S704 (rendered by templates that escape)
-    return render_template("flags.html.j2", title=page.title, content=content, **form)
+def _shown(draw: Callable[[], Page], **form: object) -> str:
+    def title_and_content() -> tuple[str, Markup]:
+        page = draw()
+        return page.title, Markup(page.content)  # noqa: S704 (rendered by templates that escape)
+
+    return render_template("flags.html.j2", draw=title_and_content, **form)
 
 
 def _chosen(name: str, choices: Mapping[str, object]) -> str:
@@ -213,7 +223,12 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         else _("Closed. If it comes back, it opens again."),
     }
 
+    is_asked = question is None or bool(question.status.all_steps)
+
     def note(chosen: StepKind) -> AnyResponse:
+        # Only a first question may be left to the rule's own words.
+        if chosen is StepKind.ASK and is_asked and not request.form.get("text", "").strip():
+            raise BadFormError(_("Write what you want to ask the village."))
         note_step(context, village, question.flag if question else flag, chosen)
         flash(done[chosen])
         return redirect(to.listing(Selection()))
@@ -227,7 +242,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         action=f"{to.village(village.slug)}/{flag}",
         is_hidden=is_hidden,
         is_gone=question is None,
-        is_asked=question is None or bool(question.status.all_steps),
+        is_asked=is_asked,
     )
 
 
