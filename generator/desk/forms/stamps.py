@@ -10,7 +10,7 @@ import re
 import secrets
 from dataclasses import dataclass
 from html import unescape
-from urllib.parse import unquote, urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
 from flask import current_app, g, request
 from markupsafe import Markup, escape
@@ -49,16 +49,17 @@ class Stamp:
 
 def requested_subject() -> Subject | None:
     """Return the subject of the current request."""
-    return subject_of(request.endpoint or "", request.view_args or {})
+    return subject_of(request.endpoint or "", request.view_args or {}, request.args)
 
 
 def subject_at(address: str) -> Subject | None:
     """Return the subject of a form that is sent to ``address``."""
+    url = urlsplit(address)
     try:
-        endpoint, arguments = current_app.url_map.bind("").match(unquote(urlsplit(address).path), "POST")
+        endpoint, arguments = current_app.url_map.bind("").match(unquote(url.path), "POST")
     except HTTPException:
         return None
-    return subject_of(endpoint, arguments)
+    return subject_of(endpoint, arguments, dict(parse_qsl(url.query)))
 
 
 def note_shown_state() -> None:

@@ -90,7 +90,7 @@ class SubmittedWork(Subject):
     """A submission, a posting or a revert. Its content never changes under one name."""
 
     def state(self, context: AppContext) -> str:
-        """Return the submission's status."""
+        """Return the submission's status, and a digest of the postings and reverts about it, if any."""
         # The whole county's submissions are many, so the account's own are searched first.
         for listed in (context.submissions, context.office.submissions):
             try:
@@ -98,13 +98,24 @@ class SubmittedWork(Subject):
             except GitRefusedError:
                 break
             for submission in submissions:
-                if submission_slug(submission.name) == self.name:
-                    return submission.state.value
+                if submission_slug(submission.name) != self.name:
+                    continue
+                requests = [
+                    (other.name, other.state) for other in submissions if submission.name in other.about
+                ]
+                return (
+                    f"{submission.state}-{_digest(sorted(requests))}" if requests else submission.state.value
+                )
         return _GONE
 
     def change(self, state: str) -> str:
         """Return what has been decided."""
-        return translate_message(_SUBMISSION_CHANGES[state])
+        status, _dash, requests = state.partition("-")
+        if status == SubmissionStatus.LANDED and requests:
+            return _(
+                "This submission has been approved, and a posting or a revert has been submitted or decided."
+            )
+        return translate_message(_SUBMISSION_CHANGES[status])
 
     def address(self) -> str:
         """Return the address that shows a submission in any status."""
@@ -230,8 +241,10 @@ MERGING_ROUTES = frozenset(
 )
 
 
-def subject_of(endpoint: str, arguments: Mapping[str, object]) -> Subject | None:
-    """Return the subject of a route with these ``arguments``, if it has one."""
+def subject_of(endpoint: str, arguments: Mapping[str, object], query: Mapping[str, str]) -> Subject | None:
+    """Return the subject of a route with these ``arguments``, if it has one. The query may name a village."""
+    if "village" in query:
+        arguments = {"village": query["village"], **arguments}
     blueprint = endpoint.partition(".")[0]
     for (wanted, argument), kind in _KINDS.items():
         if wanted in ("", blueprint) and argument in arguments:

@@ -25,7 +25,8 @@ class RowQuestion:
 def files_button(label: str, source: VillageMonth, **fields: str) -> Button:
     """Return the button that opens the file chooser for one row."""
     line = {"line.village": source.village.slug, "line.item": LEDGER, "line.period": source.month.text}
-    return Button(label, "/packet", line | fields, takes_files=True)
+    # With the village in its address, the form is refused once the row's drafts have changed.
+    return Button(label, f"/packet?village={source.village.slug}", line | fields, takes_files=True)
 
 
 def row_button(label: str, source: VillageMonth, act: str, **fields: str) -> Button:
