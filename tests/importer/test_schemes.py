@@ -235,7 +235,6 @@ def test_the_english_report_of_a_list_has_english_answers_and_labels(county: New
     said = display(county, "name,amount\nChen Bing,900\nSun Ding,950\nTotal,1850\n", name="list")
 
     assert "--row list:B4=entry; otherwise, add --row list:B4=total" in asked
-    assert "list row 1 not imported (heading)" in said
     assert "list row 4 not imported (Total: checked" in said
 
 

@@ -54,6 +54,7 @@ from generator.core.language import N_, _, for_user, in_user_language
 from generator.core.language.report_lines import with_continuations
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
+from generator.core.system.verbose import is_verbose
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding
 from generator.importer.documents.import_documents import (
@@ -426,8 +427,9 @@ def _import_folders(
 def _render_report(report: ImportReport, form: str, county_language: str, *, is_dry: bool) -> str:
     """Return the report in the requested format."""
     json_report = report_facts(report, county_language) if form == "json" else {}
+    is_brief = not (is_dry or report.has_errors or is_verbose())
     with in_user_language():
-        lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry))
+        lines = [] if form == "json" else list(report_lines(report, is_dry=is_dry, is_brief=is_brief))
     return _rendered(json_report, report_findings(report), lines, form)
 
 

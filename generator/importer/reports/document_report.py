@@ -79,10 +79,14 @@ def _printable_fields(document: ImportedDocument, language: str) -> dict[str, st
     return fields
 
 
-def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> Iterator[str]:
-    """Yield the outcome of each document, what was read, and what became of the lines of its text."""
+def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool, is_brief: bool) -> Iterator[str]:
+    """Yield the outcome of each document, what was read, and what became of the lines of its text.
+
+    A brief report has the fields that were extracted from prose in one line, and advises on them only once.
+    """
     language = readers_language()
     names = names_in(language)
+    is_advised = False
     for document in documents:
         table, draft = document.table, document.table.draft
         text = translate_message((_DRY_STATES if is_dry else _STATES)[table.state]).format(
@@ -92,17 +96,11 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         yield _("{title}: {text}").format(title=title, text=text)
         if table.reading:
             yield from ("  " + line for line in reading_lines(table.reading))
-        for name, text in _printable_fields(document, language).items():
-            if "." not in name:
-                words = " ".join(text.split())
-                cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
-                yield "  " + _("{title}: {text}").format(title=name, text=cut)
-        for list_name in draft.item.parts:
-            if count := len(rows_of(document.fields, list_name)):
-                yield "  " + _("{title}: {text}").format(
-                    title=names.column(list_name),
-                    text=ngettext("{count} row", "{count} rows", count).format(count=count),
-                )
+        fields = list(_field_texts(document, language))
+        if not is_brief:
+            yield from ("  " + field for field in fields)
+        elif document.lines and fields:
+            yield "  " + join_texts(N_("; "), fields)
         missing = [finding.cell for finding in table.findings if finding.finding.code == "cell-required"]
         if missing:
             options = " ".join(
@@ -110,10 +108,13 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
             )
             yield "  " + _("Fill in the missing or uncertain fields with: {options}").format(options=options)
         elif document.lines and table.state != "same" and (lead := draft.item.schema.name_of("lead")):
-            yield "  " + _("Compare with the original; to change a field: {options}").format(
+            advice = _("Compare with the original; to change a field: {options}").format(
                 options=f"--set {names.column(lead)}=…"
                 + ("" if is_dry or not table.is_sound else " --replace")
             )
+            if not (is_brief and is_advised):
+                yield "  " + advice
+            is_advised = True
         twice = [finding.cell for finding in table.findings if finding.finding.code == "key-duplicate"]
         for list_name in dict.fromkeys(name.partition(".")[0] for name in (*missing, *twice) if "." in name):
             yield "  " + _(
@@ -124,7 +125,7 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
         counts = {
             disposition: dispositions[disposition] for disposition in (TAKEN, UNDERSTOOD, LEFT_OUT, OPEN)
         }
-        if document.lines:
+        if document.lines and not is_brief:
             yield "  " + _(
                 "Paragraphs in the original: {count} ({taken} imported, {understood} recognised as titles, "
                 "signatures or similar, {left_out} left out, {open} unassigned)"
@@ -135,3 +136,16 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool) -> It
                 yield "  " + _("Left out paragraph {number}{what}: {why}").format(
                     number=line.number, what=what, why=line.why
                 )
+
+
+def _field_texts(document: ImportedDocument, language: str) -> Iterator[str]:
+    """Yield each field with the start of its value, and each list with its number of rows."""
+    for name, text in _printable_fields(document, language).items():
+        if "." not in name:
+            words = " ".join(text.split())
+            cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
+            yield _("{title}: {text}").format(title=name, text=cut)
+    for list_name in document.table.draft.item.parts:
+        if count := len(rows_of(document.fields, list_name)):
+            rows = ngettext("{count} row", "{count} rows", count).format(count=count)
+            yield _("{title}: {text}").format(title=names_in(language).column(list_name), text=rows)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from decimal import Decimal
 
 from generator.check.check_village import check_village
-from generator.check.reports.reading_text import advice_lines, reading_lines
+from generator.check.reports.reading_text import advice_lines, detail_lines, reading_lines
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import N_, _, join_texts
+from generator.core.language.report_lines import one_line
 from generator.core.values.reading import Reading
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
@@ -40,23 +42,84 @@ def add_readings(report: ImportReport, config: CountyConfig, as_of: date) -> Non
 
 
 def read_back_lines(table: ImportedTable) -> Iterator[str]:
-    """Yield a table's reading and whether it is proved; nothing for a document or a table held back."""
-    if table.state == ImportState.HELD or table.draft.item.is_document:
-        return
-    if table.verdict.is_proved and not table.is_proved:
+    """Yield all that is said of one table, for JSON: its reading, whether it is proved, and the advice."""
+    if not _is_read_back(table):
         return
     if table.reading:
         yield from reading_lines(table.reading)
         yield from advice_lines([table.reading])
-    if not table.verdict.tallies and table.reading and table.reading.is_closing_written:
-        # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
+    if _has_verdict(table):
+        yield from table.verdict.lines()
+    if _needs_comparing(table):
+        yield _comparing_advice()
+
+
+def figure_lines(table: ImportedTable) -> Iterator[str]:
+    """Yield, indented, a table's figures and whether they are proved in one line, and then any details."""
+    if not _is_read_back(table):
         return
-    yield from table.verdict.lines()
-    if table.verdict.wants_figure and not any(t.witnesses or t.given for t in table.verdict.tallies):
-        yield _(
-            "Compare it with the passbook or the payment order, "
-            "or add --against AMOUNT to have cunwu compare them"
-        )
+    reading = table.reading
+    sentences = []
+    if _has_verdict(table):
+        # The verdict says what the figures were compared with, so the reading need not.
+        sentences += [reading.figures] if reading else []
+        sentences.append(table.verdict.status())
+    elif reading:
+        sentences.append(reading.sentence)
+    yield "  " + one_line(join_texts(N_(". "), sentences))
+    if reading:
+        yield from detail_lines(reading)
+    for sums in table.verdict.tallies:
+        if outstanding := sums.outstanding():
+            yield "  " + outstanding
+
+
+def import_advice(report: ImportReport) -> Iterator[str]:
+    """Yield the advice on all the tables of an import, each piece once."""
+    tables = list(filter(_is_read_back, report.placed))
+    yield from _guessed_lines(tables)
+    yield from advice_lines([table.reading for table in tables if table.reading])
+    if any(map(_needs_comparing, tables)):
+        yield _comparing_advice()
+
+
+def _guessed_lines(tables: Sequence[ImportedTable]) -> Iterator[str]:
+    """Yield the sums of the guessed categories, for each village's tables of one item together."""
+    series: dict[tuple[Village, str], dict[str, Decimal]] = {}
+    for table in tables:
+        for category, amount in table.verdict.guessed:
+            sums = series.setdefault((table.draft.village, table.draft.item.name), {})
+            sums[category] = sums.get(category, Decimal(0)) + amount
+    for (village, _item), sums in series.items():
+        largest_first = sorted(sums.items(), key=lambda entry: -entry[1])
+        note = TableVerdict(guessed=tuple(largest_first)).categories_note()
+        yield _("{title}: {text}").format(title=village.name, text=note)
+
+
+def _is_read_back(table: ImportedTable) -> bool:
+    """Return False for a document, a table that is held back, and one whose proof an error puts in doubt."""
+    if table.state == ImportState.HELD or table.draft.item.is_document:
+        return False
+    return table.is_proved or not table.verdict.is_proved
+
+
+def _has_verdict(table: ImportedTable) -> bool:
+    # A ledger that is not in yuan has no tallies, but its reading reports the comparison of its balance.
+    is_compared_by_reading = table.reading is not None and table.reading.is_closing_written
+    return bool(table.verdict.tallies) or not is_compared_by_reading
+
+
+def _needs_comparing(table: ImportedTable) -> bool:
+    verdict = table.verdict
+    is_compared = any(sums.witnesses or sums.given for sums in verdict.tallies)
+    return _has_verdict(table) and verdict.wants_figure and not is_compared
+
+
+def _comparing_advice() -> str:
+    return _(
+        "Compare each unchecked table with the passbook or the payment order, "
+        "or import it with --against AMOUNT to have cunwu compare them"
+    )
 
 
 def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:

@@ -14,7 +14,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from functools import partial
-from string import ascii_uppercase
 from typing import Any
 
 from generator.check.reports.finding_json import named_finding
@@ -40,7 +39,13 @@ from generator.importer.reports.document_report import (
     document_lines,
     identity_facts,
 )
-from generator.importer.reports.import_readings import read_back_lines
+from generator.importer.reports.import_readings import figure_lines, import_advice, read_back_lines
+from generator.importer.reports.source_notes import (
+    filled_lines,
+    is_worth_reporting,
+    is_worth_verifying,
+    skipped_lines,
+)
 from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
@@ -142,21 +147,13 @@ def findings_to_print(report: ImportReport) -> list[tuple[str, CellFinding]]:
     return report.in_own_cells(without_answered(findings))
 
 
-def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
-    """Yield the findings and skipped rows of each file, then the outcome of each table."""
+def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) -> Iterator[str]:
+    """Yield the findings of each file, the outcome of each table, and then the advice, each piece once.
+
+    A brief report leaves out the cells and steps that need no attention, and reports the others together.
+    """
     findings = findings_to_print(report)
-    files = dict.fromkeys(file for file, _entry in (*findings, *report.read_back(), *report.skipped))
-    for file in files:
-        form = report.forms.get(file, "")
-        yield (
-            _("{file} (read as {form})").format(file=file, form=translate_message(_FORMS.get(form, form)))
-            if form
-            else file
-        )
-        yield from finding_lines_of([finding for source, finding in findings if source == file])
-        yield from _skipped_lines(report, file)
-        yield from _filled_lines(report, file)
-        yield from account_lines(report, file)
+    yield from _file_lines(report, findings, is_brief=is_brief)
     for imported in report.placed:
         draft = imported.draft
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
@@ -167,8 +164,8 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)
         yield from _register_lines(report, imported)
-        yield from ("  " + line for line in read_back_lines(imported))
-    yield from document_lines(report.documents, is_dry=is_dry)
+        yield from figure_lines(imported)
+    yield from document_lines(report.documents, is_dry=is_dry, is_brief=is_brief)
     yield from following_lines(report, is_dry=is_dry)
     for following in report.following:
         yield from () if following.is_registered else _register_lines(report, following)
@@ -178,6 +175,9 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         )
         yield _("{title}: {text}").format(title=title, text=_("Nothing this period"))
         yield from _register_lines(report, empty)
+    if is_brief:
+        yield from _brief_notes(report)
+    yield from import_advice(report)
     errors = sum(1 for _file, finding in findings if finding.finding.is_error)
     unproved = sum(bool(table.verdict.tallies) and not table.is_proved for table in report.placed)
     if not findings and unproved:
@@ -190,6 +190,45 @@ def report_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         yield _("No errors or warnings")
     else:
         yield finding_counts(errors=errors, warnings=len(findings) - errors)
+
+
+def _file_lines(
+    report: ImportReport, findings: Sequence[tuple[str, CellFinding]], *, is_brief: bool
+) -> Iterator[str]:
+    """Yield the findings of each file and, unless ``is_brief``, what became of all its cells."""
+    skipped = [] if is_brief else report.skipped
+    notes = [] if is_brief else report.read_back()
+    given_hints: set[str] = set()
+    for file in dict.fromkeys(file for file, _entry in (*findings, *notes, *skipped)):
+        if form := report.forms.get(file, ""):
+            yield _("{file} (read as {form})").format(
+                file=file, form=translate_message(_FORMS.get(form, form))
+            )
+        else:
+            yield file
+        own_findings = [finding for source, finding in findings if source == file]
+        # Each error keeps its hint, which may be the option that answers it.
+        yield from finding_lines_of(own_findings, given_hints if is_brief else None)
+        if not is_brief:
+            own_skipped = [(file, cells) for source, cells in skipped if source == file]
+            own_notes = [(file, note) for source, note in notes if source == file]
+            yield from ("  " + line for line in skipped_lines(own_skipped, names_files=False))
+            yield from ("  " + line for line in filled_lines(own_notes, names_files=False))
+            yield from account_lines(report, file)
+
+
+def _brief_notes(report: ImportReport) -> Iterator[str]:
+    """Yield the data that was left out of any file, and the automatic steps that the clerk should verify."""
+    names_files = len(report.forms) > 1
+    skipped = [(file, cells) for file, cells in report.skipped if is_worth_reporting(cells)]
+    summed = {file for table in report.placed if table.verdict.guessed for file, _sheet in table.sheets}
+    notes = [
+        (file, note)
+        for file, note in report.read_back()
+        if is_worth_verifying(note, has_guessed_sums=file in summed)
+    ]
+    yield from skipped_lines(skipped, names_files=names_files)
+    yield from filled_lines(notes, names_files=names_files)
 
 
 def _state_line(state: str, path: str, rows: int, *, is_dry: bool) -> str:
@@ -211,10 +250,10 @@ def _state_line(state: str, path: str, rows: int, *, is_dry: bool) -> str:
     return messages[state].format(path=path, rows=rows)
 
 
-def finding_lines_of(findings: Sequence[CellFinding]) -> Iterator[str]:
+def finding_lines_of(findings: Sequence[CellFinding], given_hints: set[str] | None = None) -> Iterator[str]:
     """Yield the findings of one file, each at its cell."""
     rest = _("{count} more of the same kind not listed [{code}]; list them all with --format json")
-    return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE)
+    return finding_lines(map(_with_cell, findings), rest, SHOWN_ALIKE, given_hints=given_hints)
 
 
 def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod) -> Iterator[str]:
@@ -236,18 +275,6 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
     if reminder is not None and imported.entry is not None:
         text = _("Next, add a line to {path}: {line} (fill in the actual {missing})")
         yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
-
-
-def _filled_lines(report: ImportReport, file: str) -> Iterator[str]:
-    """Yield what was done by rule, once for all cells with the same message."""
-    cells: dict[tuple[str, str], list[str]] = {}
-    for source, finding in report.read_back():
-        if source == file:
-            cells.setdefault((finding.sheet, finding.finding.message), []).append(finding.cell)
-    for (sheet, message), locations in cells.items():
-        rows = [int(digits) for location in locations if (digits := location.lstrip(ascii_uppercase))]
-        where = _rows_text(set(rows)) if rows else ""
-        yield "  " + _("Note on {where}: {message}").format(where=f"{sheet} {where}".strip(), message=message)
 
 
 def _readers_cell(finding: CellFinding) -> str:
@@ -274,38 +301,6 @@ def report_findings(report: ImportReport) -> list[Finding]:
 def _with_label(finding: CellFinding, cell: str, **changes: Any) -> Finding:
     label = finding.sheet + " " + cell if finding.sheet or cell else ""
     return replace(finding.finding, place=replace(finding.finding.place, label=label, **changes))
-
-
-def _skipped_lines(report: ImportReport, file: str) -> Iterator[str]:
-    places_by_reason: dict[tuple[str, str], list[str]] = {}
-    for source, skipped in report.skipped:
-        if source == file:
-            if skipped.row is not None:
-                where = str(skipped.row)
-            else:
-                where = _("column {column}").format(column=skipped.column) if skipped.column else ""
-            places_by_reason.setdefault((skipped.sheet, skipped.why), []).append(where)
-    for (sheet, why), locations in places_by_reason.items():
-        if locations[0].isdigit():
-            listed = _rows_text(set(map(int, locations)))
-        else:
-            listed = join_texts(N_(", "), (location for location in locations if location))
-        yield "  " + _("{sheet} {where} not imported ({why})").format(sheet=sheet, where=listed, why=why)
-
-
-def _rows_text(rows: set[int]) -> str:
-    return ngettext("row {rows}", "rows {rows}", len(rows)).format(rows=_ranges(sorted(rows)))
-
-
-def _ranges(rows: Sequence[int]) -> str:
-    """Return 1–3、5 for rows in order: a form may end in a thousand blank ones."""
-    runs: list[list[int]] = []
-    for row in rows:
-        if runs and row == runs[-1][-1] + 1:
-            runs[-1] = [runs[-1][0], row]
-        else:
-            runs.append([row])
-    return join_texts(N_(", "), ("–".join(map(str, run)) for run in runs))
 
 
 def _difference_lines(imported: ImportedTable) -> Iterator[str]:

@@ -24,10 +24,11 @@ def bank_exports(county: NewCounty, months: int) -> list[Path]:
     files = []
     for month in range(1, months + 1):
         opening = 1000 + 300 * (month - 1)
+        first_row = "2026-01-01,Opening balance,,,,1000\n" if month == 1 else ""
         text = (
-            "Date,Description,Counterparty,Money in,Money out,Balance\n"
-            f"2026-0{month}-13,Zorb,Alice Marsh,500,,{opening + 500}\n"
-            f"2026-0{month}-20,Quux,Acme Paving Ltd,,200,{opening + 300}\n"
+            f"Date,Description,Counterparty,Money in,Money out,Balance\n{first_row}"
+            f"2026-0{month}-13,Pond rent,Alice Marsh,500,,{opening + 500}\n"
+            f"2026-0{month}-20,Road repair,Acme Paving Ltd,,200,{opening + 300}\n"
         )
         files.append(county.root / county.write(f"../bank/2026-0{month}.csv", text))
     return files
@@ -42,3 +43,32 @@ def test_payees_are_committed_so_that_the_next_push_can_carry_them(county: NewCo
 
     assert "finance/2026-01.parties.csv" in private.git("ls-files")
     assert private.git("status", "--porcelain") == ""
+
+
+def test_a_successful_import_prints_two_lines_a_file_and_each_reason_once(county: NewCounty):
+    report = county.run("import", *bank_exports(county, 6), *LEDGER)
+
+    lines = report.splitlines()
+    outcomes, remarks = lines[:12], lines[12:]
+    assert all("新写" in line for line in outcomes[::2]) and all("已核对" in line for line in outcomes[1::2])
+    assert "1,000 + 进账 500 − 出账 200 = 1,300" in outcomes[1]
+    (payees,) = (line for line in remarks if "2026-06.csv" in line)
+    assert payees.startswith("未收 2026-01.csv、2026-02.csv")
+    (guesses,) = (line for line in remarks if "租赁收入" in line)
+    assert "3,000.00" in guesses and "1,200.00" in guesses
+    assert len(remarks) <= 4 and remarks[-1] == "没有发现问题"
+
+
+def test_a_dry_run_accounts_for_every_cell(county: NewCounty):
+    assert "有内容的 19 格" in county.run("import", *bank_exports(county, 1), *LEDGER, "--dry-run")
+
+
+def test_the_advice_to_compare_unchecked_tables_is_given_once(county: NewCounty):
+    first = county.write(
+        "../8.csv", "日期,摘要,收入,支出\n2026-08-01,上月结转,52000,\n2026-08-05,电费,,300\n"
+    )
+    second = county.write("../9.csv", "日期,摘要,收入,支出\n2026-09-05,电费,,200\n")
+
+    report = county.run("import", first, second, *LEDGER)
+
+    assert (report.count("未核对："), report.count("--against")) == (2, 1)

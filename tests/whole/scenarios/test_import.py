@@ -151,7 +151,7 @@ def test_options_supply_what_the_sheet_lacks(root, tmp_path):
     assert "[sheet-village-absent]" in unsaid.stdout
     assert "--village" in unsaid.stdout
     assert said.returncode == 0, said.stdout
-    assert "a.csv（按 gb18030 读）" in said.stdout
+    assert "a.csv（按 gb18030 读）" in unsaid.stdout
     assert (root / MARCH).is_file()
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
@@ -15,6 +16,8 @@ from tests.support.wheel import copy_source, install_program
 
 # The fixtures that give the program.
 PROGRAMS = ("in_checkout", "installed", "installed_from_git")
+# The classes that the theme draws in its colour for what is late or withheld.
+RED_CLASSES = frozenset({"late", "held", "danger"})
 
 
 def texts(page: str, language: str) -> list[str]:
@@ -57,6 +60,28 @@ def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_slip(readme: str
 
     assert texts(readme, "sh")[1:] == [county, ledger, publication + correction]
     assert texts(readme, "text") == texts(tutorial, "text")
+
+
+@pytest.mark.parametrize("readme", with_soak(("README", "README.zh"), "README.zh"))
+def test_after_the_steps_of_a_readme_check_has_no_warning_and_no_page_is_red(tmp_path: Path, readme: str):
+    reader = Reader(tmp_path, {"cunwu serve\n": ""})
+    _in_the_clone, *steps = (block for block in blocks_of(readme) if block.language == "sh")
+    for block in steps:
+        reader.follow(block)
+
+    checked = reader.run("cunwu check --format json")
+    published = reader.run("sh ci/publish.sh ../www")
+
+    assert (json.loads(checked.stdout), published.returncode) == ([], 0)
+    pages = list((tmp_path / "www/current").rglob("*.html"))
+    assert pages
+    assert [page for page in pages if not RED_CLASSES.isdisjoint(classes_in(page))] == []
+
+
+def classes_in(page: Path) -> set[str]:
+    """Return the classes of a page's elements, except those that are hidden."""
+    attributes = re.findall(r'class="([^"]*)"(?![^>]* hidden)', page.read_text("utf-8"))
+    return {name for attribute in attributes for name in attribute.split()}
 
 
 @pytest.fixture
