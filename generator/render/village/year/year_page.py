@@ -437,8 +437,8 @@ def _large(village_data: VillageData, year: LedgerYear, listing: YearPayments) -
     large = listing.large()[:_BARS]
     count = len(listing.payments)
     title = listing.sums.choose(
-        ngettext("See the payment", "See the {count} payments", count),
-        npgettext("unclassified", "See the payment", "See the {count} payments", count),
+        ngettext("See {count} payment", "See the {count} payments", count),
+        npgettext("unclassified", "See {count} payment", "See the {count} payments", count),
     ).format(count=count)
     finding = listing.large_sentence()
     if year.ledgers and large:
