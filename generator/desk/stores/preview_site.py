@@ -27,7 +27,7 @@ from generator.read.village_receipts import check_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.public_receipts import receipt_file
 from generator.render.localised_sites import editions_of, with_url_prefix
-from generator.render.mkdocs.assets import content_styles, language_files, theme_files
+from generator.render.mkdocs.assets import content_styles, language_files, subsidy_files, theme_files
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.portal.dictionary_pages import DICTIONARY
 from generator.render.portal.portal_site import portal_site
@@ -149,7 +149,7 @@ class Previewer:
             root, settings = snapshot.config.root, snapshot.config.settings
             with use_language(None):
                 page_renderer = PageRenderer(root, settings)
-                files = (*theme_files(root, settings), *content_styles())
+                files = (*theme_files(root, settings), *content_styles(), *subsidy_files())
                 files += language_files(page_renderer, snapshot.config.languages)
             assets = {file.path: file.content for file in files}
             self._renderers = _SiteRenderers(

@@ -62,6 +62,11 @@ def content_styles() -> tuple[File, ...]:
     return tuple(map(page_style, PAGE_STYLES))
 
 
+def subsidy_files() -> tuple[File, ...]:
+    """Return the scripts and styles that the pages of subsidies link to. Previews need them too."""
+    return (calculator_script(), name_box_script(), household_script(), household_styles())
+
+
 def public_files(
     page_renderer: PageRenderer, assets: Sequence[File], languages: Sequence[Language] = ()
 ) -> tuple[File, ...]:
@@ -86,10 +91,7 @@ def public_files(
         *of_languages,
         *content_styles(),
         *linked_files(theme, [SHARE_PICTURE]),
-        calculator_script(),
-        name_box_script(),
-        household_script(),
-        household_styles(),
+        *subsidy_files(),
         File(WORKER, worker),
     )
 
