@@ -183,6 +183,11 @@ class Settings:
     language: str = ""
 
     @property
+    def demo_day(self) -> date | None:
+        """Return the date that a demo county treats as today; None in a real county."""
+        return self.as_of if self.is_demo else None
+
+    @property
     def is_public_only(self) -> bool:
         """Return whether the county may have lists of which this clone knows nothing."""
         if self.lists_folder is None or not self.lacks_lists:

@@ -129,7 +129,9 @@ class Approval:
         One that changes other tables too is refused, with what would change, unless it ``is_confirmed``.
         """
         if not reviewer:
-            raise GitRefusedError(_("A reviewer must sign. Choose one, who then enters their own password."))
+            raise GitRefusedError(
+                _("A reviewer must sign. Choose one, who then enters their own passphrase.")
+            )
         roots = self._record_roots
         tips = self._tips()
         person = self._second_person(request, reviewer)
@@ -259,7 +261,7 @@ class Approval:
             plan.files |= self._contents_store.kept_answers(stored.number, private, tables)
             if plan.files or plan.theirs:
                 plans[private.folder] = plan
-        day = signature.moment.date()
+        day = self._record_roots.day_of(signature.moment)
         generated: dict[Path, bytes] = {}
         generated |= with_publication_lines(
             self._record_roots, stored, tables, signature.person.role, day, self._record_roots.committed

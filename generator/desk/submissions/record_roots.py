@@ -6,6 +6,7 @@ import os
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date, datetime
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig, load_config
@@ -97,6 +98,10 @@ class RecordRoots:
                 roots = (config.settings.content, config.settings.private_content)
                 self._bases = tuple(Path(os.path.realpath(root)) for root in roots if root is not None)
                 self._config, self._loaded_stats = config, stats
+
+    def day_of(self, moment: datetime) -> date:
+        """Return the date that the county's records give to ``moment``: in a demo, its fixed date."""
+        return self.open().settings.demo_day or moment.date()
 
     def open(self) -> CountyConfig:
         """Return the configuration as of the last refresh."""

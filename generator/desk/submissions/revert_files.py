@@ -7,6 +7,7 @@ register is a village's publications.csv.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from datetime import date
 from pathlib import Path
 
 from generator.core.config.county_language import county_language
@@ -106,6 +107,7 @@ def following_files(
     Raises GitRefusedError if a later period would become invalid.
     """
     config = record_roots.open()
+    day = record_roots.day_of(request.moment)
     locations = [
         location
         for location in map(record_roots.locate, request.paths)
@@ -127,14 +129,14 @@ def following_files(
             for location in in_village
         ]
         package = PackageReader(config).read_package(village)
-        consequences = consequences_of(package, changes, config, request.moment.date())
+        consequences = consequences_of(package, changes, config, day)
         notices += _notices(consequences)
         register = record_roots.register_of(in_village[0])
         with county_language(config.root):
             note = following_note(changes[0].period, changes[0].item.title)
         for table in consequences.carried:
             files[record_roots.locate(table.resource.path).path] = table.content
-            cells = _register_cells(table, package, request, note)
+            cells = _register_cells(table, package, request, note, day)
             if cells:
                 now = files.get(register) or restored.get(register) or register.read_bytes()
                 files[register] = _with_cells(record_roots, register, now, cells)
@@ -155,7 +157,9 @@ def _notices(consequences: Consequences) -> Iterator[str]:
         yield change.notice
 
 
-def _register_cells(table: CarriedTable, package: Package, request: Submission, note: str) -> dict[str, str]:
+def _register_cells(
+    table: CarriedTable, package: Package, request: Submission, note: str, day: date
+) -> dict[str, str]:
     """Return the register line of a recomputed table; {} for one that was never registered."""
     item, file_stem = table.resource.item, table.resource.stem
     attempts = [
@@ -170,7 +174,7 @@ def _register_cells(table: CarriedTable, package: Package, request: Submission, 
         "类型": RegisterKind.CORRECTED,
         "编制": request.role,
         "审核": request.reviewer,
-        "审核日": request.moment.date().isoformat(),
+        "审核日": day.isoformat(),
         "说明": note,
     }
 

@@ -423,6 +423,11 @@ class AppContext:
         """Return the day on which records are checked: the county's pinned day, else today."""
         return snapshot.config.settings.as_of or self.clock().date()
 
+    def dated(self, moment: datetime) -> datetime:
+        """Return a moment of the clock as pages show it: in a demo, on its fixed date."""
+        pinned = self.counties.last().config.settings.demo_day
+        return datetime.combine(pinned, moment.timetz()) if pinned else moment
+
     def read(self, upload: Upload) -> ImportedUpload:
         """Return the import result of an upload; raises SetupError and UploadNotFoundError."""
         snapshot = self.whole_county()

@@ -127,7 +127,7 @@ def county_facts(settings: Settings) -> dict[str, object]:
         "portal": settings.title,
         "top": "",
         "is_demo": settings.is_demo,
-        "demo_day": settings.as_of.isoformat() if settings.is_demo and settings.as_of else "",
+        "demo_day": settings.demo_day.isoformat() if settings.demo_day else "",
         "filing_numbers": list(settings.filing_numbers),
     }
 

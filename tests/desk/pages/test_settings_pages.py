@@ -188,7 +188,7 @@ def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, coun
 
     history = desk.person("auditor").get("/settings/history").text
 
-    assert "县的名称 2026-11-22 09:30 · 农经站二号 原来 示范县 改成 青禾县" in " ".join(history.split())
+    assert "县的名称 2026-10-20 09:30 · 农经站二号 原来 示范县 改成 青禾县" in " ".join(history.split())
     assert ("值班室" in history, "13812345678" in history) == (True, False)
     assert "农经站二号" not in git(county, "log")
 

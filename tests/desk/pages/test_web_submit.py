@@ -344,5 +344,5 @@ def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: 
     assert "本期无：没有要公开的内容" in clerk.get(waiting(clerk)).text
     clerk.follow(reviewed(clerk, waiting(clerk)))
     register = (county / "content/qingxi/qingshi/publications.csv").read_text(encoding="utf-8")
-    assert register.splitlines()[-1].startswith("财务收支,2026-10,1,本期无,报账员,村务监督委员会,2026-11-22,")
+    assert register.splitlines()[-1].startswith("财务收支,2026-10,1,本期无,报账员,村务监督委员会,2026-12-18,")
     assert not (county / TARGET).exists()

@@ -93,7 +93,7 @@ def test_posting_days_are_added_when_the_paper_is_displayed(approved: Clerk):
 
     last = register.read_text(encoding="utf-8").splitlines()[-1]
     assert (
-        last == "财务收支,2026-10,1,公开,报账员,村务监督委员会,2026-11-22,2026-11-20,2026-12-05,村委会公开栏,"
+        last == "财务收支,2026-10,1,公开,报账员,村务监督委员会,2026-10-20,2026-11-20,2026-12-05,村委会公开栏,"
     )
     assert git(county, "status", "--porcelain") == ""
     assert "还没登记" not in approved.get(address).text

@@ -12,6 +12,7 @@ from generator.desk.accounts.database import EventKind
 from generator.desk.pages.sign_in.account_faults import AccountFault
 from generator.desk.pages.views.choices import place_titles
 from generator.desk.stores.county_cache import CountySnapshot
+from generator.desk.web.app_context import current_context
 
 # The word, look and icon of each state.
 _STATES = {
@@ -63,7 +64,7 @@ def event_lines(events: Iterable[AccountEvent]) -> list[tuple[str, str]]:
     """Return the time and the sentence of each event."""
     return [
         (
-            f"{event.moment:%Y-%m-%d %H:%M}",
+            f"{current_context().dated(event.moment):%Y-%m-%d %H:%M}",
             join_texts(" ", filter(None, (event.actor, translate_message(_EVENTS[event.kind])))),
         )
         for event in events

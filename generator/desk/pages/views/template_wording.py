@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable
+from datetime import date, datetime
 from typing import Any
 
 from jinja2 import Environment, nodes, pass_context, pass_eval_context
@@ -42,6 +43,16 @@ from generator.render.parts.roles import role_text
 _IN_FIELD = re.compile(r'(?:\svalue="[^"]*|<textarea[^>]*>\s*)\Z')
 
 
+def _moment_text(moment: datetime, pattern: str = "%Y-%m-%d %H:%M") -> str:
+    return current_context().dated(moment).strftime(pattern)
+
+
+def _commit_day(day: date) -> date:
+    """Return the date of a commit as pages show it. A demo's visitors commit after its fixed date."""
+    demo_day = current_context().counties.last().config.settings.demo_day
+    return min(day, demo_day) if demo_day else day
+
+
 def add_wording(environment: Environment) -> None:
     """Let templates translate their own messages, and the lazy messages that they print, join or format."""
     environment.add_extension("jinja2.ext.i18n")
@@ -55,6 +66,8 @@ def add_wording(environment: Environment) -> None:
         month_name=month_name,
         role=role_text,
         reason=worded_reason,
+        moment=_moment_text,
+        commit_day=_commit_day,
         worded=_worded,
         printed=_printed,
         join=_join,

@@ -51,7 +51,7 @@ def archive() -> Response:
     context = current_context()
     pictures = {file.filename: file.read() for file in request.files.getlist("pictures") if file.filename}
     texts = handout_messages(context, _requested_handouts())
-    content = message_archive(texts, pictures, context.clock().date())
+    content = message_archive(texts, pictures, context.dated(context.clock()).date())
     return download(
         content, _("Pictures and texts for {month}").format(month=_requested_month().title) + ".zip"
     )

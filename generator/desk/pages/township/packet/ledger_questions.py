@@ -24,7 +24,7 @@ from generator.desk.pages.views.upload_view import finding_view, tabs_of
 from generator.desk.stores.import_cache import OUTSIDE, ImportedUpload
 from generator.desk.stores.month_checks import BankState, MonthCheck
 from generator.desk.stores.uploads import Upload
-from generator.desk.web.app_context import AppContext
+from generator.desk.web.app_context import AppContext, current_context
 from generator.importer.recognise.bank_statements import may_share_account, share_most_payments
 from generator.importer.staging.verdict import money
 from generator.read.formats.cells.row_words import Role, answer_word
@@ -157,9 +157,8 @@ def _which_file(source: VillageMonth) -> RowQuestion:
     buttons = []
     for number, draft in enumerate(source.drafts, 1):
         text = _("File {number} is “{file}”, added on {moment}. ")
-        files.append(
-            text.format(number=number, file=draft.table.file, moment=f"{draft.upload.begun:%m-%d %H:%M}")
-        )
+        added = current_context().dated(draft.upload.begun)
+        files.append(text.format(number=number, file=draft.table.file, moment=f"{added:%m-%d %H:%M}"))
         files.append(_outcome(draft))
         buttons.append(
             row_button(_("Use file {number}").format(number=number), source, "keep", draft=draft.upload.key)
