@@ -115,6 +115,7 @@ def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(sum
         "青石村": "2026年9月 按时公开",
         "竹园村": "2026年9月 逾期",
     }
+    assert '<span class="chip late">逾期</span>' in page.content
 
 
 def test_an_allowed_finding_is_listed_with_its_reason():

@@ -21,6 +21,7 @@ from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_message
 from generator.core.values.flag import Flag, NotCompared, in_file_order
+from generator.core.values.spoken_references import row_keys
 from generator.subjects.finance.rows import Row
 
 # In 元, where the county sets no ``large_expense``.
@@ -160,14 +161,14 @@ def title_of_rows(rows: Sequence[Row], most: int = _MOST_NAMED) -> str:
     """Return how a message names the first of ``rows``, without their text, which may name a person."""
     tables: dict[str, dict[str, None]] = {}
     for row in in_file_order(rows[:most], lambda row: (row.resource.path, row.line)):
-        lines = tables.setdefault(row.resource.title, {})
+        numbers = tables.setdefault(row.resource.title, {})
         if not row.resource.item.is_document:
-            lines[str(row.line)] = None
+            numbers[row_keys(row.table, row.table.schema)[row.index]] = None
     title = _(", ").join(
-        (_("line {line} of “{table}”") if lines else _("“{table}”")).format(
-            table=table, line=_(", ").join(lines)
+        (_("no. {number} of “{table}”") if numbers else _("“{table}”")).format(
+            table=table, number=_(", ").join(numbers)
         )
-        for table, lines in tables.items()
+        for table, numbers in tables.items()
     )
     return (
         _("{rows} and others, {count} in total").format(rows=title, count=len(rows))

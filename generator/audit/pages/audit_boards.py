@@ -13,7 +13,7 @@ from generator.core.language import _, ngettext
 from generator.core.values.site import Page
 from generator.render.parts.number_text import aligned_headline, day
 from generator.render.parts.place_names import place_name
-from generator.render.parts.status_badges import state_titles
+from generator.render.parts.status_badges import state_badge
 from generator.render.portal.township_page import balance_of, total_of, unpublished_items
 from generator.render.renderer import Renderer
 from generator.render.village_summaries import LateRecord, NewestBooks, VillageSummary
@@ -63,7 +63,6 @@ def items_board(
     villages: Sequence[VillageSummary], titles: Mapping[str, str], renderer: Renderer, place: AuditScope
 ) -> Page:
     """Return a table of villages by items, with each newest period and its status; ``titles`` by item."""
-    states = state_titles()
     items = sorted({item for summary in villages for item in summary.details.newest})
     rows = []
     for summary in villages:
@@ -71,7 +70,7 @@ def items_board(
         newest = summary.details.translated().newest
         for item in items:
             period, state = newest.get(item, ("", ""))
-            cells.append((titles.get(item, item), f"{period} {states[state]}" if state else ""))
+            cells.append((titles.get(item, item), period, state_badge(state) if state else None))
         rows.append((place_name(summary), cells))
     column_titles = [titles.get(item, item) for item in items]
     content = renderer.content("audit_board.html.j2", place.url, place=place, items=column_titles, rows=rows)

@@ -144,6 +144,8 @@ class QuestionViews:
         if row.village != question.village.slug:
             gap = " " if current_language() else ""
             table = self._worklist.names[row.village] + gap + table
+        if row.is_in_table and row.line and not self._worklist.catalogue.versions[row.item][-1].is_document:
+            return _("{table}, no. {number}").format(table=table, number=row.key)
         return _("{table}, line {line}").format(table=table, line=row.line) if row.line else table
 
     def _age(self, question: Question) -> str:

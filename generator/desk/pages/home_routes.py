@@ -8,7 +8,7 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator.core.config.county_language import county_language, in_county_language
 from generator.core.language import _, for_user
 from generator.core.values.period import read_stem
-from generator.desk.pages.auditor.flags.village_questions import questions_on_board
+from generator.desk.pages.auditor.flags.village_questions import closed_questions, questions_on_board
 from generator.desk.pages.board.month_board import BoardTab, month_board
 from generator.desk.pages.board.moved_villages import moved_notices
 from generator.desk.pages.board.owed_line import fill_from_line, owed_line_in
@@ -66,6 +66,7 @@ def show() -> str:
         year_end=year_end_list(context, board) if board.tab is BoardTab.YEAR_END else None,
         money=money,
         questions=questions_on_board(context),
+        closed_questions=closed_questions(context),
         loss=context.office.loss(context.clock().date()),
         moved=list(moved_notices(context)),
         only_village=villages[0].slug if len(villages) == 1 else "",

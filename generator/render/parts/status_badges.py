@@ -71,6 +71,12 @@ def state_titles() -> dict[str, str]:
     return {state.value: translate_message(title) for state, title in _TITLES.items()}
 
 
+def state_badge(state: str) -> Badge:
+    """Return the badge of a state, by the value of the state."""
+    status = ObligationStatus(state)
+    return Badge(translate_message(_TITLES[status]), _TONES[status])
+
+
 def badge_of(obligation: Obligation) -> Badge:
     """Return the badge of an obligation; a status that may change tomorrow carries its date."""
     if obligation.resource is not None and obligation.resource.is_held_back:

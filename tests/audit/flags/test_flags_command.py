@@ -167,7 +167,7 @@ def test_a_deleted_row_is_named_and_an_edited_one_is_not_taken_for_it(root: Path
     assert (flag["flag"], flag["amount"]) == ("vanished-rows", "350.00")
     assert [(row["line"], row["cells"]["摘要"]) for row in flag["rows"]] == [(None, "买纸"), (3, "买水管")]
     assert "删去的：原第 3 行（2026-09-03，买纸" in flag["message"] and "买水管" not in flag["message"]
-    assert "第 3 行是同时改过或添上的" in flag["message"]
+    assert "第 002 号是同时改过或添上的" in flag["message"]
 
 
 @pytest.mark.parametrize(("summary", "has_more"), [("付9月运费", False), ("运费另欠5000", True)])

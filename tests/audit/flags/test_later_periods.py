@@ -81,7 +81,7 @@ def test_only_a_matter_that_is_carried_on_keeps_its_closing_in_the_next_year_s_t
 def test_rent_that_fell_due_after_the_ledger_s_end_is_named_as_not_compared(tmp_path: Path):
     books = books_of(tmp_path, table("receivables/2025", DEBT | {"约定日": "2026-01-31"}))
 
-    assert "第 2 行" in reasons(UnpaidRent(), books)
+    assert "第 001 号" in reasons(UnpaidRent(), books)
 
 
 def test_a_table_that_is_due_and_missing_is_named_with_its_periods(tmp_path: Path):

@@ -32,8 +32,8 @@ def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_
 
     assert "2 笔支出（共 5,045.00 元" in said.sentence
     assert said.largest == (
-        "「2026年4月 财务收支」第 3 行（4,830.00 元） 付丁某用款",
-        "「2026年3月 财务收支」第 3 行（215.00 元） 购打印纸",
+        "「2026年4月 财务收支」第 002 号（4,830.00 元） 付丁某用款",
+        "「2026年3月 财务收支」第 002 号（215.00 元） 购打印纸",
     )
 
 

@@ -93,6 +93,42 @@ def test_an_answer_s_file_passes_the_privacy_guard_and_is_for_the_village_and_it
     assert list(county.rglob("_flags")) == [(county / LOG).with_name("_flags")]
 
 
+def test_the_desk_says_when_nobody_in_the_village_can_see_a_question(desk: Desk, county: Path):
+    asked = f"/flags/of/qingshi/{planted_flag(pay_twice(county)).id}"
+    row = "/records/qingshi/finance/2026-09/002"
+    auditor = desk.person("auditor")
+
+    assert "村里没有人看得到" in auditor.get(asked).text
+    assert "村里没有人看得到" in auditor.get(row).text
+    assert "记下了。青石村没有" in auditor.follow(send(auditor, asked, step="ASK", text="请拿出台班单")).text
+    assert "记下了。青石村没有" in auditor.follow(send(auditor, row, text="发票呢")).text
+    desk.person("township", "qingxi")
+    assert "只有乡镇代理会计看得到" in auditor.get(asked).text
+    desk.person("clerk")
+    assert "没有可用的报账员账号" not in auditor.get(asked).text
+
+
+def test_a_clerk_rereads_a_closed_question_without_the_reason_for_closing(desk: Desk, county: Path):
+    flag = planted_flag(pay_twice(county))
+    asked = f"/flags/of/qingshi/{flag.id}"
+    clerk, auditor = desk.person("clerk"), desk.person("auditor")
+    send(auditor, asked, step="ASK", text="请拿出台班单")
+    send(clerk, f"/questions/qingshi/{flag.id}", text="两台挖机")
+    send(auditor, f"{asked}/close", text="看过原件")
+
+    home = clerk.get("/").text
+
+    assert [words in home for words in ("请拿出台班单", "两台挖机", "看过原件")] == [True, True, False]
+    assert "请拿出台班单" not in desk.person("supervisor").get("/").text
+
+
+def test_a_question_names_its_row_by_the_number_on_its_page(clerk: Clerk):
+    page = clerk.follow(send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢"))
+
+    assert "第 002 号" in page.text
+    assert "第 3 行" not in page.text
+
+
 def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go(clerk: Clerk, county: Path):
     flag = planted_flag(pay_twice(county))
     own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"

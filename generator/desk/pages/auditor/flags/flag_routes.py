@@ -39,6 +39,7 @@ from generator.desk.pages.auditor.flags.village_questions import (
     gone_for_village,
     is_for_village,
     may_name_others,
+    unseen_notice,
 )
 from generator.desk.pages.views.choices import place_titles
 from generator.desk.submission_service import GitRefusedError
@@ -212,16 +213,19 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     else:
         return _no_longer_asked()
     kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
+    unseen = unseen_notice(context, village)
     done = {
-        StepKind.ASK: _("Noted. Please tell the village in another way.")
-        if is_hidden
-        else _("Asked. The village sees it on its month board."),
-        StepKind.REMIND: _("The warning is noted."),
+        StepKind.ASK: _("Asked. The village sees it on its month board."),
+        StepKind.REMIND: _("The reminder is noted."),
         StepKind.ANSWER: _("The answer is noted."),
         StepKind.CLOSE: _("Closed. If these rows change and the rule still asks, it is listed again.")
         if question
         else _("Closed. If it comes back, it opens again."),
     }
+    if is_hidden:
+        done[StepKind.ASK] = _("Noted. Please tell the village in another way.")
+    elif unseen:
+        done[StepKind.ASK] = done[StepKind.REMIND] = _("Noted. {notice}").format(notice=unseen)
 
     is_asked = question is None or bool(question.status.all_steps)
 
@@ -241,6 +245,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         note,
         action=f"{to.village(village.slug)}/{flag}",
         is_hidden=is_hidden,
+        unseen=unseen,
         is_gone=question is None,
         is_asked=is_asked,
     )

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from generator.audit.flags.find_flags import red_flags_of
 from generator.audit.flags.flag_log import FlagState, GoneFlag, Step, StepKind, read_flag_log
 from generator.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator.audit.pages.question_views import QuestionViews
 from generator.audit.pages.worklist import Question, Worklist
 from generator.core.language import _
 from generator.core.values.village import Village
-from generator.desk.accounts.rights import Action
+from generator.desk.accounts.account import AccountRole
+from generator.desk.accounts.rights import Action, is_allowed
 from generator.desk.pages.auditor.flags.desk_addresses import VillageAddresses
 from generator.desk.web.app_context import AppContext
 
@@ -57,6 +59,49 @@ def questions_on_board(context: AppContext) -> list[BoardQuestion]:
     )
     worklist = asked_worklist(context, villages)
     return [] if worklist is None else board_questions(worklist)
+
+
+def closed_questions(context: AppContext) -> list[tuple[Step, ...]]:
+    """Return the questions and answers of each closed matter, the latest first, for a clerk to reread.
+
+    Only the log is read, which keeps the home page fast. Accounts that may inquire have the worklist instead.
+    """
+    if context.may(Action.INQUIRE):
+        return []
+    snapshot = context.snapshot()
+    day = context.day(snapshot)
+    rules = red_flags_of(snapshot.config)
+    threads = []
+    for village in snapshot.county.villages:
+        if not context.may(Action.PREPARE, [village.folder]):
+            continue
+        for name, steps in read_flag_log(village, snapshot.config, day).steps.items():
+            was_asked = any(step.kind is StepKind.ASK for step in steps)
+            is_closed = steps[-1].kind is StepKind.CLOSE
+            if was_asked and is_closed and not may_name_others(GoneFlag(name, steps), rules):
+                threads.append(tuple(step for step in steps if step.kind in (StepKind.ASK, StepKind.ANSWER)))
+    return sorted(threads, key=lambda thread: thread[-1].day, reverse=True)
+
+
+def unseen_notice(context: AppContext, village: Village) -> str:
+    """Return why nobody in ``village`` can see a question at the desk, or "" if somebody can."""
+    if context.county_desk is None:
+        return ""
+    accounts = context.county_desk.accounts.all()
+    roles = {account.role for account in accounts if is_allowed(account, Action.PREPARE, [village.folder])}
+    if AccountRole.CLERK in roles:
+        return ""
+    if roles:
+        text = _(
+            "{village} has no clerk with an active account, so only the township accountant sees a question. "
+            "Ask in person or by phone, then note the answer."
+        )
+    else:
+        text = _(
+            "{village} has no clerk with an active account, so nobody there can see a question. "
+            "Ask in person or by phone, then note the answer."
+        )
+    return text.format(village=village.name)
 
 
 def board_questions(worklist: Worklist) -> list[BoardQuestion]:

@@ -12,6 +12,7 @@ from generator.audit.pages.worklist import Question
 from generator.core.language import _
 from generator.core.values.spoken_references import row_keys, row_references
 from generator.desk.pages.auditor.flags.flag_routes import note_step, step_form, version_of, village_named
+from generator.desk.pages.auditor.flags.village_questions import unseen_notice
 from generator.desk.pages.auditor.records.opened_record import OpenedRecord, open_record
 from generator.desk.pages.auditor.records.record_filter import filtered
 from generator.desk.pages.auditor.records.record_search import search_rows
@@ -83,14 +84,18 @@ def row(village: str, item: str, stem: str, row: str) -> AnyResponse | tuple[str
     receipts = [
         ReceiptView(one, look_up(store_of(books.config.settings), one.sha256)) for one in card.receipts
     ]
+    unseen = unseen_notice(context, books.village)
 
     def render(**form: object) -> str:
-        facts = {"row": card, "receipts": receipts, "flag": flag, "status": status}
+        facts = {"row": card, "receipts": receipts, "flag": flag, "status": status, "unseen": unseen}
         return _page(context, "record_row.html.j2", record, **facts, **form)
 
     def note(kind: StepKind) -> AnyResponse:
         note_step(context, books.village, flag, kind)
-        flash(_("Asked. The village sees it on its month board."))
+        if unseen:
+            flash(_("Noted. {notice}").format(notice=unseen))
+        else:
+            flash(_("Asked. The village sees it on its month board."))
         return redirect(url_for("flags.one", village=books.village.slug, flag=flag.id))
 
     version = version_of(Question(flag, books.village, status))
