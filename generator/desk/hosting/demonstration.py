@@ -116,7 +116,7 @@ def _serve(
         console.say(
             _(
                 "The demonstration accounts are on the sign-in page, one click each; "
-                "their password is {password}"
+                "their passphrase is {password}"
             ).format(password=PASSWORD)
         )
         yield Demonstration(root, paths.home, port, address, target)

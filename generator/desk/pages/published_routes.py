@@ -27,6 +27,7 @@ from generator.core.language.embedded_messages import file_with_chinese_messages
 from generator.core.language.translate import ngettext
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.auditor.records.record_filter import filtered
+from generator.desk.pages.board.correctable_records import correctable_records
 from generator.desk.pages.board.published_page import poster_response, published_page
 from generator.desk.pages.board.published_view import (
     published_tables,
@@ -36,6 +37,7 @@ from generator.desk.pages.board.states import KnownPublication
 from generator.desk.pages.clerk.submitting.submission_accounts import note_handed_in
 from generator.desk.pages.reviewer.decision import show_signed
 from generator.desk.pages.reviewer.request_page import request_page
+from generator.desk.pages.views.choices import village_choices
 from generator.desk.pages.views.submission_view import (
     submission_named,
     submission_slug,
@@ -68,8 +70,24 @@ _BUNDLE_LIMIT = 256 * 1024 * 1024
 
 @done.get("/done")
 def show() -> str:
-    """Return the list of finished submissions."""
+    """Return the list of finished submissions, or that of the records which can be corrected."""
+    if "correct" in request.args and current_context().may(Action.PREPARE):
+        return _corrections_page()
     return _list_page()
+
+
+def _corrections_page() -> str:
+    context = current_context()
+    snapshot = context.snapshot()
+    villages = snapshot.county.villages
+    chosen = villages[0].slug if len(villages) == 1 else text_field(request.args, "village", 60)
+    village = snapshot.county.village_named(chosen) if chosen else None
+    return render_template(
+        "corrections.html.j2",
+        villages=village_choices(snapshot) if len(villages) > 1 else [],
+        village=village,
+        by_item=correctable_records(context, village) if village else {},
+    )
 
 
 def _list_page(problem: str = "") -> str:

@@ -282,6 +282,16 @@
     var next = inputs[inputs.indexOf(event.target) + 1];
     if (next) { event.preventDefault(); next.focus(); if (next.select) next.select(); }
   });
+  // The cell to fix may be beyond the edge of the grid. Only a returned row moves the page too, because the
+  // reviewer's reason is repeated above it; an error's advice is beside or above the grid.
+  var returned = grid.querySelector("tr.returned"), frame = grid.querySelector(".scroll");
+  var toFix = grid.querySelector("td.error") || (returned && document.getElementById(returned.dataset.cell));
+  if (toFix && !window.location.hash) {
+    var box = toFix.getBoundingClientRect(), edge = frame.getBoundingClientRect();
+    frame.scrollLeft += Math.max(0, box.right - edge.right + 24);
+    frame.scrollTop += Math.max(0, box.bottom - Math.min(edge.bottom, window.innerHeight) + 48);
+    if (returned && toFix.getBoundingClientRect().bottom > window.innerHeight) toFix.scrollIntoView({ block: "center", inline: "nearest" });
+  }
   var first = document.querySelector("td:target input:not([type=hidden]), td.error.open input:not([type=hidden])");
   if (first && window.location.hash) { first.focus(); first.select(); }
 }());

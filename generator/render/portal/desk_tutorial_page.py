@@ -25,7 +25,7 @@ _STEPS = (
     (
         N_("Open the desk and upload your table"),
         N_(
-            "Open the invitation from the county administrator and set the password that you will use "
+            "Open the invitation from the county administrator and set the passphrase that you will use "
             "to sign in. Drag your usual Excel, WPS or CSV file into the box on the home page; "
             "there is no need to reformat it. This step only checks the file and does not publish anything."
         ),
@@ -93,14 +93,14 @@ _STEPS = (
         N_("Someone else reviews it before it is published"),
         N_(
             "The reviewer (for example, the supervisory committee) checks the totals, "
-            "the original table and the receipts on a phone. They enter their own password "
+            "the original table and the receipts on a phone. They enter their own passphrase "
             "and press “Approve”, or return the table with a reason. The preparer "
             "and the reviewer must have different roles. Once the table is on the website, the desk shows "
             "“Published” and offers a message for the WeChat group and a notice to print."
         ),
         "6-review.png",
         N_(
-            "The review page: check the totals, entries, original table and receipts, enter your password, "
+            "The review page: check the totals, entries, original table and receipts, enter your passphrase, "
             "and press “Approve”"
         ),
     ),

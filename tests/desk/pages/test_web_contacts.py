@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import re
 from pathlib import Path
 
 import pytest
@@ -135,3 +136,23 @@ def test_every_other_line_of_the_file_stays(block, written, end):
     changed = with_contacts(file(block), [Contact("乙", "12345", "")])
 
     assert changed == file(f"contacts:\n{written}")
+
+
+def test_returned_numbers_open_with_the_reviewers_reason(clerk: Clerk):
+    enrolled(clerk)
+    send(clerk, clerk.get(FORM), **OFFICE)
+    address = waiting(clerk)
+    reviewed(clerk, address, act="return", reason="号码打不通")
+
+    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
+
+    assert "号码打不通" in page.text
+
+
+def test_the_form_accepts_the_number_that_it_gives_as_an_example(clerk: Clerk):
+    form = clerk.get(FORM)
+    example = re.findall("例如 ?([0-9]+-[0-9]+)", form.text)[0]
+
+    send(clerk, form, **OFFICE | {"phone.0": example})
+
+    assert len(clerk.context.office.submissions()) == 1

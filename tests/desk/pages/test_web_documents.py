@@ -370,6 +370,7 @@ def test_a_document_that_was_returned_opens_in_its_form_again(clerk: Clerk):
 
     assert shown_fields(page)["标题"] == NOTICE["标题"]
     assert "都填好了" in page.text
+    assert "写明停水时间" in page.text
 
 
 def test_a_blank_form_that_was_filled_in_goes_in_as_it_is(clerk: Clerk):

@@ -86,6 +86,18 @@ def test_parties_are_reviewed_approved_corrected_and_undone_with_their_ledger(
     )
 
 
+def test_an_entry_keeps_its_payee_when_its_amount_is_corrected(clerk: Clerk, county: Path) -> None:
+    enrolled(clerk)
+    reviewed(clerk, submitted(clerk, "甲施工队"))
+    october = {"village": "qingshi", "item": "finance", "stem": "2026-10"}
+    page = clerk.follow(clerk.post("/works/correction", october))
+
+    page = clerk.mend(page, {"I4": "1290.00", "J4": "614613.18"}, page.field("file"), page.field("sheet"))
+    reviewed(clerk, hand_in(clerk, page, reason="金额抄错").onward)
+
+    assert "003,2026-10-09,修水渠,1290.00,甲施工队,乙山," in (county / _PRIVATE).read_text()
+
+
 def test_a_returned_ledger_is_taken_up_with_its_parties_when_its_original_is_gone(clerk: Clerk) -> None:
     enrolled(clerk)
     address = submitted(clerk, "甲施工队")

@@ -147,6 +147,7 @@ def test_a_row_is_compared_only_with_its_own_return(clerk, way):
 
     if way == "taken up":
         form = clerk.follow(clerk.post(f"/submissions/{returned[-16:]}/take-up"))
+        assert "写清是哪一组" in form.text
         hand_in(clerk, send(clerk, form, {"诉求": "三组路灯不亮"}))
     else:
         hand_in(clerk, ask(clerk, "路灯不亮" if way == "typed again" else "水管漏水"))

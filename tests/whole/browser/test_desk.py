@@ -335,3 +335,21 @@ def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, printed_ad
 
     page.goto(work)
     assert page.locator(".verdict").inner_text() == "都对上了，可以往下走"
+
+
+@pytest.mark.parametrize("viewport", [PHONE, DESK], ids=["phone", "desk"])
+def test_the_cell_to_fix_is_in_view(browser: Browser, address: str, county: Path, tmp_path: Path, viewport):
+    clerk = Clerk(county, tmp_path / "home")
+    clerk.context.clock = china_now
+    enrolled(clerk)
+    review = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
+    reviewed(clerk, review, act="return", reason="修水渠的钱不对")
+    returned = clerk.post(f"/submissions/{review[-16:]}/take-up").onward
+    wrong = clerk.put_in("错.csv", ledger(OPENING, INCOME, EXPENSE.replace("614703.18", "614000.00"))).onward
+    page = browser.new_context(viewport=viewport, service_workers="block").new_page()
+
+    for path, cell in ((returned, "#I5"), (wrong, "td.error")):
+        page.goto(address + path.lstrip("/"))
+        box = page.locator(cell).first.bounding_box()
+        frame = page.locator(".scroll", has=page.locator(cell)).bounding_box()
+        assert frame["x"] <= box["x"] <= frame["x"] + frame["width"] - box["width"]

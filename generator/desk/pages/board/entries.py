@@ -92,6 +92,8 @@ class BoardEntry:
     period: Period | None = None
     # The page on which an owed table can be declared 本期无.
     nil_url: str = ""
+    # Begins a correction of a table on record, where nothing else is to be done about it.
+    correction: Button | None = None
 
     @property
     def is_pressing(self) -> bool:
@@ -174,7 +176,8 @@ def _is_superseded(
     return any(one.state in standing and one.moment > upload.begun for one in tables)
 
 
-def _title(item: DisclosureItem, stem: str) -> str:
+def record_title(item: DisclosureItem, stem: str) -> str:
+    """Return the period and the subject of a record, without its village."""
     period, slug = read_stem(stem)
     return join_texts(" ", (period.title, translate_term(numbered_subject(item, slug))))
 
@@ -214,6 +217,8 @@ class EntryMaker:
                 entry = self._on_record(village, record, landed, work)
                 if key in busy and entry.turn is Turn.CLERK:
                     entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
+                if key in busy:
+                    entry = replace(entry, correction=None)
                 entries += [entry] if is_in_month or entry.is_pressing else []
         entries += self._still_served(village, work, records)
         return sorted(entries, key=lambda entry: (entry.state.rank, entry.day))
@@ -328,7 +333,7 @@ class EntryMaker:
         note = join_texts(
             " · ", filter(None, (entry.note, self._deadline(record) if record and is_late else ""))
         )
-        return replace(entry, title=_title(item, key[1]), item=item, period=period, day=day, note=note)
+        return replace(entry, title=record_title(item, key[1]), item=item, period=period, day=day, note=note)
 
     def _draft(self, upload: Upload) -> BoardEntry:
         url = f"/works/{upload.key}"
@@ -337,7 +342,7 @@ class EntryMaker:
         note = _("{name}: {problem}").format(name=name, problem=problem or _("not submitted yet"))
         button = Button(_("Continue") if upload.document is None else _("Continue writing"), url)
         return BoardEntry(
-            _("Begun on {day}").format(day=month_day(upload.begun.date())),
+            _("Begun on {day}").format(day=month_day(self._context.dated(upload.begun).date())),
             State.DRAFT,
             Turn.CLERK,
             note,
@@ -477,7 +482,7 @@ class EntryMaker:
                 _("Start writing"), "/documents", {"village": village.slug, "item": record.item.name}
             )
         return BoardEntry(
-            _title(record.item, record.stem),
+            record_title(record.item, record.stem),
             State.OVERDUE if self._days_late(record) > 0 else State.DUE,
             Turn.CLERK,
             self._deadline(record),
@@ -509,7 +514,7 @@ class EntryMaker:
     ) -> BoardEntry:
         state = self._proof.state_of(village, record, landed)
         url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
-        title = _title(record.item, record.stem)
+        title = record_title(record.item, record.stem)
         entry = BoardEntry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
         if record.disagreement and state in (State.LIVE, State.APPROVED, State.FILED):
             state = State.HELD
@@ -534,6 +539,8 @@ class EntryMaker:
         if not url and entry.state is State.LIVE and self._reads:
             page = f"{village.slug}/{record.item.name}/{record.stem}/"
             entry = replace(entry, url=readers_link(self._snapshot.config.settings, page))
+        if self._prepares and not record.is_nil:
+            entry = replace(entry, correction=correction_button(_("Correct a mistake"), village, record))
         last = record.posting.posted_to if record.posting else None
         is_on_board = last is not None and last >= self._today
         return (

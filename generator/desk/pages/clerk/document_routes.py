@@ -129,12 +129,7 @@ def _load_published_document(
 ) -> tuple[TableHints, Mapping[str, str]]:
     snapshot = context.snapshot()
     if all(candidate.stem != file_stem for candidate in published_documents(item, village, snapshot)):
-        raise BadFormError(
-            _(
-                "There is no such record; choose one from the list. "
-                "A tally or text that was committed with git is corrected there."
-            )
-        )
+        raise BadFormError(_("There is no such table. Go back and choose from the list."))
     period, _dash, slug = file_stem.partition("--")
     hints = TableHints(village, item.name, period, slug)
     file = file_of(hints, snapshot)

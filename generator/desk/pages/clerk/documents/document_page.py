@@ -13,12 +13,14 @@ from generator.desk.pages.clerk.documents.document_source import (
 )
 from generator.desk.pages.clerk.rows.row_form import row_page
 from generator.desk.pages.clerk.rows.thing_choice import choices_by_role, thing_choice
+from generator.desk.pages.clerk.submitting.earlier_submissions import return_reason, taken_up_reason
 from generator.desk.pages.clerk.submitting.previews import previewed_pages
 from generator.desk.pages.views.choices import document_choices, village_choices
 from generator.desk.pages.views.document_view import document_view
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.row_drafts import row_draft
 from generator.desk.stores.table_location import (
+    is_event,
     published_documents,
 )
 from generator.desk.stores.uploads import TableHints, Upload
@@ -59,12 +61,19 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
         published=[] if fields else published_documents(item, hints.village, snapshot),
         periods=period_choices(context, item, hints),
         source=source,
+        returned_for=_return_reason(context, imported, item),
         pages=previewed_pages(context, [table.target.display_path for table in imported.tables]),
         named=choices_by_role(context, village, item, "--".join(filter(None, (hints.period, hints.slug))))
         if village
         else {},
         things=thing_choice(context, village, item, fields) if village else None,
     )
+
+
+def _return_reason(context: AppContext, imported: ImportedUpload, item: DisclosureItem) -> str:
+    if is_event(item):
+        return taken_up_reason(context, imported.upload.key)
+    return return_reason(context, [table.target.display_path for table in imported.report.placed])
 
 
 def _identity_page(context: AppContext, upload: Upload) -> str:

@@ -10,6 +10,7 @@ from flask import render_template, request
 from generator.core.language import _
 from generator.desk.pages.clerk.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
 from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
+from generator.desk.pages.clerk.reconcile.returned_cell import returned_cell
 from generator.desk.pages.clerk.reconcile.row_kinds import grid_layout, row_answers
 from generator.desk.pages.clerk.submitting.earlier_submissions import return_reason
 from generator.desk.pages.clerk.submitting.following_view import OtherTableNotice, upload_notices
@@ -56,6 +57,9 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
     shown = [(table, view, comparisons_of(table, imported)) for table, view in views if here in table.sheets]
     tables = [table for table, _view, _accounts in shown]
     accounts = [account for _table, _view, accounts in shown for account in accounts]
+    reason = return_reason(context, [table.target.display_path for table in tables])
+    # Once the clerk has edited the sheet, its findings lead her on.
+    returned = returned_cell(reason, tables, here) if reason and here and not upload.edits else ""
     return render_template(
         "sheet.html.j2",
         work=upload,
@@ -73,11 +77,12 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
         villages=village_choices(context.snapshot()),
         items=item_choices(imported.snapshot),
         money=money,
-        returned_for=return_reason(context, [table.target.display_path for table in tables]),
+        returned_for=reason,
+        returned_cell=returned,
         **_upload_values(imported, tables, accounts),
         **_answer_values(upload, tables, here),
         **_tab_values(imported, tab, tables, hides),
-        **_grid_values(context, imported, tab, tables, question),
+        **_grid_values(context, imported, tab, tables, question, returned),
     )
 
 
@@ -200,13 +205,15 @@ def _grid_values(
     tab: Tab | None,
     tables: Sequence[ImportedTable],
     question: SheetQuestion | None,
+    returned: str,
 ) -> dict[str, object]:
     if tab is None or tab.grid is None:
         return {"view": None, "marks": None}
     picked = _number("pick") or _number("row")
     # A long sheet with errors opens at an excerpt of all of them.
     focus = picked or (question.row if question and (not question.blocks or _number("ask")) else 0)
-    viewport = Viewport(_number("rows"), _number("left"), request.args.get("cell", ""), _number("row"), focus)
+    opened = request.args.get("cell", "" if picked else returned)
+    viewport = Viewport(_number("rows"), _number("left"), opened, _number("row"), focus)
     edits = {key[2]: text for key, text in imported.upload.edits.items() if key[:2] == (tab.file, tab.sheet)}
     withheld = withheld_balances(imported, tab.file, tab.sheet)
     recalculated = without_cells(recalculated_grid(imported, tab.file, tab.sheet), withheld)

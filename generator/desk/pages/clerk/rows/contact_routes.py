@@ -21,6 +21,7 @@ from generator.desk.submission_service import (
     GitRefusedError,
     NewSubmission,
     Submission,
+    SubmissionStatus,
     SubmittedTable,
 )
 from generator.desk.submissions.contacts import (
@@ -71,12 +72,16 @@ def show(village: str) -> str:
     context = current_context()
     found, content = _village_and_file(context, village)
     shown = content
+    reason = ""
     if again := request.args.get("again"):
-        versions = context.office.tables_of(submission_named(context, again).name)
+        earlier = submission_named(context, again)
+        if earlier.state is SubmissionStatus.RETURNED:
+            reason = earlier.answer
+        versions = context.office.tables_of(earlier.name)
         shown = next(
             (ours for path, _now, ours in versions if path.endswith(f"/{found.folder}/{FILE}")), shown
         )
-    return _page(context, found, content, contacts_in(shown) or (), {})
+    return _page(context, found, content, contacts_in(shown) or (), {}, reason)
 
 
 def _page(
@@ -85,6 +90,7 @@ def _page(
     content: bytes,
     offices: Sequence[Contact],
     problems: Mapping[str, str],
+    returned_for: str = "",
 ) -> str:
     blank = [Contact("", "", "")] * (1 if offices else 2)
     return render_template(
@@ -95,6 +101,7 @@ def _page(
         is_waiting=content != contacts_file(village, context.snapshot().config).read_bytes(),
         role=request.form.get("role") or next((entry.role for entry in context.handed_in()[0]), ""),
         problems=problems,
+        returned_for=returned_for,
     )
 
 
@@ -157,7 +164,7 @@ def _problems(context: AppContext, village: Village, offices: Sequence[Contact])
                 )
                 if is_mobile
                 else _(
-                    "Write a landline with its area code, such as 023-12345678, or a hotline such as 12345."
+                    "Write a landline with its area code, such as 023-23456789, or a hotline such as 12345."
                 )
             )
     return problems

@@ -19,6 +19,7 @@ from generator.core.values.period import Period
 from generator.core.values.spoken_references import reference_of
 from generator.desk.pages.clerk.rows.asked_rows import asked_in, asked_view, referred_row
 from generator.desk.pages.clerk.rows.thing_choice import thing_choice, with_link
+from generator.desk.pages.clerk.submitting.earlier_submissions import taken_up_reason
 from generator.desk.pages.views.document_view import FieldView, field_view, finding_text
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.row_drafts import TablesSoFar
@@ -69,6 +70,7 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
         messages=[found for name, founds in by_column.items() if name not in shown for found in founds],
         finding_text=finding_text,
         imported=imported,
+        returned_for=taken_up_reason(context, imported.upload.key) if imported else "",
         joins_waiting=bool(so_far.waiting) and so_far.is_open,
     )
 

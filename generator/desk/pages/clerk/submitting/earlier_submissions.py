@@ -92,6 +92,20 @@ def return_reason(context: AppContext, paths: Collection[str]) -> str:
     return ""
 
 
+def taken_up_reason(context: AppContext, key: str) -> str:
+    """Return why the submission that the draft ``key`` continues was returned; "" for any other draft.
+
+    Typed rows and events need this, because different ones can have the same path.
+    """
+    follow_ups = context.follow_ups()
+    for submission in _listed(context, SubmissionKind.TABLES):
+        if submission.state is SubmissionStatus.RETURNED:
+            taken = follow_ups.get(submission_slug(submission.name), FollowUpKind.TAKE_UP)
+            if taken and key in taken.fields:
+                return submission.answer
+    return ""
+
+
 def _own_rows(context: AppContext, submission: Submission, location: TablePath) -> set[tuple[str, ...]]:
     """Return the keys of the rows that it adds or changes; of one that took the next number, all cells."""
     path, item = location.display_path, location.item
