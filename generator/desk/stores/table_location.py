@@ -20,7 +20,7 @@ from generator.core.values.village import Village
 from generator.desk.stores.county_cache import CountySnapshot
 from generator.desk.stores.uploads import TableHints, Upload
 from generator.importer.documents.document_fields import day_of
-from generator.importer.documents.document_period import filed_period, is_interim
+from generator.importer.documents.document_period import filed_period, holds_amendment, is_interim
 from generator.importer.staging.preview_checks import StagedTable
 from generator.read.documents.document_yaml import fields_of
 from generator.read.folders.standing_files import stored_file, stored_records
@@ -120,16 +120,23 @@ def location_for(
     if is_interim(item):
         period = filed_period(item, upload.document or {}, read_stem(hints.period)[0])
         return replace(hints, period=period.text) if period else hints
-    if item.cadence == "standing":
+    # An amendment is filed like an event, so that it replaces neither its edition nor another amendment.
+    if item.cadence == "standing" and not holds_amendment(item, upload.document or {}):
         is_stored = hints.period.startswith(str(day.year)) and file_of(hints, snapshot).is_file()
         return hints if is_stored else replace(hints, period=str(day.year))
     file = file_of(hints, snapshot)
-    if upload.seen.get(snapshot.config.display_path(file)):
+    if upload.seen.get(snapshot.config.display_path(file)) and not _holds_edition(item, file):
         return hints
     is_displaced = file.is_file() and not has_same_heading(item, upload.document or {}, file.read_bytes())
     if hints.period == day.isoformat() and not is_displaced:
         return hints
     return free_location(replace(hints, period=day.isoformat()), snapshot, is_taken)
+
+
+def _holds_edition(item: DisclosureItem, file: Path) -> bool:
+    if item.cadence != "standing" or not file.is_file():
+        return False
+    return not holds_amendment(item, fields_of(item, file.read_bytes(), file.name))
 
 
 def is_event(item: DisclosureItem) -> bool:

@@ -30,7 +30,7 @@ from generator.read.formats.office.text_blocks import Block, DocumentTable, Para
 
 # Title words that identify a document besides its item's title, the most specific first.
 _TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
-    "village_rules": ("村规民约", "居民公约", "村民公约"),
+    "village_rules": ("村规民约", "居民公约", "村民公约", "village rules"),
     "election": ("选举结果", "当选", "补选", "罢免", "换届"),
     "meeting": ("会议记录", "会议纪要", "会议决议", "会议决定", "大会决议"),
     "notice": ("通知", "公告", "通告", "启事", "提醒", "告知书", "倡议书"),
@@ -135,7 +135,7 @@ def _item(texts: Sequence[str], documents: CountyIndex) -> str:
         if "notice" in documents.items and re.search("关于.*通知$|[民公]约.*[公通]告$", text):
             return "notice"
         for item, words in _TITLE_WORDS.items():
-            if item in documents.items and any(word in text for word in words):
+            if item in documents.items and any(word in text.lower() for word in words):
                 return item
         if statement_titled(text) in documents.items:
             return statement_titled(text)

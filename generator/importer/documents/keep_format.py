@@ -11,6 +11,7 @@ from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import language_of_headings, names_in
+from generator.read.documents.amendments.change_marks import read_mark
 from generator.read.documents.document_file import known_values
 from generator.read.documents.document_keys import field_for, main_list
 from generator.read.documents.document_yaml import document_text, fields_of, meant_fields, rows_of
@@ -133,8 +134,14 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
     if len(changed) <= _MOST_REPLACED:
         for key in changed:
             wrong = fields.items() - read(text).items()
-            places = re.finditer(re.escape(old[key]), text)
-            tries = (f"{text[: place.start()]}{fields[key]}{text[place.end() :]}" for place in places)
+            former = old[key]
+            new = fields[key]
+            if former not in text:
+                # In an amendment's file, a key says what the mark before the field's text says.
+                former = read_mark(former)[1] or former
+                new = read_mark(new)[1]
+            places = re.finditer(re.escape(former), text)
+            tries = (f"{text[: place.start()]}{new}{text[place.end() :]}" for place in places)
             text = next((one for one in tries if fields.items() - read(one).items() < wrong), text)
     return text
 

@@ -6,8 +6,7 @@ from datetime import date
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
-from generator.read.documents.prose.days import DAY, day_in
-from generator.read.formats.cells.date_parser import MONTH_NAME
+from generator.read.documents.prose.days import DAY, day_in, with_numeric_days
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.simplified import simplified
 from generator.read.formats.cells.title_dates import without_times
@@ -21,7 +20,6 @@ _EDITION = lazy_regex(
     r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
     r"\bas (?:revised|amended)[^)]*|revised|revision|amended|edition|version"
 )
-_DATE = lazy_regex(rf"(?i){DAY.pattern}|(?:\d\w* (?:{MONTH_NAME})|(?:{MONTH_NAME}) \d\w*),? \d{{4}}")
 _YEAR_OR_MONTH = lazy_regex(r"(?<!\d)([12]\d{3})(?!\d)(?:[-年](0?[1-9]|1[0-2])(?!\d))?")
 
 
@@ -48,7 +46,7 @@ def amended_subject(title: str, village_name: str) -> str:
 
 def periods_in(text: str) -> list[Period]:
     """Return the dates in a text that names an edition. Without one, return its months or years."""
-    days = filter(None, (day_in(match[0], None) for match in _DATE.finditer(text)))
+    days = filter(None, (day_in(match[0], None) for match in DAY.finditer(with_numeric_days(text))))
     if periods := [Period.holding(day, "day") for day in days]:
         return periods
     for year, month in _YEAR_OR_MONTH.findall(text):

@@ -11,8 +11,9 @@ from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.core.values.text_layout import PREAMBLE
-from generator.read.documents.amendments.change_marks import KeyRole, has_mark, linked_text, read_link
-from generator.read.documents.edition_titles import periods_in, says_amendment, says_draft, subject_in
+from generator.read.documents.amendments.change_marks import read_link
+from generator.read.documents.amendments.text_kind import is_amending
+from generator.read.documents.edition_titles import says_draft, subject_in
 from generator.read.documents.prose.frame import is_annex
 from generator.read.documents.prose.rules_dates import Amendment, latest_amendment, mentions_adoption
 from generator.read.formats.cells.article_numbers import UNNUMBERED, is_article
@@ -113,17 +114,8 @@ def is_amendment(resource: Resource) -> bool:
 
 @per_village
 def _is_amendment(resource: Resource) -> bool:
-    opening = opening_paragraphs(resource)
-    if linked_text(opening, KeyRole.AMENDS):
-        return True
-    texts = _article_texts(resource)
-    # A whole text may mark the few articles that a revision added or repealed.
-    marked = [has_mark(text) for text, is_numbered in texts if is_numbered or has_mark(text)]
-    if marked and all(marked):
-        return True
-    if periods_in(linked_text(opening, KeyRole.REPLACES)):
-        return False
-    return says_amendment(title_of(resource) or resource.slug)
+    title = title_of(resource) or resource.slug
+    return is_amending(title, opening_paragraphs(resource), _article_texts(resource))
 
 
 def opening_paragraphs(resource: Resource) -> list[str]:

@@ -129,6 +129,20 @@ def test_an_amendment_changes_nothing_before_it_takes_effect(county: SmallCounty
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "# Amendment\n\nAdopted on 18 Nov 2026. Effective from January 1, 2027.\n\n1. No fires.",
+        "# 村规民约修正案\n\n（2026年11月18日通过）\n一、禁火。\n二、本修正案自2027年1月1日起施行。",
+    ],
+)
+def test_prose_that_is_yet_to_take_effect_is_only_announced(county: SmallCounty, text: str):
+    village = amended(county, text, "md")
+
+    assert current_edition(village).amended.amendments == ()
+    assert "2026年11月18日的修正案（2027年1月1日起施行）尚未施行" in rules_fact(village)[1].replace(" ", "")
+
+
+@pytest.mark.parametrize(
     ("text", "code"),
     [
         ("amends: 2019-03-01\nrepeal: [2]", "edition-unknown"),

@@ -7,7 +7,7 @@ from datetime import date
 from generator.core.language import _
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.prose.articles import find_articles
-from generator.read.documents.prose.days import DAY, ISSUED, day_in, named_days
+from generator.read.documents.prose.days import DAY, ISSUED, day_in, named_days, with_numeric_days
 from generator.read.documents.prose.rules_dates import latest_amendment, stated_dates
 from generator.read.documents.prose.rules_text import dating_texts
 from generator.read.formats.cells.normalise_label import without_brackets
@@ -60,7 +60,7 @@ def _take_dates_of_rules(reading: DocumentReading) -> None:
     blocks = {
         day.isoformat(): index
         for index, line in reading.paragraphs()
-        for words in DAY.findall(line.text)
+        for words in DAY.findall(with_numeric_days(line.text))
         if index not in reading.dispositions and (day := day_in(words, None))
     }
     for name, text in stated_dates([*title_notes, *dating], head, amendment).items():

@@ -10,7 +10,7 @@ from datetime import date
 from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.documents.prose.days import CLAUSE, DAY, SENTENCE, day_in
+from generator.read.documents.prose.days import CLAUSE, DAY, SENTENCE, day_in, with_numeric_days
 from generator.read.formats.cells.simplified import simplified
 
 ADOPTION = "通过日期"
@@ -19,6 +19,7 @@ START = "施行日期"
 _THESE_RULES = r"本《?\w{0,6}(?:约|章程|办法|制度|规定|细则|修正案|决定)》?|theserules|thisamendment"
 _ASSEMBLY = r"[经由]?\w{0,20}(?:民|代表|成员|社员|股东)大?会议?"
 _DECIDED = r"(?:表决|审议|讨论|一致|第\w次|并)*(?:通过|修[订正改])"
+_FULL_STOP = lazy_regex(r"\. (?=[A-Z])")
 _SUBJECT = lazy_regex(_THESE_RULES)
 _FORMS = {
     ADOPTION: lazy_regex(
@@ -46,7 +47,8 @@ def clauses_of(paragraph: str) -> Iterator[Clause]:
     until a sentence begins with a subject such as 本约 (these rules).
     """
     # A comma directly after a date does not separate the date from its event.
-    text = simplified(paragraph).replace("，", ",").replace("日,", "日")
+    text = simplified(with_numeric_days(paragraph)).replace("，", ",").replace("日,", "日")
+    text = _FULL_STOP.sub("。", text)
     is_about_rules = True
     for sentence in SENTENCE.split(text):
         for position, clause in enumerate(filter(str.strip, CLAUSE.split(sentence))):

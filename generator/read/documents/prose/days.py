@@ -8,7 +8,7 @@ from datetime import date
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field, TableSchema
-from generator.read.formats.cells.date_parser import read_day
+from generator.read.formats.cells.date_parser import MONTH_NAME, read_day
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
 
 # The name of the date field of a document that has only a date of issue, such as a notice.
@@ -17,6 +17,9 @@ MONTH_OR_DAY = r"\s{0,9}[0-9０-９一二三四五六七八九十廿]{1,3}\s*"
 YEAR = r"[12１２一二][0-9０-９〇零○OΟО一二三四五六七八九]{3}\s*"
 DAY = lazy_regex(
     rf"{YEAR}[年./-]{MONTH_OR_DAY}[月./-]{MONTH_OR_DAY}[日号]?|{MONTH_OR_DAY}月{MONTH_OR_DAY}[日号]"
+)
+_NAMED_MONTH_DAY = lazy_regex(
+    rf"(?i)\b(?:\d\w{{0,3}} (?:{MONTH_NAME})|(?:{MONTH_NAME}) \d\w{{0,3}}),? \d{{4}}\b"
 )
 _ENDING = lazy_regex("(?:日期|时间|名称|单位|地点|日|人|数)$")
 SENTENCE = lazy_regex(r"[。；;\n]")
@@ -63,12 +66,24 @@ def day_in(text: str, signed: date | None) -> date | None:
 
     A date without a year is the latest such date on or before ``signed``, the date of the document.
     """
-    words = re.sub("[ΟО]", "〇", normalise_label(text))
+    words = re.sub("[ΟО]", "〇", normalise_label(with_numeric_days(text)))
     try:
         day = read_day(words, signed.year if signed else None)
         return read_day(words, signed.year - 1) if signed and day > signed else day
     except ValueError:
         return None
+
+
+def with_numeric_days(text: str) -> str:
+    """Return ``text`` with each date such as 8 June 2026 written as 2026-06-08, which ``DAY`` matches."""
+    return _NAMED_MONTH_DAY.sub(_in_digits, text)
+
+
+def _in_digits(written: re.Match[str]) -> str:
+    try:
+        return read_day(written[0], None).isoformat()
+    except ValueError:
+        return written[0]
 
 
 def is_of_other_event(before: str) -> bool:

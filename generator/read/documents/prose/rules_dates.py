@@ -11,7 +11,15 @@ from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
 from generator.read.documents.document_keys import KeyedRow, add_note, field_for
 from generator.read.documents.prose.date_clauses import ADOPTION, START, Clause, clauses_of
-from generator.read.documents.prose.days import CLAUSE, DAY, MONTH_OR_DAY, SENTENCE, YEAR, day_in
+from generator.read.documents.prose.days import (
+    CLAUSE,
+    DAY,
+    MONTH_OR_DAY,
+    SENTENCE,
+    YEAR,
+    day_in,
+    with_numeric_days,
+)
 from generator.read.formats.cells.article_numbers import is_article
 from generator.read.formats.cells.simplified import simplified
 
@@ -54,7 +62,7 @@ def _mentions_vote(text: str) -> bool:
 
 def latest_amendment(texts: Iterable[str]) -> Amendment | None:
     """Return the latest amendment that the paragraphs ``texts`` state, if any."""
-    sentences = (sentence for text in texts for sentence in SENTENCE.split(text))
+    sentences = (sentence for text in texts for sentence in SENTENCE.split(with_numeric_days(text)))
     return max((one for sentence in sentences for one in _amendments(sentence)), default=None)
 
 

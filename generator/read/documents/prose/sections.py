@@ -42,7 +42,7 @@ def _numbered_headings(lines: Sequence[Paragraph], gaps: Sequence[range]) -> set
 
 
 def _topic_headings(lines: Sequence[Paragraph], gaps: Sequence[range]) -> set[int]:
-    """Return the last line of each of the ``gaps``, if all list topics, as "Noise, lights and grills" does."""
+    """Return the last line of each of the ``gaps``, if all list topics, as "Noise, lights" does."""
     headings = [gap[-1] for gap in gaps]
     follow_articles = all(ends_sentence(lines[at - 1].text) for at in headings[1:])
     are_topics = all(_lists_topics(lines[at]) for at in headings)
