@@ -173,8 +173,7 @@ disclosure:
       asked: ["{when}一共收了多少钱", "{when}收入怎么样", 村里靠什么挣钱]
     spending:
       asked: [
-        "{when}村里花了多少钱", "{when}一共支出多少钱", "{when}钱都花到哪里了", "{when}钱花在哪里",
-        "{when}哪方面花钱最多"]
+        "{when}村里花了多少钱", "{when}一共支出多少钱", "{when}钱都花到哪里了", "{when}钱花在哪里"]
     year_largest:
       asked: ["{when}最大的一笔支出是什么，多少钱", "{when}最大的支出是什么", "{when}哪笔钱花得最多"]
     large:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import unicodedata
 import zlib
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -11,10 +12,18 @@ from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.flagged_rows import is_figure
 from generator.check.books.parties import party_files
 from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.resource import Resource, publishable
 from generator.core.values.spoken_references import row_keys
 from generator.core.values.table import Table
 from generator.read.registers.party_file import NOBODY
+
+_ACCENTED = lazy_regex("[\u00e0-\u024f\u1e00-\u1eff]")
+
+
+def searchable_text(text: str) -> str:
+    """Return ``text`` in lower case and without accents, so that "fete" finds "Fête"."""
+    return _ACCENTED.sub(lambda letter: unicodedata.normalize("NFD", letter[0])[0], text.lower())
 
 
 class IndexedRow(NamedTuple):
@@ -32,15 +41,15 @@ class IndexedRecord(NamedTuple):
     cells: bytes
 
     def rows_with(self, texts: Sequence[str]) -> Iterator[IndexedRow]:
-        """Yield the rows that contain all of the lower-case ``texts``."""
+        """Yield the rows that contain all ``texts``, which are in the form of ``searchable_text``."""
         content = zlib.decompress(self.cells).decode()
-        lowered = content.lower()
+        lowered = searchable_text(content)
         # Most records are ruled out here, without being parsed.
         if not all(_as_json(text)[1:-1] in lowered for text in texts):
             return
         for keys, columns in json.loads(content):
             for key, *cells in zip(keys, *columns.values(), strict=True):
-                line = "\n".join(cells).lower()
+                line = searchable_text("\n".join(cells))
                 if all(text in line for text in texts):
                     named = zip(columns, cells, strict=True)
                     yield IndexedRow(key, [(heading, text) for heading, text in named if text])

@@ -32,7 +32,7 @@ def names_village(text: str, village: Village) -> bool:
     if any(_has_name(normalise_label(text), name) for name in names):
         return True
     latin = "".join(_LATIN_WORD.findall(text)).lower()
-    for name in (*map(_without_kind, names), village.slug):
+    for name in (*map(without_kind, names), village.slug):
         letters = "".join(filter(str.isalpha, name)).lower()
         if latin and letters and (letters in latin if letters.isascii() else is_spelt_in(letters, latin)):
             return True
@@ -52,7 +52,7 @@ def names_other_village(texts: Sequence[str], village: Village) -> bool:
     places = [place for text in texts for place in _places(text)]
     if any(is_spelt_in(place, name) for place in places for name in (*names, village.slug)):
         return False
-    words = _LATIN_WORD.findall(_without_kind(village.name))
+    words = _LATIN_WORD.findall(without_kind(village.name))
     return any(map(_CHINESE.search, names)) or (bool(words) and all(map(is_pinyin, words)))
 
 
@@ -61,7 +61,7 @@ def _has_name(text: str, name: str) -> bool:
     if normalise_label(name) in text:
         return True
     places = _places(text)
-    short_names = [short for part in _CHINESE.findall(name) if len(short := _without_kind(part)) > 1]
+    short_names = [short for part in _CHINESE.findall(name) if len(short := without_kind(part)) > 1]
     # 青石岭村 is another village than 青石村.
     rest = _PLACE.sub(" ", text)
     return any(short in places or short in rest for short in short_names)
@@ -69,9 +69,10 @@ def _has_name(text: str, name: str) -> bool:
 
 def _places(text: str) -> list[str]:
     """Return the villages in ``text``, each without the word for its kind."""
-    names = map(_without_kind, _PLACE.findall(text))
+    names = map(without_kind, _PLACE.findall(text))
     return [name for name in names if not describes_table(name)]
 
 
-def _without_kind(name: str) -> str:
+def without_kind(name: str) -> str:
+    """Return a name without the word for its kind of place: 青石 of 青石村."""
     return _KIND_OF_PLACE.sub("", name)

@@ -124,6 +124,10 @@ class Answer(NamedTuple):
     nameless: str = ""
     # The owners whose money a balance is, if it is not the village's. The ``span`` names them too.
     only_owners: tuple[str, ...] = ()
+    # Further ways of asking in English. Search uses one only for a question that has all of its words.
+    english: tuple[str, ...] = ()
+    # The people in office whom the answer names, and whose names lead to it in search.
+    holders: tuple[str, ...] = ()
 
     def noting(self, remarks: Iterable[str]) -> Answer:
         """Return the answer with the doubts and omissions among ``remarks``, and a note unless it has one."""

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING
 
 from generator.core.language import translate_term
 from generator.core.values.village import Township, Village
-from generator.read.formats.pinyin import spelling
+from generator.read.formats.pinyin import spelling, typed
+from generator.read.grids.village_names import without_kind
 from generator.render.parts.page_language import is_english_page
 
 if TYPE_CHECKING:
@@ -37,6 +38,16 @@ def latin_name(name: str, address: str = "") -> str:
         return name
     translation = translate_term(name)
     return _romanised(name, address) if translation == name else translation
+
+
+def short_names(name: str) -> tuple[str, ...]:
+    """Return what people type for a village beside other words: 青石 and qingshi for 青石村."""
+    short = without_kind(name).strip()
+    if len(short) < 2:
+        short = name
+    if not _CHINESE.search(short):
+        return (short,)
+    return short, typed(short).partition(" ")[0]
 
 
 def county_title(title: str, county: str) -> str:

@@ -15,7 +15,7 @@ from generator.read.formats.pinyin import typed
 from generator.render.parts.links import township_punctuality_url
 from generator.render.parts.number_text import aligned_headline, day_beside
 from generator.render.parts.owner_scope import scope_text
-from generator.render.parts.place_names import place_name
+from generator.render.parts.place_names import place_name, short_names
 from generator.render.portal.late_marks import LateMark, gravest_mark
 from generator.render.village_summaries import VillageSummary
 
@@ -48,6 +48,12 @@ class VillageRow(NamedTuple):
     marks: Sequence[LateMark] = ()
     # Where the township lists the records behind the ``marks``.
     late_url: str = ""
+
+    @property
+    def short_keys(self) -> str:
+        """Return the names that the search box accepts among other words, separated by "|"."""
+        names = (*short_names(self.local_name or self.name), *short_names(self.name))
+        return "|".join(dict.fromkeys(map(str.lower, names)))
 
 
 class TownshipRows(NamedTuple):

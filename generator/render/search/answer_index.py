@@ -33,10 +33,14 @@ from generator.render.parts.number_text import (
     qualified,
     rounded_amount,
 )
+from generator.render.parts.page_language import is_english_page
 from generator.render.parts.place_names import place_name
 from generator.render.search.asked_in_english import in_readers_words
 from generator.render.search.figure_kinds import figures_given
+from generator.render.search.largest_category import with_largest_categories
 from generator.render.search.ledger_cells import ledger_cells
+from generator.render.search.office_holders import with_office_holders
+from generator.render.search.rule_changes import rule_changes
 from generator.render.search.scheme_answers import scheme_answers, with_other_batches
 from generator.render.search.search_text import names_officials
 from generator.render.search.village_search import compact, search_url, township_path
@@ -65,7 +69,7 @@ _CATEGORY_SIDES = {"income_of": "income", "spending_on": "expense"}
 _KEYS = (
     *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
     *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
-    *("books", "details", "later", "brief", "kind", "listing", "gives", "button"),
+    *("books", "details", "later", "brief", "kind", "listing", "gives", "button", "holders", "english"),
 )
 _TEXT_KEYS = frozenset({"end", "start", "until", "url", "asked", "sentence", "details", "remarks", "source"})
 
@@ -85,7 +89,8 @@ def _answer_entries(village_data: VillageData) -> Iterator[dict[str, object]]:
     entry. A program that reads a figure therefore cannot mistake money in or out for income or spending.
     """
     neutral = neutral_items(village_data.summaries.values())
-    for answer, until in _searchable(village_data, village_answers(village_data)):
+    answers = with_office_holders(village_data, with_largest_categories(village_answers(village_data)))
+    for answer, until in _searchable(village_data, (*answers, *rule_changes(village_data))):
         entry = _entry(village_data, answer, until)
         if answer.item in neutral:
             text = {key: value for key, value in entry.items() if key in _TEXT_KEYS}
@@ -217,6 +222,8 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
     longest = max(values) if len(values) > 1 and min(values) >= 0 else None
     entry: dict[str, object] = {
         "asked": answer.asked,
+        "english": is_english_page() and answer.english,
+        "holders": answer.holders,
         "start": answer.start.isoformat(),
         "end": answer.end.isoformat(),
         "flow": is_flow,

@@ -18,7 +18,13 @@ from generator.render.parts.page_language import is_english_page
 from generator.render.parts.pagination import is_paged, local_titles, township_titles, villages_of
 from generator.render.parts.place_names import latin_name, place_name
 from generator.render.renderer import Renderer
-from generator.render.search.village_names import NamesPart, names_digest, names_files, names_index
+from generator.render.search.village_names import (
+    NamesPart,
+    kinds_of_place,
+    names_digest,
+    names_files,
+    names_index,
+)
 from generator.render.search.village_search import by_letter, compact, search_url, search_words
 from generator.render.village_summaries import VillageSummary
 
@@ -81,10 +87,14 @@ def county_search_page(
 def _county_messages() -> dict[str, str]:
     """Return the messages of county.js, and the words that lead to the townships' pages on late records."""
     return {
-        "none": _("“{query}” was not found. Try again with fewer characters."),
+        "none": _(
+            "“{query}” was not found. This page searches the names of villages and the titles of records. "
+            "To search a village's entries, add the village's name."
+        ),
+        "askThere": _("Ask this in {other}"),
         "colon": _(": "),
         "county": _("Search record titles in all {count} townships (about {size} kB)"),
-        "lateWords": _("on time, overdue, was late, were late, corrected, correction"),
+        "lateWords": _("on time, overdue, late, behind, corrected, correction, corrections"),
         "late": _("Which villages were late, and which made corrections?"),
         "lateUrl": f"../{township_figures_url('{folder}')}#{PUNCTUALITY}",
     }
@@ -173,7 +183,7 @@ def _rows(townships: Sequence[Township], summaries: Sequence[VillageSummary]) ->
         [summary.slug, summary.name, spelling(summary.name), named.get(summary.township, "")]
         for summary in summaries
     ]
-    return {"villages": rows}
+    return {"villages": rows, "kinds": kinds_of_place(summaries)}
 
 
 def _latin_names(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:

@@ -9,13 +9,19 @@ from generator.core.values.site import ANSWERS, File
 from generator.core.values.village import Township
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator.render.parts.number_text import join_sentences
+from generator.render.parts.page_language import is_english_page
 from generator.render.parts.place_names import place_name
 from generator.render.search.asked_in_english import in_readers_words
 from generator.render.search.village_search import compact, search_url
 
 _MOST_LINES = 6
 _WHICH = ("哪个村", "哪些村", "哪几个村")
-_LATE = ("没按时", "没按时公开", "公开晚了", "公开迟了", "逾期了", "逾期没公开", "还没公开")
+_LATE = ("没按时", "没按时公开", "公开晚了", "公开迟了", "逾期了", "逾期没公开", "还没公开", "还没公布")
+_LATE_IN_ENGLISH = tuple(
+    f"{who} {what}?"
+    for who in ("Who", "Which villages")
+    for what in ("were late", "published late", "did not publish")
+)
 _CORRECTED = ("改过数", "改过账", "改过数字", "改过哪些数", "改过哪些数字", "更正过")
 
 
@@ -86,6 +92,8 @@ def township_answers_file(
             *(remarks[slug] for slug in unbuilt),
         ),
     )
+    if is_english_page():
+        entries[0]["english"] = _LATE_IN_ENGLISH
     return File(f"{search_url(url)}{ANSWERS}", compact(in_readers_words(list(entries), county_language)))
 
 

@@ -12,6 +12,7 @@ from generator.core.system.file_stats import digest
 from generator.core.values.site import File, Page
 from generator.core.values.village import Township
 from generator.read.formats.pinyin import letter_of, order_of, spelling
+from generator.read.grids.village_names import without_kind
 from generator.render.parts.links import ListLink
 from generator.render.parts.pagination import local_titles, part_url, parts_of, township_titles
 from generator.render.parts.place_names import place_name
@@ -111,8 +112,15 @@ def names_index(townships: Sequence[Township], summaries: Sequence[VillageSummar
         "letters": sorted({letter for summary in summaries for letter in _letters(summary.name, common)}),
         "readings": {character: spelling(character) for character in sorted(characters)},
         "common": "".join(sorted(common)),
+        "kinds": kinds_of_place(summaries),
         "townships": [[township.folder, titles[township.folder]] for township in townships],
     }
+
+
+def kinds_of_place(summaries: Sequence[VillageSummary]) -> list[str]:
+    """Return the endings such as 村 that the names have and that people leave out, the longest first."""
+    kinds = {summary.name.removeprefix(without_kind(summary.name)) for summary in summaries}
+    return sorted(kinds - {""}, key=lambda kind: (-len(kind), kind))
 
 
 def common_characters(summaries: Sequence[VillageSummary]) -> list[str]:

@@ -34,7 +34,7 @@ from generator.render.village.home_money import (
     HomeMoney,
 )
 from generator.render.village.payment_lists import subsidy_statement
-from generator.render.village.period.statute_view import statute_view
+from generator.render.village.period.statute_view import counted_changes, statute_view
 from generator.render.village.period.table_warnings import public_warnings
 from generator.render.village.year.ledger_year import main_ledger_item
 from generator.subjects.elections.election import Motion
@@ -224,18 +224,13 @@ def _rules_rows(village_data: VillageData) -> Iterator[AnswerLine]:
     """Yield what the current edition changed, or else the titles or texts of its first articles."""
     edition = editions.current_edition(village_data)
     statute = statute_view(village_data, edition.resource) if edition else None
-    # An amendment in prose may have changed any article, so none is quoted or counted.
+    # An amendment in prose may have changed any article, so none is quoted.
     if edition is None or statute is None or edition.amended.unapplied:
         return
-    # A text whose articles cannot be counted has no count of changed articles either.
-    if (statute.changes or statute.history) and edition.text.article_count:
-        # A rewritten article must not be counted both as new and as removed.
-        gone = () if statute.may_be_rewritten else statute.gone
-        for mark, articles in (*statute.changes, (_("Deleted"), gone)):
-            if count := len(articles):
-                yield AnswerLine(
-                    mark, ngettext("{articles} article", "{articles} articles", count).format(articles=count)
-                )
+    if changes := counted_changes(edition, statute):
+        for mark, articles in changes:
+            count = ngettext("{articles} article", "{articles} articles", len(articles))
+            yield AnswerLine(mark, count.format(articles=len(articles)))
         return
     url = village_data.resource_url(edition.resource)
     first = [one.article for one in statute.articles[:_MOST_TITLES]]

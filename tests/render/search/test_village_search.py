@@ -157,19 +157,22 @@ def test_the_latest_list_is_offered_as_the_register_has_it(county: SmallCounty, 
     assert PASSING in card and not any(name in page for name in NAMES)
 
 
-def test_nobody_who_stood_for_election_is_found_by_name(
+def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
     books: dict[str, VillageData], sites: dict[str, Site]
 ):
     elections = books["qingshi"].items["election"]
     names = {name for r in elections for name in r.parts["候选人"].column("姓名")} if elections else set()
     assert len(names) > 3
     site = sites["qingshi"]
-    # An answer may say who holds an office, but no name leads to it.
-    asked = [answer["asked"] for answer in json.loads(file_at(site, "search/answers.json"))]
+    answers = json.loads(file_at(site, "search/answers.json"))
+    asked = [answer["asked"] for answer in answers]
+    holders = {name for answer in answers for name in answer.get("holders", ())}
     others = tuple(file for file in site.files if not file.path.endswith("answers.json"))
     found = everything_found(replace(site, files=others)) + str(asked)
 
     assert [name for name in names if name in found] == []
+    # 丁氏平川 lost the election, but leads a group.
+    assert names & holders == {"甲氏青松", "丙氏秋兰", "戊氏冬梅", "己氏秧田", "丁氏平川"}
 
 
 def correction_note(corrections: Corrections, path: str, versions: list[str]) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import groupby
 
 from generator.core.language import _, ngettext, pgettext, translate_message, translate_term
 from generator.core.values.item import STATUTORY_POSTS
@@ -15,13 +16,21 @@ from generator.render.answers.remarks.caveats import remarks_on
 from generator.render.answers.time_spans import source_of
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import day, join_phrases, join_words, qualified
-from generator.subjects.elections.committee import Team, team_after, winners_of
+from generator.subjects.elections.committee import Holder, Team, team_after, winners_of
 from generator.subjects.elections.election import Election, Round
 
 ELECTED = "elected"
 # Everyday wordings by answer. Older schemas declare answers of these names, which know of one record only.
 ASKED = {
-    ELECTED: ("谁当选了", "选举结果", "谁选上了", "换届结果", "新班子都有谁", "选出来的是哪几个"),
+    ELECTED: (
+        "谁当选了",
+        "选举结果",
+        "谁选上了",
+        "换届结果",
+        "新班子都有谁",
+        "选出来的是哪几个",
+        "村委会成员有谁",
+    ),
     "votes": ("得了多少票", "各人得了几票", "谁的票最多"),
     # The brackets rank these behind the roster's answer.
     "head": ("主任是谁（据选举结果）", "主任叫什么名字（据选举结果）", "谁当选主任"),
@@ -40,6 +49,8 @@ ASKED = {
     "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
     "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
 }
+_COMMITTEE_IN_ENGLISH = ("Who is on the committee?", "Who are the committee members?")
+_ASKED_OF_POST = ("{post}是谁（据选举结果）", "{post}有哪些（据选举结果）", "谁当选{post}")
 _LONGEST_LEAD = 60
 # The largest committee that the statute allows.
 _MOST_NAMED = 7
@@ -242,7 +253,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     if team is None:
         return
     team_lead = team_answer(village_data, team)
-    yield team_lead
+    yield team_lead._replace(english=_COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ())
     votes = village_data.once(public_elections, item_name)
     item = village_data.latest_item(item_name)
 
@@ -269,7 +280,9 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
             name=chair.winner.name, post=post_name(chair.winner.post.name)
         )
         won = pgettext("clauses", ", ").join((dated_kind(chair.vote), won))
-        yield answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
+        head = answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
+        yield head._replace(holders=(chair.winner.name,))
+    yield from _post_answers(village_data, whole)
     last = winners_of(votes[-1])
     days = _rounds(votes[-1])
     yield answer(
@@ -286,6 +299,33 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         yield answer("by_election", _("Who won the by-election?"), winners_of(vote))
     for vote in [one for one in votes if one.recalls][-1:]:
         yield answer("recall", _("Did the recall pass?"), winners_of(vote))
+
+
+def _post_answers(village_data: VillageData, team: Team) -> Iterator[Answer]:
+    """Yield who holds each post but the committee's chair, who has an answer of their own."""
+    lead = team_answer(village_data, team)
+    for post, holders in team.offices.items():
+        names = tuple(holder.winner.name for holder in holders)
+        if not post or not is_of_committee(holders[0].vote):
+            # Without its post or its body, a name is explained only by the whole result.
+            yield lead._replace(name=f"holders/{post}", asked=(dated_kind(holders[0].vote),), holders=names)
+        elif holders[0] is not team.chair:
+            first, *others = _won_by_vote(holders)
+            question = _("Who was elected {post}?").format(post=post_name(post))
+            asked = (question, *(way.format(post=post) for way in _ASKED_OF_POST))
+            yield lead._replace(
+                name=f"holders/{post}", asked=asked, sentence=first, details=tuple(others), holders=names
+            )
+
+
+def _won_by_vote(holders: list[Holder]) -> Iterator[str]:
+    """Yield for each vote whom it elected to the one post of ``holders``."""
+    for occasion, seated in groupby(holders, lambda holder: dated_kind(holder.vote)):
+        won = _("{name} elected {post}").format(
+            name=join_words([holder.winner.name for holder in seated]),
+            post=post_name(holders[0].winner.post.name),
+        )
+        yield _stop(pgettext("clauses", ", ").join((occasion, won)))
 
 
 def _counts(vote: Election) -> Iterator[tuple[str, str, list[str]]]:

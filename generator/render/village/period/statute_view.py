@@ -117,6 +117,16 @@ def statute_view(village_data: VillageData, resource: Resource) -> StatuteView |
     return village_data.once(_statute_view, resource)
 
 
+def counted_changes(edition: EditionStatus, view: StatuteView) -> list[tuple[str, Sequence[ShownArticle]]]:
+    """Return each kind of change to an edition with its articles; none if the changes cannot be counted."""
+    # An amendment in prose may have changed any article.
+    if edition.amended.unapplied or not edition.text.article_count or not (view.changes or view.history):
+        return []
+    # A rewritten article must not be counted both as new and as removed.
+    gone = () if view.may_be_rewritten else view.gone
+    return [(mark, articles) for mark, articles in (*view.changes, (_("Deleted"), gone)) if articles]
+
+
 def articles_on_page(village_data: VillageData, resource: Resource) -> tuple[ShownArticle, ...]:
     """Return the articles of an amendment or of an amended edition; none for any other record."""
     view = statute_view(village_data, resource)

@@ -1,12 +1,16 @@
 // Finds villages by name and their pages by title. The county's search page loads it on first use, and lists the hits.
-self.cunwuCounty = function (form, count, words, say, fold, get, onHits) {
+self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf) {
   "use strict";
-  var READING = "reading", MUCH = 1000, input = form.querySelector("input"), where = form.querySelector("select");
+  var READING = "reading", MUCH = 1000, MOST_VERDICTS = 40, input = form.querySelector("input"), where = form.querySelector("select");
   var pages = [], villages = [], shards = [], rest = 0, failed = false, hits = [];
   // Of a county whose names stand in files by letter.
   var readings = null, common = "", townships = [], letters = {};
   // What an English page prints for the name of a place.
   var latin = {};
+  // The endings of names that only say what kind of place it is, such as 村 and "Village".
+  var kinds = [];
+  // By township, what its page says about late and corrected records.
+  var verdicts = new Map();
 
   // A day as a reader writes it, and as tables do.
   function spellings(folded) {
@@ -70,20 +74,80 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits) {
     return -1;
   }
 
+  // The Latin words and the other characters of a text, folded, with what was typed for each.
+  function unitsOf(text) {
+    var units = text.match(/[A-Za-z\u00c0-\u024f\d]+\s*|[^]\s*/g) || [];
+    return units.map(function (unit) { return { typed: unit, folded: fold(unit) }; });
+  }
+
+  // What is left of `units` without the whole words that spell `name`; null if there are none.
+  function without(name, units) {
+    for (var from = 0; name && from < units.length; from++) {
+      var spelt = "", to = from;
+      while (to < units.length && spelt.length < name.length && name.startsWith(spelt)) spelt += units[to++].folded;
+      if (spelt === name) return units.slice(0, from).concat(units.slice(to));
+    }
+    return null;
+  }
+
+  function verdictOn(folder) {
+    if (!verdicts.has(folder)) {
+      verdicts.set(folder, "");
+      get("answers.json", say(words.lateUrl, { folder: folder }).split("#")[0] + "search/").then(function (entries) {
+        verdicts.set(folder, entries.map(function (entry) { return entry.sentence; }).join(" "));
+        find();
+      // The link still leads to the township's page.
+      }, function () {});
+    }
+    return verdicts.get(folder);
+  }
+
   // Which village was late or made corrections is told by each township's page.
   function punctuality(query) {
-    var isAsked = where && words.lateWords.split(/[、,]/).some(function (word) { return query.whole[0].indexOf(fold(word)) >= 0; });
-    return Array.from(isAsked ? where.options : []).filter(function (option) { return option.value && (!where.value || option.selected); }).map(function (option) {
-      return { url: say(words.lateUrl, { folder: option.value }), title: option.text + words.colon + words.late, marks: [] };
+    var units = unitsOf(query.text);
+    var isAsked = where && words.lateWords.split(/[、,]/).some(function (word) { return without(fold(word), units); });
+    var options = Array.from(isAsked ? where.options : []).filter(function (option) { return option.value && (!where.value || option.selected); });
+    return options.map(function (option) {
+      var note = options.length <= MOST_VERDICTS ? verdictOn(option.value) : "";
+      return { url: say(words.lateUrl, { folder: option.value }), title: option.text + words.colon + words.late, note: note, marks: [] };
     });
+  }
+
+  // A village's name in the forms that people type, the longest first.
+  function formsOf(village) {
+    var kind = kinds.find(function (ending) { return village.folded.endsWith(ending); }) || "";
+    var size = village.folded.length - kind.length, short = size > 1 ? village.folded.slice(0, size) : village.folded;
+    var pinyin = village.syllables.map(function (readings) { return readings[0]; });
+    return [village.folded, short, pinyin.join(""), pinyin.slice(0, short.length).join(""), fold(latin[village.name] || "")];
+  }
+
+  // The villages that a query names among other words. Each leads to the village, and to its own search for those words.
+  function namedAmongWords(query, candidates) {
+    var units = unitsOf(query.text), named = [];
+    candidates.forEach(function (village) {
+      var forms = formsOf(village), form = forms.find(function (name) { return without(name, units); });
+      if (form) named.push({ village: village, form: form });
+    });
+    return [].concat.apply([], named.filter(function (own) {
+      return !named.some(function (other) { return other.form !== own.form && other.form.includes(own.form); });
+    }).map(function (own) {
+      var village = own.village, name = latin[village.name] || village.name, others = without(own.form, units);
+      kinds.concat(fold(village.where), fold(latin[village.where] || "")).forEach(function (word) { others = without(word, others) || others; });
+      var question = others.map(function (unit) { return unit.typed; }).join("").trim();
+      var hits = [{ url: village.url, title: name, note: latin[village.where] || village.where, marks: [] }];
+      if (question.length > 1) hits.push({ url: village.url + "search/" + hashOf(question), title: say(words.askThere, { other: name }), marks: [] });
+      return hits;
+    }));
   }
 
   function find(isApart) {
     var query = asked(isApart), names = [], titles = [];
     if (!query.text) return finish(query, []);
-    (readings ? namesFor(query) : villages).forEach(function (village) {
+    var candidates = (readings ? namesFor(query) : villages).filter(function (village) {
+      return !where || !where.value || (latin[village.where] || village.where) === where.selectedOptions[0].text;
+    });
+    candidates.forEach(function (village) {
       var township = latin[village.where] || village.where, name = latin[village.name] || village.name;
-      if (where && where.value && township !== where.selectedOptions[0].text) return;
       var at = query.latin ? spelledAt(village, query.latin) : -1, found = answers(query, village.folded);
       if (found.length || at >= 0) names.push({ rank: found.length ? found[0][0] : at, url: village.url, title: name, note: township, marks: name === village.name ? found : [], village: village });
     });
@@ -95,7 +159,7 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits) {
     });
     var all = names.concat(isApart ? [] : punctuality(query), titles);
     if (!all.length && !isApart && /^[\u4e00-\u9fff]{4,}$/.test(query.whole[0])) return find(true);
-    finish(query, all);
+    finish(query, names.length ? all : all.concat(namedAmongWords(query, candidates)));
   }
 
   function finish(query, found) {
@@ -123,7 +187,9 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits) {
   // The letter whose file holds every name that the query may mean: "" where it says nothing that tells names apart.
   function letterOf(query) {
     if (query.latin) return query.latin.charAt(0);
-    var folded = Array.from(query.whole[0] || ""), telling = folded.filter(function (mark) { return common.indexOf(mark) < 0; })[0];
+    // A township's name before the village's says nothing about the village's letter.
+    var name = townships.reduce(function (text, township) { return text.replace(fold(township[1]), "") || text; }, query.whole[0] || "");
+    var folded = Array.from(name), telling = folded.filter(function (mark) { return common.indexOf(mark) < 0; })[0];
     if (!telling) return folded.length > 1 ? "other" : "";
     // No name has it.
     if (!readings[telling]) return "none";
@@ -156,6 +222,7 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits) {
       villages = (found.villages || []).map(function (village) { return villageOf.apply(null, village); });
       readings = found.readings || null;
       common = found.common || "";
+      kinds = (found.kinds || []).map(fold);
       townships = found.townships || [];
       (found.letters || []).forEach(function (letter) { letters[letter] = null; });
       for (var mark in readings) readings[fold(mark)] = readings[mark];

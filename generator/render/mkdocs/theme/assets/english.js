@@ -5,7 +5,7 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
   var LONGEST_QUESTION = 300, MOST_CARDS = 3, TOLD = 0.6, TIE = 0.001, LEAST_NAMED = 0.25;
   var HAN = /[\u3400-\u9fff]/, MONEY = /¥|\d yuan/, DATE = /\d [A-Z][a-z]+ \d{4}/;
   var reader = self.cunwuEnglishStems(translations, latinName, ranking.reader.months);
-  var passages = self.cunwuEnglishPassages(reader, ranking.periodOf), answers = computed.map(readAnswer);
+  var passages = self.cunwuEnglishPassages(reader, ranking.periodOf), answers = [].concat.apply([], computed.map(readWays));
   var commonNames = new Set([].concat.apply([], answers.map(function (one) { return one.thing.length ? [] : one.asked.names; })));
   var INCOME = reader.stemsOf("income receive sell"), SPENDING = reader.stemsOf("spend pay buy bill");
   var figures = ranking.figures, CONCERN = reader.stemsOf("concern"), SUBSIDY = reader.stemsOf("subsidy grant");
@@ -29,17 +29,22 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     return all && met / all;
   }
 
+  // An answer is read once with its own question, and once with each further English way of asking.
+  function readWays(answer) {
+    return [answer.asked[0]].concat(answer.english || []).map(function (way, n) { return readAnswer(answer, way, n > 0); });
+  }
+
   // The lines below an answer are left out: a total does not answer a question about one of its lines.
-  function readAnswer(answer) {
-    var texts = [answer.sentence].concat(answer.details || []), asked = reader.read(answer.asked[0], "2000-01-01");
+  function readAnswer(answer, way, isFurther) {
+    var texts = [answer.sentence].concat(answer.details || []), asked = reader.read(way, "2000-01-01");
     var heading = reader.stemsOf(answer.heading || "");
     // The title of a ledger, "Income and expenses", would let either side answer for the other.
     var item = isSum(answer) ? "" : (answer.source || "").split(",")[0];
     // The name of a project, a scheme or a category is before a colon, in quotes, or begins with a capital.
-    var thing = (/^[^:]+:|“.+”| [A-Z][a-z][^,]+/.exec(answer.asked[0]) || [""])[0];
+    var thing = (/^[^:]+:|“.+”| [A-Z][a-z][^,]+/.exec(way) || [""])[0];
     return {
       answer: answer, asked: asked, texts: texts, heading: heading, told: reader.stemsOf(texts.concat(item).join("|")).concat(heading),
-      thing: asked.names.filter(isAmong(reader.stemsOf(thing)))
+      thing: asked.names.filter(isAmong(reader.stemsOf(thing))), required: isFurther ? asked.needed : []
     };
   }
 
@@ -105,7 +110,8 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
 
   function fits(one, question) {
     var asked = one.asked, said = isSaid(question);
-    if (isOutOfScope(one, question)) return false;
+    // A further way of asking counts only if the question has all of it.
+    if (isOutOfScope(one, question) || !one.required.every(said)) return false;
     if (!question.needed.every(isIn(asked.stems.concat(one.told))) || !asked.narrowing.every(said)) return false;
     if (!question.narrowing.every(isAmong(asked.stems))) return false;
     // What one household pays or owes is not published.
@@ -142,7 +148,8 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     var worths = found.map(function (one) { return worthOf(one, question); }), most = Math.max.apply(null, worths);
     var best = found.filter(function (one, n) { return worths[n] > most - TIE; });
     return best.filter(function (one) {
-      return !best.some(function (other) { return other.answer.end > one.answer.end && String(other.asked.stems) === String(one.asked.stems); });
+      var isFirstWay = best.find(function (other) { return other.answer === one.answer; }) === one;
+      return isFirstWay && !best.some(function (other) { return other.answer.end > one.answer.end && String(other.asked.stems) === String(one.asked.stems); });
     }).map(function (one) { return cardOf(one, question, implied || question.figure); });
   }
 
@@ -190,7 +197,10 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
   }
 
   function cardsFor(text, question, hits, today) {
-    var cards = quotes(question, hits);
+    // An article that happens to have all the words does not displace an answer to this very question.
+    var isOwnQuestion = answers.some(function (one) { return fits(one, question) && one.asked.needed.every(isSaid(question)); });
+    var cards = isOwnQuestion ? computedCards(question, figures.mayGive, hits, today) : [];
+    if (!cards.length) cards = quotes(question, hits);
     if (!cards.length) cards = computedCards(question, figures.mayGive, hits, today);
     // An answer that gives the asked kind of figure accounts for the words that name the kind.
     var general = figures.inGeneralWords(text.toLowerCase(), question.figure, "en");
@@ -210,6 +220,7 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     if (cards.length > 1 && !cards[0].isQuote) Object.assign(reply, { cards: [], offers: cards.slice(0, 2 * MOST_CARDS), isAlike: true });
     // A row with all the words may still hold the figure or the name of something else, so it answers no question word.
     reply.isRecorded = hits.length > 0 && hits[0].isWhole && !question.kinds.length && !question.isFuture;
+    if (reply.isRecorded && question.isSentence) reply.isRecorded = !passages.isOfOtherItem(hits[0], question);
     var own = question.time || question.isVague ? [] : listsFor(text, lists, today);
     var isAboutPersons = question.kinds.length ? question.kinds.every(isAmong(["who", "where"])) : question.isPersonal || question.stems.includes(OF_LISTS[0]);
     // Words such as "subsidy" or "seed grant" look up the lists, unless a figure answers them.
@@ -257,5 +268,12 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     return prefersChinese && other.isRecorded || !reply.hits.length && (isTranslated || !question.isSentence) ? other : reply;
   }
 
-  return { ask: ask, add: function (part, base, office) { passages.add(part, base, office, answers); } };
+  // Whether a text, from which a person's name was taken, asks for no more than who the person is.
+  function asksOnlyWho(text, today) {
+    if (HAN.test(text)) return ranking.asksOnlyWho(text, today);
+    var question = reader.read(text, today);
+    return !question.needed.length && !question.time && !question.isVague && question.kinds.every(isAmong(["who"]));
+  }
+
+  return { ask: ask, asksOnlyWho: asksOnlyWho, add: function (part, base, office) { passages.add(part, base, office, answers); } };
 };

@@ -138,9 +138,17 @@ self.cunwuEnglishPassages = function (reader, periodOf) {
     }).map(function (one) { return hitOf(one, terms); });
   }
 
+  // Whether a hit is outside every item whose whole title is in the question. The ledger has rows on any subject.
+  function isOfOtherItem(hit, question) {
+    var named = Array.from(pages.values()).filter(function (page) {
+      return page.url === page.folder + "/" && page.stems.length > 0 && page.stems.every(function (stem) { return question.names.includes(stem); });
+    });
+    return named.length > 0 && !named.concat({ url: "../finance/" }).some(function (page) { return hit.url.startsWith(page.url); });
+  }
+
   function officeAt(url) { return (pages.get(url.split("#")[0]) || {}).office; }
 
   function has(stem) { return reader.strength(stem, Array.from(foldersByStem.keys())) > 0; }
 
-  return { add: add, has: has, rank: rank, lineAt: lineAt, officeAt: officeAt };
+  return { add: add, has: has, rank: rank, isOfOtherItem: isOfOtherItem, lineAt: lineAt, officeAt: officeAt };
 };

@@ -18,7 +18,8 @@ self.cunwuEnglishStems = function (translations, ownName, months) {
     "largest biggest highest", "complete finish", "start begin began begun", "decide decision resolution", "repair fix maintenance upkeep",
     "household family", "rubbish trash waste litter", "rule regulation bylaw", "chair chairman chairwoman chairperson", "allow permit",
     "phone call contact", "concern complain complaint objection", "publish publication", "accept acceptance", "abstain abstention",
-    "machine machinery", "attend attendance", "light lamp", "not no never without t", "per each every"
+    "machine machinery", "attend attendance", "light lamp", "not no never without t", "per each every",
+    "most mostly main mainly", "late overdue delay", "change amend amendment revise revision alter modify update differ difference different"
   ];
   // The first word of a line also finds the others, but not the reverse.
   var NEAR = [
@@ -26,16 +27,16 @@ self.cunwuEnglishStems = function (translations, ownName, months) {
     "receive income", "income receive", "sell income", "cash left", "bank left", "grant subsidy", "subsidy grant", "salary pay", "per rate",
     "change correct", "mistake correct", "error correct", "approve decide adopt", "pass decide adopt", "elect vote", "dispute mediate",
     "win elect", "candidate elect", "result elect decide", "loan owe", "power electricity", "river stream", "project work", "problem concern",
-    "report concern", "wrong concern"
+    "report concern", "wrong concern", "behind late"
   ];
   // These help to rank, but an answer need not have them.
   var LIGHT = "money yuan amount total altogether overall sum number figure get give go come make take hold people villager resident " +
     "now currently current today still yet far already actually really exactly last latest recent recently end tell show see find know " +
-    "want need say name date time live account record allow ok okay happen available";
+    "want need say name date time live account record allow ok okay happen available post position role";
   // These say which figure is meant, and name no subject.
-  var GENERAL = "spend income pay receive left use buy sell bill price rate per largest not period keep new first second household month year";
+  var GENERAL = "spend income pay receive left use buy sell bill price rate per largest most not period keep new first second household month year";
   // An answer whose own question has one of these is given only to a question that has it too.
-  var NARROWING = "largest not deputy receivable often proxy average plan more outstanding overdue idle";
+  var NARROWING = "largest most not deputy receivable often proxy average plan more outstanding late idle change";
   // The first that fits takes its words.
   var KINDS = {
     why: /\bwhy\b/g, count: /\bhow many\b/g, amount: /\bhow much\b/g, when: /\bwhen\b|\b(?:what|which) (?:date|day|time|month|year)\b/g,
@@ -52,8 +53,8 @@ self.cunwuEnglishStems = function (translations, ownName, months) {
   var same = new Map(), near = new Map(), chinese = new Map(), stems = new Map(), compounds = [];
 
   function wordsOf(text) {
-    var plain = text.normalize("NFKC").toLowerCase().replace(/(\d),(?=\d)/g, "$1").replace(/(\.\d*?)0+\b/g, "$1");
-    return plain.replace(/\b(group|article) (?=\d)/g, "$1").match(/[a-z\d]+(?:[.-]\d+)*|[\u3400-\u9fff]+/g) || [];
+    var plain = text.normalize("NFKD").toLowerCase().replace(/[\u0300-\u036f]/g, "").replace(/(\d),(?=\d)/g, "$1").replace(/(\.\d*?)0+\b/g, "$1");
+    return plain.replace(/\b(group|article) (?=\d)/g, "$1").match(/[a-z\u00df-\u024f\d]+(?:[.-]\d+)*|[\u3400-\u9fff]+/g) || [];
   }
 
   function stripped(word) {

@@ -1,6 +1,6 @@
 // Finds the answer, the article or the row for a question that is worded like no way of asking. Touches no page.
 // It must speak of every subject of the question, and tell the kind of thing that is asked for.
-self.cunwuMeaning = function (reader, corpus, fold) {
+self.cunwuMeaning = function (reader, corpus, fold, subjectsByFolder) {
   "use strict";
   var SAME = 1, NEAR = 0.9, RELATED = 0.6, TOLD = 0.5, GENERAL = 0.5, LIGHT = 0.15, TIE = 0.02, MOST = 3;
   // The first that fits takes its words: 多少人 asks for no amount.
@@ -158,7 +158,13 @@ self.cunwuMeaning = function (reader, corpus, fold) {
     // Beside the name that it bears on, a word only says that again, unless it could narrow an amount.
     var isEcho = own && !/\d/.test(answer.sentence) && match.named.every(hasConcept.bind(null, match.subjects));
     if (isEcho || isTold(match, term)) return TOLD;
-    return isBystander(term) && match.isNamed && !isSum(answer) ? LIGHT : 0;
+    return isBystander(term) && match.isNamed && !isSum(answer) && mayPassOver(match, term) ? LIGHT : 0;
+  }
+
+  // A standard or a procedure holds in any setting. What one record reports holds only for the subjects of its item.
+  function mayPassOver(match, term) {
+    var subjects = subjectsByFolder[match.answer.url.split("/")[0]];
+    return match.answer.standard || match.isHelp || Boolean(subjects) && among(subjects)(term);
   }
 
   // Who owes whom is told by the side of 欠 on which a name stands.

@@ -81,10 +81,11 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return low;
   }
 
-  // 1200 is no part of 11200, 12000 or a date, but of 1200.00.
+  // 1200 is no part of 11200, 12000, a date or the code A1200, but of 1200.00.
+  // The index has no blanks, so a number may follow a word directly, as in "route417".
   function isWhole(within, at, word) {
     var after = within.substr(at + word.length, 4);
-    if (/^\d/.test(word) && /[\d.a-z-]/.test(within.charAt(at - 1))) return false;
+    if (/^\d/.test(word) && /(?:\d\.?|-|(?:^|[^a-z])[a-z])$/.test(within.slice(Math.max(0, at - 2), at))) return false;
     if (!/^[\d.]+$/.test(word)) return !(/\d$/.test(word) && /^\d/.test(after));
     return word.indexOf(".") < 0 ? !/^(\d|-|\.0*[1-9])/.test(after) : !/^0*[1-9]/.test(after);
   }
@@ -127,7 +128,7 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
   };
 
   // A county's own page template may not name that script.
-  var meaning = self.cunwuMeaning && self.cunwuMeaning(reader, corpus, fold);
+  var meaning = self.cunwuMeaning && self.cunwuMeaning(reader, corpus, fold, tables.subjects);
   // Without the script for kinds of figures, no question asks for a kind.
   function nothing() {}
   var figures = self.cunwuFigureKinds ? self.cunwuFigureKinds(tables.figures) : {
@@ -646,5 +647,12 @@ self.cunwuRanking = function (tables, ownName, fold, totals) {
     return reply;
   }
 
-  return { add: add, addAnswers: addAnswers, ask: ask, totalsFor: totalsFor, periodOf: periodOf, reader: reader, figures: figures, marksIn: marksIn, knows: reader.knows };
+  // Whether a text, from which a person's name was taken, asks for no more than who the person is.
+  function asksOnlyWho(text, today) {
+    var question = meaning && meaning.read(fold(text), today);
+    if (!question || question.time || question.isVague || !question.kinds.every(has(["who", "what"]))) return false;
+    return question.terms.every(function (term) { return term.kind && !term.concept.isNarrowing; });
+  }
+
+  return { add: add, addAnswers: addAnswers, ask: ask, asksOnlyWho: asksOnlyWho, totalsFor: totalsFor, periodOf: periodOf, reader: reader, figures: figures, marksIn: marksIn, knows: reader.knows };
 };

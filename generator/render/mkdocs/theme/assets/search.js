@@ -9,7 +9,7 @@
   var isCounty = form.dataset.search === "county", simple = new Map(), foldedMarks = new Map(), isTraditional = null;
   var county = null, loading = null, rest = 0, failed = false, hits = [], shown = 0;
   // Of a village.
-  var FEW = 5, ranking = null, english = null, drawing = null, drawn = [], fetched = [], traditional = null, ownName = "", neighbours = [];
+  var FEW = 5, ranking = null, english = null, drawing = null, drawn = [], fetched = [], traditional = null, ownName = "", neighbours = [], postAnswers = [];
   var whom = document.querySelector("[data-search-whom]"), whomTitle = whom && whom.firstElementChild.textContent;
   // A county's own page template may not name the English scripts.
   var isEnglish = document.documentElement.lang === "en" && Boolean(script.dataset.english);
@@ -26,9 +26,14 @@
     return plain(text.replace(/\s+/g, "")).replace(/\s+/g, "");
   }
 
-  // One spelling for all: half width, small letters, simplified characters, no thousands marks.
+  // The ü of the pinyin syllables lü and nü is a letter of its own.
+  function withoutAccent(letter, at, text) {
+    return letter === "ü" && /[ln]/.test(text.charAt(at - 1)) ? letter : letter.normalize("NFD").charAt(0);
+  }
+
+  // One spelling for all: half width, small letters, simplified characters, no accents and no thousands marks.
   function plain(text) {
-    var folded = text.normalize("NFKC").toLowerCase().replace(/(\d),(?=\d)/g, "$1");
+    var folded = text.normalize("NFKC").toLowerCase().replace(/[\u00e0-\u024f\u1e00-\u1eff]/g, withoutAccent).replace(/(\d),(?=\d)/g, "$1");
     return isTraditional ? folded.replace(isTraditional, function (mark) { return simple.get(mark); }) : folded;
   }
 
@@ -87,6 +92,31 @@
     found.offers = found.offers.filter(function (offer) { return names(offer.asked); });
     found.lists = [];
     found.asksForLists = false;
+  }
+
+  // The text without a whole name, or null if it lacks the name: "Zhou Jiang" does not name Zhou Jia.
+  function withoutName(text, name) {
+    function spaced(part) { return " " + plain(part).replace(/[a-z\d]+|[^]/g, "$& ").replace(/\s+/g, " ").trim() + " "; }
+    return spaced(text).includes(spaced(name)) ? spaced(text).replace(spaced(name), " ") : null;
+  }
+
+  // An answer about several people opens with the sentence about the person who was named.
+  function ledByName(name, answer) {
+    var place = (answer.details || []).findIndex(function (detail) { return detail.includes(name); });
+    return place >= 0 && !answer.sentence.includes(name) && ranking.figures.ledByDetail(answer, place) || answer;
+  }
+
+  // The name of an office holder leads to the newest record of their posts. That record is the answer if the
+  // question asks nothing else, and is otherwise only offered. No other name is a key of the index.
+  function addHolder(text, found) {
+    var names = [].concat.apply([], postAnswers.map(function (answer) { return answer.holders; }));
+    var name = names.sort(function (one, other) { return other.length - one.length; }).find(withoutName.bind(null, text));
+    if (!name) return;
+    var own = postAnswers.filter(function (answer) { return answer.holders.includes(name); });
+    own = own.filter(function (answer) { return !own.some(function (other) { return other.end > answer.end; }); });
+    if ((english || ranking).asksOnlyWho(withoutName(text, name), cunwuToday())) Object.assign(found, { cards: own, offers: [], open: [], isAlike: false });
+    else if (!found.cards.length && !found.isAlike) found.offers = own;
+    found.cards = found.cards.map(ledByName.bind(null, name));
   }
 
   function wayTo(village, text) {
@@ -184,8 +214,9 @@
   // A village's reply. It declines only when the whole index has been read.
   function reply() {
     var text = input.value.trim(), isReady = ranking && !(needsTraditional(text) && !isTraditional && traditional !== false);
-    var found = text && isReady ? (english || ranking).ask(text, cunwuToday(), lists) : { cards: [], offers: [], hits: [], lists: [] }, cards = found.cards;
-    var others = namedIn(text);
+    var found = text && isReady ? (english || ranking).ask(text, cunwuToday(), lists) : { cards: [], offers: [], hits: [], lists: [] };
+    if (isReady) addHolder(text, found);
+    var cards = found.cards, others = namedIn(text);
     if (others.length) keepAbout(others, found);
     if (ranking && !isReady) loadTraditional().then(reply);
     hits = found.hits.filter(function (hit) { return cards.every(addsTo.bind(null, hit)); });
@@ -348,6 +379,7 @@
       // An entry on unclassified money has its figures under the key "neutral".
       var answers = [].concat.apply([], (got[3] || []).map(function (answer) { return answer.neutral || answer; }));
       answers = answers.concat(got[4], got[5]);
+      postAnswers = answers.filter(function (answer) { return answer.holders; });
       ranking.addAnswers(answers, cunwuToday());
       english = isEnglish && ranking.reader && cunwuEnglish(got[0].english || got[0].alike, ownName, words.place, answers, ranking);
       // The first answer waits neither for the offices' records nor for older rows.
@@ -370,7 +402,7 @@
         shown = 0;
         list.textContent = "";
         show();
-      });
+      }, hashOf);
       return county.load();
     });
   }

@@ -2,14 +2,43 @@
 (function () {
   "use strict";
 
+  // The build replaces each message with its translation.
+  function _(message) {
+    return message;
+  }
+
   function each(selector, act) {
     document.querySelectorAll(selector).forEach(act);
   }
 
+  // Each Latin word and each other character between blanks, in small letters and without accents.
+  function wordsOf(text) {
+    var words = text.normalize("NFKD").toLowerCase().replace(/[\u0300-\u036f]/g, "").match(/[a-z\d]+|[^\0-\x7f]/g) || [];
+    return " " + words.join(" ") + " ";
+  }
+
+  function squeezed(text) {
+    return wordsOf(text).replace(/ /g, "");
+  }
+
+  // The entries whose name is in `text` among other words. A name counts unless it is part of a longer one there.
+  function namedIn(text, entries) {
+    var typed = wordsOf(text), names = entries.map(function (entry) {
+      return (entry.dataset.short || "").split("|").map(wordsOf).find(function (name) { return typed.includes(name); }) || "";
+    });
+    return entries.filter(function (entry, n) {
+      return names[n] && !names.some(function (other) { return other !== names[n] && other.includes(names[n]); });
+    });
+  }
+
   function narrow(text) {
-    var wanted = text.replace(/\s+/g, "").toLowerCase();
-    each("[data-filter-list] [data-name]", function (entry) {
-      entry.hidden = entry.dataset.name.toLowerCase().indexOf(wanted) < 0;
+    var wanted = squeezed(text), entries = Array.from(document.querySelectorAll("[data-filter-list] [data-name]"));
+    var matches = entries.filter(function (entry) { return squeezed(entry.dataset.name).includes(wanted); });
+    if (!matches.length) matches = namedIn(text, entries);
+    entries.forEach(function (entry) { entry.hidden = !matches.includes(entry); });
+    each("#villages table", function (table) { table.hidden = !matches.length; });
+    each("[data-no-village]", function (status) {
+      status.textContent = matches.length ? "" : _("No village has this name. Check the spelling, or type only part of the name.");
     });
     // On a phone, the chart would be between the box and the villages that it finds.
     each(".county-spending", function (chart) { chart.classList.toggle("wide", !!wanted); });
@@ -18,6 +47,13 @@
       section.hidden = !section.querySelector("[data-name]:not([hidden])");
     });
   }
+
+  each("#villages > .head", function (head) {
+    var status = document.createElement("div");
+    status.setAttribute("role", "status");
+    status.dataset.noVillage = "";
+    head.after(status);
+  });
 
   each("form[action='#villages']", function (form) {
     form.addEventListener("submit", function (event) {

@@ -1,0 +1,49 @@
+"""What search says has changed in the village rules."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from generator.core.language import _, ngettext
+from generator.render.answers.answer import Answer, AnswerLine
+from generator.render.answers.editions import current_edition, edition_answer
+from generator.render.data.village_data import VillageData
+from generator.render.parts.number_text import join_phrases, join_words
+from generator.render.village.period.statute_view import counted_changes, statute_view
+
+_ASKED = ("改了什么", "有没有改过", "修改了哪些条", "新加了哪几条", "删了哪几条", "新旧有什么不一样")
+_IN_ENGLISH = (
+    *("What is new in the rules?", "How do the new rules differ from the old ones?"),
+    *("Which articles of the rules were changed?", "Which rules were added?", "Which rules were removed?"),
+)
+
+
+def rule_changes(village_data: VillageData) -> Iterator[Answer]:
+    """Yield how the rules in force differ from the text before them, as their page marks it."""
+    edition = current_edition(village_data)
+    statute = statute_view(village_data, edition.resource) if edition else None
+    if edition is None or statute is None:
+        return
+    lead = edition_answer(village_data, edition)
+    lines = []
+    counts = []
+    for mark, articles in counted_changes(edition, statute):
+        count = ngettext("{articles} article", "{articles} articles", len(articles))
+        counts.append(mark + _(": ") + count.format(articles=len(articles)))
+        lines.append(AnswerLine(mark, note=join_words([article.cited for article in articles])))
+    if counts:
+        comparison = _("Changes from {former}: {changes}.")
+    elif edition.amended.amendments:
+        comparison = _("The rules have been amended. Open the text to read the amendments.")
+    elif statute.former:
+        comparison = _("Open the text to compare it with {former}.")
+    else:
+        comparison = _("No earlier edition is shown here, so there is nothing to compare it with.")
+    yield lead._replace(
+        name="changes",
+        asked=(_("What changed in the rules?"), *(f"村规民约{way}" for way in _ASKED)),
+        english=_IN_ENGLISH,
+        sentence=comparison.format(former=statute.former, changes=join_phrases(counts)),
+        details=(lead.sentence,),
+        lines=tuple(lines),
+    )
