@@ -13,8 +13,9 @@ from __future__ import annotations
 
 import warnings
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
+from decimal import Decimal
 from functools import cached_property
 from importlib import import_module
 from pathlib import Path
@@ -36,12 +37,14 @@ from generator.core.config.county_config import CountyConfig, mask_digits
 from generator.core.language import _, for_user, translate_term, use_language
 from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, SetupError
+from generator.core.values.per_village import forget_village
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
 from generator.read.tables.named_rows import named_columns, named_parts, named_rows
+from generator.subjects.finance.totals import EntityTotals, added_up, with_all_money
 
 if TYPE_CHECKING:
     from generator.audit.flags.flag_report import FlagDict
@@ -258,8 +261,11 @@ class CountyRecords:
                 resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
                 if period:
                     _warn_of_shorter(resources, Period.parse(period))
+            records = self._records[slug]
             yield from (
-                RecordTable(one, self._wording) for one in resources if period in ("", one.period.text)
+                RecordTable(one, self._wording, records)
+                for one in resources
+                if period in ("", one.period.text)
             )
 
     def _item_named(self, word: str) -> str:
@@ -329,6 +335,7 @@ class RecordTable:
 
     resource: Resource
     _wording: CountyWording = field(default_factory=CountyWording)
+    _village_records: VillageRecords = field(default=VillageRecords((), ()), compare=False)
 
     def __repr__(self) -> str:
         """Return the path and the number of rows, and no cell: a list holds names."""
@@ -374,6 +381,45 @@ class RecordTable:
     def parts(self) -> Mapping[str, list[dict[str, Any]]]:
         """The lists of a document, such as an election's candidates, by their names; a table has none."""
         return named_parts(self.resource.parts, self._wording.language)
+
+    @property
+    def opening_balance(self) -> Decimal | None:
+        """The balance with which a ledger's books open; None if its page does not give one."""
+        totals = self._totals()
+        return totals.opening if totals else None
+
+    @property
+    def money_in(self) -> Decimal | None:
+        """All that a ledger received, including loans, but not transfers between the village's books."""
+        totals = self._totals()
+        return totals.income if totals else None
+
+    @property
+    def money_out(self) -> Decimal | None:
+        """All that a ledger paid, including repayments, but not transfers between the village's books."""
+        totals = self._totals()
+        return totals.expense if totals else None
+
+    @property
+    def closing_balance(self) -> Decimal | None:
+        """The balance with which a ledger's books close; None if it is unknown."""
+        totals = self._totals()
+        return totals.closing if totals else None
+
+    def _totals(self) -> EntityTotals | None:
+        """Return the sums that the table's page shows; None if it has no balances, or is held back."""
+        from generator.render.data.ledger_summary import is_money_table, summarise
+
+        if not is_money_table(self.resource):
+            return None
+        records = self._village_records
+        with self._wording.applied():
+            summary = summarise(self.resource, records.resources, records.words)
+            forget_village()
+        ledger = self.resource.item.ledger or self.resource.item
+        owners, _passing = with_all_money(ledger, summary.accounts, summary.passing)
+        totals = added_up("", owners)
+        return replace(totals, opening=None) if summary.is_opening_assumed else totals
 
     def __iter__(self) -> Iterator[dict[str, Any]]:
         """Yield the rows from top to bottom."""

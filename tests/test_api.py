@@ -212,3 +212,30 @@ def test_a_row_contains_the_english_names_of_its_columns(county: CountyRecords):
 
     assert "income" in row
     assert "votes" not in row
+
+
+def test_a_ledger_gives_its_balances_and_its_money_without_openings_or_transfers(tmp_path: Path):
+    root = counties.county_at(tmp_path)
+    for ledger in (root / "content/dong/xi/finance").iterdir():
+        ledger.unlink()
+    rows = (
+        "date,account,description,category,income,expense",
+        "2026-01-01,Bank,Opening balance,,1000,",
+        "2026-01-01,Cash,Opening balance,,50,",
+        "2026-01-05,Bank,Loan,Borrowed,400,",
+        "2026-01-06,Bank,Withdrawal,Internal transfer,,70",
+        "2026-01-06,Cash,Withdrawal,Internal transfer,70,",
+        "2026-01-09,Cash,Paper,Office costs,,30.50",
+    )
+    counties.written(root, "content/dong/xi/finance/2026-01.csv", "\n".join(rows))
+
+    table = open_county(root).table("finance", "xi", "2026-01")
+
+    figures = (table.opening_balance, table.money_in, table.money_out, table.closing_balance)
+    assert figures == (1050, 400, Decimal("30.50"), Decimal("1419.50"))
+
+
+def test_a_table_that_is_not_a_ledger_has_no_totals(county: CountyRecords):
+    table = next(county.tables("election", "qingshi"))
+
+    assert (table.opening_balance, table.money_in, table.money_out, table.closing_balance) == (None,) * 4

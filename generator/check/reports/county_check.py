@@ -26,7 +26,7 @@ from generator.core.system.relative_paths import is_below
 from generator.core.values.finding import Finding
 from generator.core.values.per_village import forget_village
 from generator.core.values.reading import Reading
-from generator.core.values.resource import Package, Resource
+from generator.core.values.resource import Package, Resource, WordLine
 from generator.core.values.village import Township, Village
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
@@ -185,6 +185,7 @@ class VillageRecords:
 
     resources: tuple[Resource, ...]
     unread: tuple[Finding, ...]
+    words: Sequence[WordLine] = ()
 
 
 def checked_records(county: County, village: Village, job: CheckJob, worker: CheckWorker) -> VillageRecords:
@@ -201,6 +202,7 @@ def checked_records(county: County, village: Village, job: CheckJob, worker: Che
     return VillageRecords(
         tuple(replace(r, findings=(*r.findings, *by_path.get(r.path, ()))) for r in checked.resources),
         tuple(finding for finding in package.findings if finding.place.file not in read),
+        checked.words,
     )
 
 
