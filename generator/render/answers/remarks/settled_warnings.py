@@ -5,6 +5,7 @@ from __future__ import annotations
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Resource
 from generator.render.data.item_ledger import ledger_of
+from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.village_data import VillageData
 
 
@@ -24,5 +25,16 @@ def is_settled(village_data: VillageData, resource: Resource, warning: Finding) 
     row = lines.index(warning.place.line)
     if warning.code == "repeated":
         return village_data.once(ledger_of, resource.item.name).proves_row(resource.path, row)
+    if warning.code == "opening-undeclared" and _is_proved_first_opening(village_data, summary, row):
+        return True
     heirs = summary.period_balance.heirs if summary.period_balance else ()
     return (resource.book_set, summary.file.series_of(row)) in (account.key for account in heirs)
+
+
+def _is_proved_first_opening(village_data: VillageData, summary: LedgerSummary, row: int) -> bool:
+    """Return whether a running balance, as in a bank's export, gives the opening of the very first ledger."""
+    resource = summary.resource
+    ledgers = village_data.items.get(resource.item.name, ())
+    if any(ledger.period.start < resource.period.start for ledger in ledgers):
+        return False
+    return summary.file.series_of(row) in summary.file.stated_openings
