@@ -88,7 +88,7 @@ def read_document(
     ):
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings and not _needs_tally_reader(typed.value, head.schema, schemas, file):
-            return table, tables, findings
+            return table, tables, _long_tally_findings(tables, file, limits)
     from generator.read.documents.full_form import full_form
     from generator.read.formats.cells.compounds import keys_of
 
@@ -101,7 +101,16 @@ def read_document(
         from generator.read.documents.elections.tally_findings import tally_findings
 
         findings = tally_findings(document, findings, file, schemas, village)
-    return table, tables, findings
+    return table, tables, _long_tally_findings(tables, file, limits) or findings
+
+
+def _long_tally_findings(tables: Mapping[str, Table], file: str, limits: ReadLimits) -> list[Finding]:
+    """Return the error of a tally that has more rows than the same tally may have in CSV."""
+    for table in tables.values():
+        if table.schema.name_of("votes") and len(table) > limits.tally_rows:
+            place = Place(file, table.lines[limits.tally_rows])
+            return [Finding.of("rows-too-many", place, limit=limits.tally_rows)]
+    return []
 
 
 def read_published_document(

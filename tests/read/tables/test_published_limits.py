@@ -16,6 +16,7 @@ from tests.support.counties import sample_config
 pytestmark = pytest.mark.slow
 
 MORE_HEADINGS = "".join(f",列{number}" for number in range(260))
+CANDIDATES = "".join(f"- {{姓名: 周某{chr(0x4E00 + number)}, 得票: 1}}\n" for number in range(2001))
 
 
 @pytest.mark.parametrize(
@@ -23,6 +24,7 @@ MORE_HEADINGS = "".join(f",列{number}" for number in range(260))
     [
         ("election", "2026.csv", f"姓名,得票{MORE_HEADINGS}\n甲春,30\n", "columns-too-many", 1),
         ("election", "2026.csv", "姓名,得票\n甲春,30\n" + "年度,2026\n" * 2000, "rows-too-many", 1),
+        ("election", "2026.yaml", f"候选人:\n{CANDIDATES}", "rows-too-many", 2001),
         (
             "village_rules",
             "2026.md",
@@ -31,7 +33,7 @@ MORE_HEADINGS = "".join(f",列{number}" for number in range(260))
             2,
         ),
     ],
-    ids=["columns", "rows", "bytes"],
+    ids=["columns", "rows", "yaml rows", "bytes"],
 )
 def test_a_published_document_stays_with_a_note(name: str, file: str, text: str, code: str, rows: int):
     item = sample_config().catalogue.versions[name][-1]
