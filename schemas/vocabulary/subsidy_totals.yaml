@@ -98,8 +98,8 @@ fields:
     aliases: [范围, 条件, 对象类别, eligibility]
     fillers: [发放, 补贴, 补助, 享受]
   批次:  # Batch
-    aliases: [batch]
-    fillers: [发放, 兑付]
+    aliases: [batch, round, instalment, installment, tranche, phase, 轮次, 期次, 批数, 第几批, 第几期, 第几轮]
+    fillers: [发放, 兑付, 补贴, payment, "no", number]
   发放情况:  # Payment status
     aliases: [状态, 进度, 到账情况, 兑付情况, 是否发放, 是否到账, status]
     fillers: [发放, 兑付, 到位, payment]

@@ -203,6 +203,14 @@ def test_totals_in_yaml_are_read_from_the_folder_of_the_lists(root: Path):
             "- {name: Heating, households: 4, amount: 5}",
             ("2026Q1.yaml", None, "private-unread-file"),
         ),
+        ("2026Q1.csv", "name,amount\nJohn Smith,500\n", ("subsidy", None, "item-must-be-private")),
+        ("2026Q1.csv", "", ("2026Q1.csv", None, "private-unread-file")),
+        ("2026Q1.csv", "补贴项目,金额\n高龄津贴,500\n", ("2026Q1.csv", None, "private-unread-file")),
+        (
+            "2026Q1.csv",
+            "scheme,hue,recipients,amount\nSeed,red,4,5\n",
+            ("2026Q1.csv", None, "private-unread-file"),
+        ),
         ("2026Q1.json", "[]", ("2026Q1.json", None, "private-unread-file")),
     ],
 )

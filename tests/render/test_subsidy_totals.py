@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.render.answers.village_answers import item_lead, period_lead
+from generator.render.readings.main_figures import main_figures
 from generator.render.village.payment_lists import subsidy_statement
 from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.posted_list import POSTED
@@ -92,3 +93,53 @@ def test_a_year_names_a_table_that_is_held_back(county: SmallCounty, stem: str):
 
     assert statement.headline.replace(" ", "") == "养蜂奖励，50元"
     assert ["待更正" in remark for remark in statement.remarks] == [True]
+
+
+ROUNDS = "scheme,round,households,amount\n"
+
+
+@pytest.mark.parametrize(
+    ("tables", "total"),
+    [
+        ({"2026Q3": ROUNDS + "Heating grant,1,4,2000\nHeating grant,2,3,1500\n"}, 3500),
+        ({"2026Q3": "补贴项目,轮次,户数,金额\n取暖补贴,第一轮,4,2000\n取暖补贴,第二轮,3,1500\n"}, 3500),
+        (
+            {
+                "2026-07-05": ROUNDS + "Heating grant,第一批,4,2000\n",
+                "2026-08-05": ROUNDS + "Heating grant,Round 2,3,1500\n",
+            },
+            3500,
+        ),
+        (
+            {
+                "2026Q2": ROUNDS + "Heating grant,1,4,2000\n",
+                "2026Q3": ROUNDS + "Heating grant,1,4,2000\nHeating grant,2,3,1500\n",
+            },
+            None,
+        ),
+    ],
+    ids=["one file", "Chinese", "two dates", "repeated round"],
+)
+def test_the_money_of_rounds_is_added_up_once(county: SmallCounty, tables: dict[str, str], total: int | None):
+    for stem, text in tables.items():
+        county.put(f"subsidy/{stem}.csv", text)
+
+    (line,) = subsidy_statement(county.book()).lines
+
+    assert line.value == total
+
+
+def test_the_households_of_rounds_are_not_added_up(county: SmallCounty):
+    county.put("subsidy/2026Q3.csv", ROUNDS + "Heating grant,1,44,2000\nHeating grant,2,33,1500\n")
+    village = county.book()
+
+    figures = main_figures(village, village.items["subsidy_totals"][0])
+
+    assert "3,500" in figures
+    assert "77" not in figures
+
+
+def test_the_home_page_adds_up_the_lists_of_one_scheme(county: SmallCounty):
+    village = pay(county, {"2026-07--elderly": 2000, "2026-08--elderly": 1500}, {}).book()
+
+    assert "3,500" in subsidy_statement(village).headline

@@ -412,9 +412,11 @@ def _list_folder_findings(
     entries: Iterable[os.DirEntry[str]], item: str, display_path: str, config: CountyConfig
 ) -> Iterator[Finding]:
     """Yield the errors of the files, other than totals, in the public folder of an item that lists people."""
-    from generator.read.folders.list_folder import is_known_list, unread_line
+    from generator.core.language.findings.privacy_findings import IN_LIST_FOLDER
+    from generator.read.folders.list_folder import is_known_list, refusal_of
 
     guest = config.catalogue.guest_of(item)
+    totals = guest.schema if guest else None
     has_list = False
     for entry in entries:
         if entry.name.endswith(COMMITMENT_SUFFIX):
@@ -422,20 +424,19 @@ def _list_folder_findings(
         path = f"{display_path}/{printable(entry.name)}"
         read = read_bytes(entry.path, path) if format_of(entry.name) in TABLE_FORMATS else None
         if not isinstance(read, bytes):
-            yield _unread_file(Place(path))
-        elif is_known_list(entry.name, read, guest.schema if guest else None):
+            yield _unread_file(Place(path), IN_LIST_FOLDER)
+        elif is_known_list(entry.name, read, totals):
             has_list = True
         else:
-            yield _unread_file(Place(path, unread_line(entry.name, read)))
+            refusal = refusal_of(entry.name, read, totals)
+            yield _unread_file(Place(path, refusal.line, refusal.column or None), refusal.advice)
     if has_list:
         title = config.catalogue.versions[item][-1].title
         yield Finding.of("item-must-be-private", Place(display_path), item=title)
 
 
-def _unread_file(place: Place) -> Finding:
-    from generator.core.language.findings.privacy_findings import IN_LIST_FOLDER
-
-    return replace(Finding.of("private-unread-file", place), hint=translate_message(IN_LIST_FOLDER))
+def _unread_file(place: Place, advice: str) -> Finding:
+    return replace(Finding.of("private-unread-file", place), hint=translate_message(advice))
 
 
 def placed(file: SourceFile, config: CountyConfig) -> SourceFile:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import csv
 import io
+from collections.abc import Sequence
 from itertools import zip_longest
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -35,24 +36,16 @@ def totals_rows(
     households or persons. The header row and the officers' cells are left out. ``lead_heading`` is a further
     heading for the column of subsidies.
     """
-    text = as_csv(decode_or_none(content) or "")
-    try:
-        # A row with 212户 and a mistyped amount has no plain figure, and must not pass for the heading.
-        separator, start = find_heading(_COUNTED_UNIT.sub("", text)) or (",", 0)
-        rows = listed_rows(
-            csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
-        )
-    except csv.Error:
-        return None
+    rows, start = headed_rows(content)
     labels = [label.strip() for label in rows[start]] if rows else []
     if lead_heading:
         lead = schema.name_of("lead") or ""
         labels = [lead if label.lower() == lead_heading else label for label in labels]
     rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
-    unknown = {label for label, field in zip(labels, fields, strict=True) if field is None}
-    of_officers = _officers_headings(unknown - {"", *SERIAL})
-    if unknown - {"", *SERIAL, *of_officers} or not any(map(is_count, filter(None, fields))):
+    others = _other_headings(labels, schema)
+    of_officers = _officers_headings(others)
+    if set(others) - of_officers or not any(map(is_count, filter(None, fields))):
         return None
     for row in rows[start:]:
         for position, label in enumerate(labels[: len(row)]):
@@ -62,7 +55,31 @@ def totals_rows(
     return [[(field, cell.strip()) for field, cell in row if cell and cell.strip()] for row in paired]
 
 
-def _officers_headings(headings: set[str]) -> set[str]:
+def headed_rows(content: bytes) -> tuple[list[list[str]], int]:
+    """Return the rows of a table in either format, and the index of its headings. Broken CSV has no rows."""
+    text = as_csv(decode_or_none(content) or "")
+    try:
+        # A row with 212户 and a mistyped amount has no plain figure, and must not pass for the heading.
+        separator, start = find_heading(_COUNTED_UNIT.sub("", text)) or (",", 0)
+        rows = csv.reader(io.StringIO(text, newline=""), delimiter=separator, skipinitialspace=True)
+        return listed_rows(rows), start
+    except csv.Error:
+        return [], 0
+
+
+def unknown_headings(labels: Sequence[str], schema: TableSchema) -> list[str]:
+    """Return the headings that a table of totals cannot have."""
+    others = _other_headings(labels, schema)
+    of_officers = _officers_headings(others)
+    return [label for label in others if label not in of_officers]
+
+
+def _other_headings(labels: Sequence[str], schema: TableSchema) -> list[str]:
+    vocabulary = Vocabulary(schema)
+    return [label for label in labels if label not in ("", *SERIAL) and not vocabulary.field_called(label)]
+
+
+def _officers_headings(headings: Sequence[str]) -> set[str]:
     if not headings:
         return set()
     # The reader of tables is slow to import, and most totals have no further column.

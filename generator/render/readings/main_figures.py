@@ -95,8 +95,12 @@ def _households_in_totals(resource: Resource) -> str:
     column = next((field.name for field in table.schema.fields if field.unit == "户"), None)
     if resource.item.name != "subsidy_totals" or column is None:
         return ""
-    counts = [table.column(column)[row] for row in entry_rows(resource.item, table)]
-    if not counts or None in counts:
+    rows = list(entry_rows(resource.item, table))
+    counts = [table.column(column)[row] for row in rows]
+    paid_to = table.keys([name for name in map(table.schema.name_of, ("lead", "group")) if name])
+    # The rounds of one subsidy may have paid the same households.
+    has_rounds = len({paid_to[row] for row in rows}) < len(rows)
+    if not counts or None in counts or has_rounds:
         return ""
     total = sum(counts)
     # A household may receive several subsidies, and is then counted once for each.

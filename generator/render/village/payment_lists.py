@@ -196,9 +196,15 @@ def newest_year_statement(village_data: VillageData) -> Answer | None:
     first, *others = schemes
     lists = first.lists_within(year)
     has_table = len(lists) < len(first.within(year))
-    if not others and lists and (first.total(year) or not has_table):
-        return None
-    return year_statement(village_data, year)
+    if others or not lists:
+        return year_statement(village_data, year)
+    if first.total(year) is None:
+        return year_statement(village_data, year) if has_table else None
+    # A rate is what a reader wants first. Otherwise one round's sum must not pass for the scheme's.
+    latest = first.latest_regular
+    has_rate = latest is not None and bool(latest.rates or latest.usual_rates)
+    has_rounds = len({batch.period for batch in lists}) > 1
+    return year_statement(village_data, year) if has_rounds and not has_rate else None
 
 
 def _list_statement(village_data: VillageData, newest: Resource) -> Answer:

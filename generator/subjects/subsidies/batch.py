@@ -7,7 +7,7 @@ the list has expired, and on a computer without the private repository.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
@@ -18,6 +18,7 @@ from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
 from generator.core.values.table import OF_WHICH, ZERO
+from generator.read.formats.cells.numerals import read_sum
 from generator.read.tables.row_doubts import has_no_reliable_sum
 
 LISTS = "subsidy"
@@ -26,6 +27,7 @@ MU = "亩"
 _YUAN = "元"
 # The columns in which a table of totals says, as free text, when or for which period it paid.
 _TIME_COLUMNS = ("发放时间", "所属期")
+_ROUND_COLUMN = "批次"
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +37,8 @@ class Batch:
     ``scheme`` is the scheme's key and ``name`` its name; both are "" for a list that names no scheme.
     ``amount`` is in yuan, and is positive for a recovery too. It is None if the record gives no reliable sum.
     ``rates`` has the rate that all of a list's ``rows`` share, by unit. ``name_keys`` are the keys that the
-    record's own names for the scheme would have, if they were not known as titles of another.
+    record's own names for the scheme would have, if they were not known as titles of another. ``rounds`` has
+    the money of each numbered round or instalment in a table of totals.
     """
 
     resource: Resource = field(repr=False)
@@ -48,6 +51,7 @@ class Batch:
     rates: Mapping[str, Decimal]
     name_keys: frozenset[str]
     stated_times: frozenset[tuple[str, ...]] = frozenset()
+    rounds: Mapping[int, Decimal] = field(default_factory=dict)
 
     @property
     def period(self) -> Period:
@@ -81,6 +85,12 @@ class Batch:
         """Return whether two batches of a scheme may hold the same money, as a month and its quarter do."""
         if (self.kind, self.label) != (other.kind, other.label):
             return False
+        if self.rounds and other.rounds:
+            if self.rounds.keys().isdisjoint(other.rounds):
+                return False
+            # A later table may list the earlier rounds again, before its own.
+            if self.rounds.items() < other.rounds.items() or other.rounds.items() < self.rounds.items():
+                return True
         # A record that is filed under a single date does not say which months it covers.
         if "day" in (self.period.kind, other.period.kind):
             return True
@@ -182,4 +192,25 @@ def _committed_totals(resource: Resource, listed: Mapping[str, str]) -> Iterator
             rates={},
             name_keys=frozenset(_name_key(names[row], listed) for row in rows),
             stated_times=frozenset(filter(None, times)),
+            rounds=_rounds(table.texts.get(_ROUND_COLUMN, ()), amounts, rows),
         )
+
+
+def _rounds(labels: Sequence[str], amounts: Sequence[Decimal], rows: Sequence[int]) -> dict[int, Decimal]:
+    """Return the money of ``rows`` by the number of their round; nothing unless every row has one."""
+    rounds: dict[int, Decimal] = {}
+    for row in rows if labels and amounts else ():
+        number = _round_number(labels[row])
+        if number is None:
+            return {}
+        rounds[number] = rounds.get(number, ZERO) + amounts[row]
+    return rounds
+
+
+def _round_number(label: str) -> int | None:
+    """Return the only number in a label such as "Round 2" or 第二批, or None."""
+    numbers = re.findall(r"\d+|[一二三四五六七八九十]+", label)
+    if len(numbers) != 1:
+        return None
+    number = numbers[0] if numbers[0].isdigit() else read_sum(f"{numbers[0]}元")
+    return None if number is None else int(number)

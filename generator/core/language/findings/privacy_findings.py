@@ -19,10 +19,10 @@ _NO_NAME_AT_DESK = N_(
 )
 _MASK = N_("Use the same format for the whole column, or delete the column")
 MOVE_LIST = N_(
-    "Run cunwu import --display FILE to move the list to the private repository, write its commitment and register its display period, then commit. If this is a subsidy summary, it must have a household or person count, no names, and only the columns in the data dictionary. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
+    "Run cunwu import --display FILE to move the list to the private repository, write its commitment and register its display period, then commit. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
 )
 MOVE_NAMED_LIST = N_(
-    "Run cunwu import --display {file} to move the list to the private repository, write its commitment and register its display period, then commit. If this is a subsidy summary, it must have a household or person count, no names, and only the columns in the data dictionary. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
+    "Run cunwu import --display {file} to move the list to the private repository, write its commitment and register its display period, then commit. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
 )
 REMOVE_NAMES = N_(
     "Delete the names, or keep the file outside the repository. If these are officers, give each one's post. If the names must be public, add the file to site_config/privacy_allow.yaml"
@@ -39,6 +39,12 @@ IN_LIST_FOLDER = N_(
     "households and amount. To publish a list of recipients, save it outside the repository as CSV "
     "or Excel, and run cunwu import --display FILE"
 )
+TOTALS_COLUMN = N_(
+    "Subsidy totals cannot have this column. Give it the heading that it means, such as scheme, round, "
+    "households, recipients, amount or remarks, or else delete it"
+)
+TOTALS_COUNT = N_("Subsidy totals must say how many were paid. Add a column households, people or recipients")
+EMPTY_IN_LIST_FOLDER = N_("The file is empty. Delete it")
 IF_PEOPLE_STORED = N_(
     "These names are already in the history, so they block nothing. Delete them, then ask the administrator to remove them from the history with cunwu privacy purge"
 )
@@ -161,7 +167,7 @@ KINDS: dict[str, Wording] = {
             "A column that names private individuals, such as payees, cannot be committed to the public repository, because names cannot be removed from its history"
         ),
         N_(
-            "Delete the column or the names in it, or move the file out of the repository and use cunwu import. If it was pushed, have the administrator run cunwu privacy purge"
+            "Move the file, such as a bank's export, out of the repository and run cunwu import FILE, which leaves this column out of the public record. If it was pushed, have the administrator run cunwu privacy purge"
         ),
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),

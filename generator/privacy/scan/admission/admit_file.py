@@ -9,7 +9,6 @@ from typing import NamedTuple
 
 from generator.core.language.findings.privacy_findings import (
     IN_ITEM_FOLDER,
-    IN_LIST_FOLDER,
     NAME_AMONG_TOTALS,
     NAMED_ENTRIES,
     REMOVE_NAMES,
@@ -83,7 +82,7 @@ class Admission:
         if placement.use is not Use.AMONG_LISTS and not (totals and placement.use is Use.RECORD):
             return None
         from generator.privacy.scan.admission.named_totals import named_row
-        from generator.read.folders.list_folder import unread_line
+        from generator.read.folders.list_folder import refusal_of
         from generator.read.folders.totals_table import totals_rows
 
         name = posixpath.basename(path)
@@ -95,7 +94,8 @@ class Admission:
         columns = people_columns(file_lines(name, content), _excuses_nothing)
         if column := next((column for column in columns if column.is_list or column.has_figures), None):
             return Objection(PERSON_LIST, column.line, column.heading, is_absolute=True)
-        return Objection(UNREAD_FILE, unread_line(name, content), is_absolute=True, advice=IN_LIST_FOLDER)
+        refusal = refusal_of(name, content, totals)
+        return Objection(UNREAD_FILE, refusal.line, refusal.column, is_absolute=True, advice=refusal.advice)
 
     def _people(self, path: str, content: bytes, placement: Placement) -> Iterator[Objection]:
         suffix = format_of(path)
