@@ -177,10 +177,11 @@ def test_a_link_from_the_corrections_shows_the_entry_s_description_in_large_text
 @pytest.mark.parametrize("place", ["#owner-2", "#n005"])
 def test_a_change_of_language_keeps_the_chosen_owner(page: Page, place: str):
     visit(page, f"{MONTH}#owner-2")
+    page.locator(".owner.chosen").wait_for(state="attached")
     page.evaluate("place => { location.hash = place }", place)
     page.locator(".cw-tongues a[lang=en]").first.click()
 
-    expect(page.locator(".owner.chosen")).to_have_attribute("data-owner", "Village collective")
+    assert page.locator(".owner.chosen").get_attribute("data-owner") == "Village collective"
 
 
 def test_a_change_of_language_keeps_the_entry(page: Page, address: str):
