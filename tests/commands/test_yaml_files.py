@@ -120,6 +120,20 @@ def test_a_ledger_with_keys_is_imported_and_a_broken_one_is_reported_at_its_line
     assert "[yaml-table]" in refused.stdout
 
 
+@pytest.mark.parametrize("root", [False], indirect=True)
+def test_a_proposed_reading_never_leaves_out_the_column_of_sides(root: Path):
+    entries = (
+        "- {date: 2026-03-03, description: Orchard lease, type: income, amount: 300}\n"
+        "- {date: 2026-03-09, description: Street lighting, type: expense, amount: 100}\n"
+    )
+    written(root.parent, "2026-03.yaml", entries)
+
+    asked = cunwu("--lang", "en", "import", root.parent / "2026-03.yaml", "--village", "xi", "--root", root)
+
+    assert "300.00 in, 100.00 out" in asked.stdout
+    assert "400.00" not in asked.stdout
+
+
 def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):
     written(root, FEBRUARY, "- [\n")
     refused = cunwu("import", root.parent / "2026-02.csv", *WHERE, "--replace", "--root", root)

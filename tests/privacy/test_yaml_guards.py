@@ -51,6 +51,9 @@ def kind_of(file: str, text: str) -> str | None:
         ("subsidy/2026Q4", "name,households,amount\nWinter heating,41,12300\n", "unread-file"),
         ("finance/2026-10", LEDGER.format("payee", "John Smith"), "party-column"),
         ("finance/2026-10", LEDGER.format("其他", "张大山"), "party-column"),
+        ("finance/2026-10", LEDGER.format("contact person", "John Smith"), "party-column"),
+        ("finance/2026-10", LEDGER.format("联系人", "张大山"), "party-column"),
+        ("finance/2026-10", LEDGER.format("contact person", "Township office"), None),
         ("finance/2026-10", LEDGER.format("voucher", "12"), None),
         ("subsidy/2026Q4", TOTALS, None),
         (

@@ -103,6 +103,8 @@ ROUNDS = "scheme,round,households,amount\n"
     [
         ({"2026Q3": ROUNDS + "Heating grant,1,4,2000\nHeating grant,2,3,1500\n"}, 3500),
         ({"2026Q3": "补贴项目,轮次,户数,金额\n取暖补贴,第一轮,4,2000\n取暖补贴,第二轮,3,1500\n"}, 3500),
+        ({"2026Q3": ROUNDS + "Heating grant,1,4,2000\nHeating grant,2,4,1500\nTotal,,4,3500\n"}, 3500),
+        ({"2026Q3": "Scheme: Heating\nround,households,amount\n1,4,2000\n2,3,1500\n"}, 3500),
         (
             {
                 "2026-07-05": ROUNDS + "Heating grant,第一批,4,2000\n",
@@ -118,7 +120,14 @@ ROUNDS = "scheme,round,households,amount\n"
             None,
         ),
     ],
-    ids=["one file", "Chinese", "two dates", "repeated round"],
+    ids=[
+        "one file",
+        "Chinese",
+        "households counted once",
+        "scheme in the title",
+        "two dates",
+        "repeated round",
+    ],
 )
 def test_the_money_of_rounds_is_added_up_once(county: SmallCounty, tables: dict[str, str], total: int | None):
     for stem, text in tables.items():

@@ -16,7 +16,7 @@ from generator.core.values.english_names import scheme_in_english
 from generator.core.values.list_commitment import standard_of, usual_rates_of
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
-from generator.core.values.schemes import slug_of
+from generator.core.values.schemes import ROUND_COLUMN, slug_of
 from generator.core.values.table import OF_WHICH, ZERO
 from generator.read.formats.cells.numerals import read_sum
 from generator.read.tables.row_doubts import has_no_reliable_sum
@@ -27,7 +27,6 @@ MU = "亩"
 _YUAN = "元"
 # The columns in which a table of totals says, as free text, when or for which period it paid.
 _TIME_COLUMNS = ("发放时间", "所属期")
-_ROUND_COLUMN = "批次"
 
 
 @dataclass(frozen=True, slots=True)
@@ -192,7 +191,7 @@ def _committed_totals(resource: Resource, listed: Mapping[str, str]) -> Iterator
             rates={},
             name_keys=frozenset(_name_key(names[row], listed) for row in rows),
             stated_times=frozenset(filter(None, times)),
-            rounds=_rounds(table.texts.get(_ROUND_COLUMN, ()), amounts, rows),
+            rounds=_rounds(table.texts.get(ROUND_COLUMN, ()), amounts, rows),
         )
 
 

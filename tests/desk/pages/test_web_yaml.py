@@ -17,7 +17,8 @@ QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结�
 def county(tmp_path: Path) -> Path:
     root = register_year(tmp_path / "county")
     table = root / VILLAGE / "petitions/2026.csv"
-    table.with_suffix(".yaml").write_text("# 诉求\n" + converted(table.read_text("utf-8")), "utf-8")
+    entries = converted(table.read_text("utf-8"), key="entries")
+    table.with_suffix(".yaml").write_text(f"# 诉求\nyear: 2026\n{entries}", "utf-8")
     table.unlink()
     git(root, "add", "--all")
     git(root, "commit", "--quiet", "--message", "Convert the questions to YAML")

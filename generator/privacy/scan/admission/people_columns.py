@@ -18,11 +18,13 @@ from generator.privacy.detectors.name_cells import may_be_names, name_in_entry, 
 from generator.privacy.detectors.officers import is_job_title, is_officers_label
 from generator.privacy.scan.admission.file_lines import FileLine
 from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.party_headings import names_private_party
 
 # This many names are a list, whatever is beside them.
 FEWEST_NAMES = 3
 _LONGEST_LABEL = 40
+_CONTACT = MeaningWords("contact")
 _MONEY = lazy_regex(r"[¥￥$£€]\s?\d|\d\s?(?:元|yuan)")
 # A figure that ends a line of text, and is neither a year nor a phone number.
 _BARE_SUM = lazy_regex(r"(?<![\d.:/-])(?!(?:19|20)\d\d$)\d{2,6}(?:\.\d+)?$")
@@ -65,9 +67,11 @@ class _Column:
     is_announced: bool = False
 
 
-def people_columns(lines: Iterable[FileLine], is_excused: Callable[[str], bool]) -> Iterator[PeopleColumn]:
+def people_columns(
+    lines: Iterable[FileLine], is_excused: Callable[[str], bool], *, is_ledger: bool = False
+) -> Iterator[PeopleColumn]:
     """Yield the columns of private persons, except those whose heading ``is_excused``."""
-    finder = _ColumnFinder(is_excused)
+    finder = _ColumnFinder(is_excused, is_ledger=is_ledger)
     for line in lines:
         finder.read(line)
     for heading, column in finder.columns.items():
@@ -89,13 +93,23 @@ def announces_people(heading: str) -> bool:
 class _ColumnFinder:
     """Collects the names of a file by column, line after line."""
 
-    def __init__(self, is_excused: Callable[[str], bool]) -> None:
+    def __init__(self, is_excused: Callable[[str], bool], *, is_ledger: bool) -> None:
         self.columns: dict[str, _Column] = {}
         self._is_excused = cache(is_excused)
-        self._is_judged = cache(lambda heading: not (self._is_excused(heading) or _excuses_names(heading)))
+        self._is_judged = cache(self._judges)
+        self._is_ledger = is_ledger
         # Titles are judged only when a name follows them, because most files have none.
         self._titles: list[FileLine] = []
         self._section = _Section.NOBODY
+
+    def _judges(self, heading: str) -> bool:
+        """Return whether names below a heading count as those of private persons."""
+        if self._is_excused(heading):
+            return False
+        # The contact for a payment is the other party's, and not one of the village's officers.
+        if self._is_ledger and _CONTACT.is_all_of(heading):
+            return True
+        return not _excuses_names(heading)
 
     def read(self, line: FileLine) -> None:
         has_names = False

@@ -62,7 +62,7 @@ class RecordColumns:
                 return True
             return self.has_column(heading) and is_of_item()
 
-        for column in people_columns(lines, is_excused):
+        for column in people_columns(lines, is_excused, is_ledger=self._versions[-1].is_ledger):
             # A single name among dates or amounts is a signature, or a mistake that the checks report.
             if column.is_list or (column.has_figures and not self._holds_figures(column.heading)):
                 yield column

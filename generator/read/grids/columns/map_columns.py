@@ -6,7 +6,7 @@ maps a column, ``leave`` ignores it, ``say`` reports a finding and ``ask`` asks 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import pairwise
@@ -15,9 +15,10 @@ from typing import Protocol
 from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.column_mapping import ColumnMapping
+from generator.core.values.schemes import ROUND_COLUMN
 from generator.read.formats.cells.grid import Grid, column_name, text_cell
 from generator.read.formats.cells.header_names import SINGLE_AMOUNT, Vocabulary, is_serial
-from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.formats.cells.normalise_label import normalise_label, readable_label, without_brackets
 from generator.read.formats.cells.row_words import proposed_role
 from generator.read.formats.cells.scheme_titles import scheme_in_title
 from generator.read.grids.answers import Answers
@@ -188,15 +189,26 @@ def _take_account_as_category(draft: BlockDraft) -> None:
 
 
 def _take_scheme_from_title(draft: BlockDraft) -> None:
-    """Give every row of a summary by group the subsidy in its title, if no column names one."""
+    """Give every row of a summary by group or by round the subsidy in its title, if no column names one."""
     schema = draft.vocabulary.schema
     lead = schema.name_of("lead")
-    if not (lead and schema.name_of("count") and draft.in_role("group")) or draft.labels_of(lead):
+    is_divided = draft.in_role("group") or draft.labels_of(ROUND_COLUMN)
+    if not (lead and schema.name_of("count") and is_divided) or draft.labels_of(lead):
         return
+    names = [*_labelled_values(draft, lead), *map(scheme_in_title, draft.table.titles)]
     # Later titles give the rate or the date, as in 每亩补贴110元 (110 yuan a mu).
-    if name := next(filter(None, map(scheme_in_title, draft.table.titles)), ""):
+    if name := next(filter(None, names), ""):
         draft.plan.stated[lead] = name
         draft.supplied.add(lead)
+
+
+def _labelled_values(draft: BlockDraft, name: str) -> Iterator[str]:
+    """Yield the value of each title such as "Scheme: Seed grant" whose label is a heading of a field."""
+    for title in draft.table.titles:
+        label, _colon, value = readable_label(title).partition(":")
+        field = draft.vocabulary.field_called(label)
+        if field is not None and field.name == name:
+            yield value.strip()
 
 
 def _ignore_serial_and_empty(draft: BlockDraft) -> None:

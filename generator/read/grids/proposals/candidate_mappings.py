@@ -15,6 +15,7 @@ from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.money.currencies import currency_code, means_unit
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people
+from generator.read.grids.columns.single_amount import mark_of
 from generator.read.grids.columns.suggested_balance import only_suggests_balance
 from generator.read.grids.layouts.short_days import possible_orders
 from generator.read.grids.proposals.column_kinds import ColumnKind, FilledColumn
@@ -173,6 +174,8 @@ def _qualifies_amounts(column: FilledColumn, vocabulary: Vocabulary) -> bool:
     """Return whether a column gives the side, unit or status of amounts, and so must not be left out."""
     if column.kind is not ColumnKind.TEXTS:
         return column.kind is ColumnKind.CURRENCIES
+    if all(mark_of(vocabulary.glossary.label(text)) in vocabulary.sides for text in column.texts.values()):
+        return True
     extra = Extra(vocabulary.in_chinese(column.heading), "", Place(""), list(column.texts.values()))
     names = [field.name for field in vocabulary.schema.fields]
     return any(finding.is_error for finding in extra_findings([extra], vocabulary.schema, names))

@@ -16,6 +16,7 @@ from string import ascii_letters, digits
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.entry_mark import REMARKS, has_mark
+from generator.core.values.schemes import ROUND_COLUMN
 from generator.read.formats.cells.cell_parser import read_cell
 from generator.read.formats.cells.grid import Kind, column_name
 from generator.read.formats.cells.header_names import is_serial, side_in
@@ -142,6 +143,9 @@ class LineMaker:
         self._index_by_field = {column.field.name: column.index for column in reversed(columns)}
         constant = context.constants.keys() - self._index_by_field.keys()
         self._names = [column.name for column in added_up(schema) if column.name not in constant]
+        if schema.name_of("count") and ROUND_COLUMN in self._index_by_field:
+            # A total may count a household once, although several rounds paid it.
+            self._names = list(money_names(schema))
         self._role = {role: schema.name_of(role) or "" for role in _ROLES}
         self._label_field = (
             self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
