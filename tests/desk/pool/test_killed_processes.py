@@ -89,7 +89,9 @@ class RunningDesk:
         return self._send(review, page, act="pass", reviewer=self.reviewer, passphrase=PASSPHRASE)
 
     def _send(self, path: str, page: str, **form: str) -> Seen:
-        body = urllib.parse.urlencode({**guard_fields(page), **form}).encode()
+        # After a restart, the browser is new and has another token.
+        fields = {**guard_fields(self.home_page), "stamp": field_in(page, "stamp"), **form}
+        body = urllib.parse.urlencode(fields).encode()
         return self.browser.open_page(path, body)
 
 

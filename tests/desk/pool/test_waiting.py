@@ -97,6 +97,16 @@ def test_a_waiting_submission_shows_progress_and_then_its_result_once(office: Of
     assert office.supervisor.post(review.onward, decision).status == 302
 
 
+def test_a_refusal_that_arrives_after_the_waiting_page_can_be_reloaded(office: Office):
+    clerk = office.clerk
+
+    with held_up(clerk):
+        waiting = clerk.post("/nil", {"village": "qingshi"})
+    address = result_of(clerk, waiting).onward
+
+    assert [clerk.get(address).status for _reload in range(2)] == [422, 422]
+
+
 def test_a_full_queue_keeps_the_upload_and_the_form(office: Office):
     clerk = office.clerk
     sheet = clerk.put_in("账.csv", ledger())

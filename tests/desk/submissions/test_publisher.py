@@ -23,6 +23,7 @@ from generator.desk.submission_service import (
 )
 from generator.desk.submissions.requests import revert_request
 from generator.desk.submissions.submission import EVERY_KIND
+from generator.desk.sync import server_clone
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT
 from tests.support.desk.accounts import PASSWORD, Desk
@@ -163,6 +164,23 @@ def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(cou
     assert county.submission(landed.name).state is SubmissionStatus.LANDED
     assert landed.commit in (county.office.unsent() or ())
     hook.unlink()
+    assert county.settle() == "" and county.is_in_step()
+
+
+def test_a_server_that_hangs_is_given_up_and_tried_again(county: Publishing, monkeypatch: pytest.MonkeyPatch):
+    may_end = county.folder / "may-end"
+    os.mkfifo(may_end)
+    landed = approved(county)
+    hook = county.hook("pre-receive", f'cat "{may_end}"; exit 1')
+    # While this end is open, the hook waits for input that never comes.
+    with may_end.open("r+b", buffering=0), monkeypatch.context() as patch:
+        patch.setattr(server_clone, "_PUSH_SECONDS", 1.0)
+        problem = county.settle()
+        hook.unlink()
+        may_end.unlink()
+
+    assert "会自己再试" in problem and not TECHNICAL.search(problem)
+    assert county.submission(landed.name).state is SubmissionStatus.LANDED
     assert county.settle() == "" and county.is_in_step()
 
 
