@@ -65,7 +65,8 @@ def test_each_language_has_every_page_and_no_file_twice(files: dict[str, bytes])
     english = {path: content for path, content in files.items() if path.startswith("en/")}
 
     assert pages(english, "en/") == {path for path in pages(files) if path[:3] != "en/"} - {"404.html"}
-    assert all(path.endswith((".html", ".html.after")) or "/search/" in path for path in english)
+    endings = (".html", ".html.after", "/sitemap.xml")
+    assert all(path.endswith(endings) or "/search/" in path for path in english)
     home = files["en/qingshi/index.html"].decode()
     assert '<html lang="en"' in home and "As of 30 September 2026: the balance was ¥669,029.07." in home
     for page in ("qingshi/index.html", "en/qingshi/index.html"):
