@@ -47,10 +47,10 @@ def _moment_text(moment: datetime, pattern: str = "%Y-%m-%d %H:%M") -> str:
     return current_context().dated(moment).strftime(pattern)
 
 
-def _commit_day(day: date) -> date:
+def _commit_day(day: date | str) -> str:
     """Return the date of a commit as pages show it. A demo's visitors commit after its fixed date."""
     demo_day = current_context().counties.last().config.settings.demo_day
-    return min(day, demo_day) if demo_day else day
+    return min(str(day), demo_day.isoformat()) if demo_day else str(day)
 
 
 def add_wording(environment: Environment) -> None:
