@@ -8,13 +8,18 @@ from generator.core.language import _, ngettext
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.editions import current_edition, edition_answer
 from generator.render.data.village_data import VillageData
-from generator.render.parts.number_text import join_phrases, join_words
+from generator.render.parts.number_text import join_phrases, join_words, qualified
 from generator.render.village.period.statute_view import counted_changes, statute_view
 
 _ASKED = ("改了什么", "有没有改过", "修改了哪些条", "新加了哪几条", "删了哪几条", "新旧有什么不一样")
 _IN_ENGLISH = (
     *("What is new in the rules?", "How do the new rules differ from the old ones?"),
-    *("Which articles of the rules were changed?", "Which rules were added?", "Which rules were removed?"),
+    *(
+        "Which articles of the rules were changed?",
+        "Which rules were added?",
+        "Which rules were removed?",
+        "Which articles were deleted?",
+    ),
 )
 
 
@@ -29,7 +34,7 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
     counts = []
     for mark, articles in counted_changes(edition, statute):
         count = ngettext("{articles} article", "{articles} articles", len(articles))
-        counts.append(mark + _(": ") + count.format(articles=len(articles)))
+        counts.append(qualified(mark.lower(), [count.format(articles=len(articles))]))
         lines.append(AnswerLine(mark, note=join_words([article.cited for article in articles])))
     if counts:
         comparison = _("Changes from {former}: {changes}.")

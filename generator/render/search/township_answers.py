@@ -94,6 +94,7 @@ def township_answers_file(
     )
     if is_english_page():
         entries[0]["english"] = _LATE_IN_ENGLISH
+        entries[1]["english"] = ("Which villages made corrections?",)
     return File(f"{search_url(url)}{ANSWERS}", compact(in_readers_words(list(entries), county_language)))
 
 

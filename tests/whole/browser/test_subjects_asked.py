@@ -68,8 +68,8 @@ def answer_to(page: Page, question: str) -> str:
 @pytest.mark.parametrize(
     ("question", "answer"),
     [
-        ("What changed in the village rules?", "Added: 1 article"),
-        ("Have the rules been amended?", "Added: 1 article"),
+        ("What changed in the village rules?", "added (1 article)"),
+        ("Have the rules been amended?", "added (1 article)"),
         ("What did the village spend most on in 2026?", "“Construction”, with ¥5,500"),
         ("Who is the deputy chair?", "He An"),
         ("Who is the chair?", "Zhou Jia"),
@@ -89,7 +89,8 @@ def test_an_english_question_gets_its_answer(page: Page, english_site: str, ques
     [
         *("Wu Yi", "How many votes did Wu Yi get?", "Who is Zhou Jiang?", "How much is Zhou Jia paid?"),
         *("Who is the treasurer?", "What changed in the election?", "Did the rule on dogs change?"),
-        *("What did we spend least on?", "Who is late with the rent?"),
+        *("What did we spend least on?", "Who is late with the rent?", "Which village spent the most?"),
+        *("How many members are there?", "Who is on the election committee?"),
     ],
 )
 def test_an_english_question_on_something_else_gets_no_answer(page: Page, english_site: str, question: str):
@@ -107,8 +108,8 @@ def test_accents_and_numbers_match(page: Page, english_site: str, words: str):
 @pytest.mark.parametrize(
     ("question", "answer"),
     [
-        ("村规民约改了什么", "新增：5 条"),
-        ("村规民约有没有改过", "新增：5 条"),
+        ("村规民约改了什么", "新增（5 条）"),
+        ("村规民约有没有改过", "新增（5 条）"),
         ("今年哪方面花钱最多", "「工程建设」"),
         ("委员有哪些", "己氏秧田"),
         ("丙氏秋兰", "副主任是丙氏秋兰"),
@@ -121,7 +122,10 @@ def test_a_chinese_question_gets_its_answer(page: Page, address: str, question: 
     assert answer in answer_to(opened(page, f"{address}qingshi/search/"), question)
 
 
-@pytest.mark.parametrize("question", ["乙氏石岩", "选举结果改过吗", "选举查出什么问题", "丙氏秋兰多大岁数"])
+@pytest.mark.parametrize(
+    "question",
+    ["乙氏石岩", "选举结果改过吗", "选举查出什么问题", "丙氏秋兰多大岁数", "选举委员会有谁", "补贴发晚了吗"],
+)
 def test_a_chinese_question_on_something_else_gets_no_answer(page: Page, address: str, question: str):
     assert answer_to(opened(page, f"{address}qingshi/search/"), question) == ""
 

@@ -49,7 +49,10 @@ ASKED = {
     "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
     "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
 }
-_COMMITTEE_IN_ENGLISH = ("Who is on the committee?", "Who are the committee members?")
+_COMMITTEE_IN_ENGLISH = (
+    *("Who is on the committee?", "Who sits on the committee?"),
+    *("Who are the committee members?", "Who runs the village?"),
+)
 _ASKED_OF_POST = ("{post}是谁（据选举结果）", "{post}有哪些（据选举结果）", "谁当选{post}")
 _LONGEST_LEAD = 60
 # The largest committee that the statute allows.

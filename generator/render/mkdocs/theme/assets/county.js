@@ -159,7 +159,9 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
     });
     var all = names.concat(isApart ? [] : punctuality(query), titles);
     if (!all.length && !isApart && /^[\u4e00-\u9fff]{4,}$/.test(query.whole[0])) return find(true);
-    finish(query, names.length ? all : all.concat(namedAmongWords(query, candidates)));
+    var named = names.length ? [] : namedAmongWords(query, candidates);
+    // A single hit is a village with nothing to ask it, which was meant rather than a title.
+    finish(query, named.length === 1 ? named.concat(all) : all.concat(named));
   }
 
   function finish(query, found) {

@@ -87,7 +87,8 @@ self.cunwuEnglish = function (translations, ownName, latinName, computed, rankin
     if (kind === "count" && (isSum(one.answer) || details.length)) return question.needed.some(function (stem) {
       return isIn(reader.stemsOf((texts.join().match(/ \d[\d,]* [a-z]+/g) || []).join()))(stem);
     });
-    return one.asked.kinds.includes(kind);
+    // A count of votes is not a count of members.
+    return one.asked.kinds.includes(kind) && (kind !== "count" || one.asked.counted.every(isSaid(question)));
   }
 
   // The subject must be the answer's own, and not a word that its sentences have in passing.

@@ -40,7 +40,7 @@ self.cunwuEnglishStems = function (translations, ownName, months) {
   // The first that fits takes its words.
   var KINDS = {
     why: /\bwhy\b/g, count: /\bhow many\b/g, amount: /\bhow much\b/g, when: /\bwhen\b|\b(?:what|which) (?:date|day|time|month|year)\b/g,
-    who: /\bwho(?:m|se)?\b/g, where: /\bwhere\b/g, how: /\bhow\b/g
+    who: /\bwho(?:m|se)?\b/g, where: /\bwhere\b/g, how: /\bhow\b/g, village: /\bwhich villages?\b/g
   };
   // The direction of money is in a particle or in the order of words, which stems lose.
   var DIRECTIONS = [
@@ -158,6 +158,7 @@ self.cunwuEnglishStems = function (translations, ownName, months) {
     text = takeTime(text, today, reading);
     reading.asksLeave = /\b(?:can|may|must|should|allowed|permitted|rules?|have to|need to|article)\b/.test(text);
     reading.stems = stemsOf(text);
+    reading.counted = stemsOf(text.split("how many")[1] || "").slice(0, 1).filter(isName);
     reading.kinds = Object.keys(KINDS).filter(function (kind) {
       var before = text;
       text = text.replace(KINDS[kind], "");

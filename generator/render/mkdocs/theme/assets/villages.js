@@ -2,11 +2,6 @@
 (function () {
   "use strict";
 
-  // The build replaces each message with its translation.
-  function _(message) {
-    return message;
-  }
-
   function each(selector, act) {
     document.querySelectorAll(selector).forEach(act);
   }
@@ -37,9 +32,7 @@
     if (!matches.length) matches = namedIn(text, entries);
     entries.forEach(function (entry) { entry.hidden = !matches.includes(entry); });
     each("#villages table", function (table) { table.hidden = !matches.length; });
-    each("[data-no-village]", function (status) {
-      status.textContent = matches.length ? "" : _("No village has this name. Check the spelling, or type only part of the name.");
-    });
+    each("[data-no-village]", function (status) { status.textContent = matches.length ? "" : status.dataset.noVillage; });
     // On a phone, the chart would be between the box and the villages that it finds.
     each(".county-spending", function (chart) { chart.classList.toggle("wide", !!wanted); });
     each("[data-filter-list] details", function (fold) { fold.open = !!wanted; });
@@ -47,13 +40,6 @@
       section.hidden = !section.querySelector("[data-name]:not([hidden])");
     });
   }
-
-  each("#villages > .head", function (head) {
-    var status = document.createElement("div");
-    status.setAttribute("role", "status");
-    status.dataset.noVillage = "";
-    head.after(status);
-  });
 
   each("form[action='#villages']", function (form) {
     form.addEventListener("submit", function (event) {
