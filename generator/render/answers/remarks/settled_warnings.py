@@ -25,16 +25,16 @@ def is_settled(village_data: VillageData, resource: Resource, warning: Finding) 
     row = lines.index(warning.place.line)
     if warning.code == "repeated":
         return village_data.once(ledger_of, resource.item.name).proves_row(resource.path, row)
-    if warning.code == "opening-undeclared" and _is_proved_first_opening(village_data, summary, row):
+    if warning.code == "opening-undeclared" and _is_proved_first_opening(village_data, summary):
         return True
     heirs = summary.period_balance.heirs if summary.period_balance else ()
     return (resource.book_set, summary.file.series_of(row)) in (account.key for account in heirs)
 
 
-def _is_proved_first_opening(village_data: VillageData, summary: LedgerSummary, row: int) -> bool:
-    """Return whether a running balance, as in a bank's export, gives the opening of the very first ledger."""
+def _is_proved_first_opening(village_data: VillageData, summary: LedgerSummary) -> bool:
+    """Return whether written balances, as in a bank's export, give the opening of the very first ledger."""
     resource = summary.resource
     ledgers = village_data.items.get(resource.item.name, ())
     if any(ledger.period.start < resource.period.start for ledger in ledgers):
         return False
-    return summary.file.series_of(row) in summary.file.stated_openings
+    return bool(summary.is_closing_written)
