@@ -11,8 +11,6 @@ import unicodedata
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
-# The column in which a table of totals gives the round or instalment of a payment.
-ROUND_COLUMN = "批次"
 _MARK = "xn--"
 _TO_FULL_WIDTH = 0xFEE0
 

@@ -24,7 +24,7 @@ from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import YamlTable, read_yaml_table
 
 
-class Refusal(NamedTuple):
+class FolderRefusal(NamedTuple):
     """What to do about a file that is not a table of totals, and the line or the column that is at fault."""
 
     advice: str = IN_LIST_FOLDER
@@ -56,20 +56,20 @@ def _lists_people(heading: str, cells: list[str]) -> bool:
     return is_announced or all(map(find_names, words))
 
 
-def refusal_of(name: str, content: bytes, totals: TableSchema | None) -> Refusal:
+def refusal_of(name: str, content: bytes, totals: TableSchema | None) -> FolderRefusal:
     """Return the refusal of a file that is neither a table of totals nor known to be a list of people."""
     if not content.strip():
-        return Refusal(EMPTY_IN_LIST_FOLDER)
+        return FolderRefusal(EMPTY_IN_LIST_FOLDER)
     line = _unread_line(name, content)
     if line or totals is None or format_of(name) not in ("csv", "yaml"):
-        return Refusal(line=line)
+        return FolderRefusal(line=line)
     rows, start = headed_rows(content)
     labels = [label.strip() for label in rows[start] if label.strip()] if rows else []
     unknown = unknown_headings(labels, totals)
     # Unless most of them are known, the labels may be the first row of a list, which must not be printed.
     if 2 * len(unknown) >= len(labels) or any(map(find_names, unknown)):
-        return Refusal()
-    return Refusal(TOTALS_COLUMN, column=unknown[0]) if unknown else Refusal(TOTALS_COUNT)
+        return FolderRefusal()
+    return FolderRefusal(TOTALS_COLUMN, column=unknown[0]) if unknown else FolderRefusal(TOTALS_COUNT)
 
 
 def _unread_line(name: str, content: bytes) -> int | None:

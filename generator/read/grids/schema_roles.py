@@ -8,6 +8,8 @@ from generator.read.formats.cells.header_names import digits_asked
 
 # The default categories of an opening balance, for schemas that do not list their own.
 _OPENING = frozenset({"期初", "上月结转"})
+# The column in which a table of totals gives the round or instalment of a payment.
+ROUND_COLUMN = "批次"
 _NOT_ADDED = lazy_regex("标准|单价|比例|率$|年限|月数|年份|年度|[人户]均")
 
 

@@ -16,9 +16,10 @@ from generator.core.values.english_names import scheme_in_english
 from generator.core.values.list_commitment import standard_of, usual_rates_of
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
-from generator.core.values.schemes import ROUND_COLUMN, slug_of
+from generator.core.values.schemes import slug_of
 from generator.core.values.table import OF_WHICH, ZERO
 from generator.read.formats.cells.numerals import read_sum
+from generator.read.grids.schema_roles import ROUND_COLUMN
 from generator.read.tables.row_doubts import has_no_reliable_sum
 
 LISTS = "subsidy"

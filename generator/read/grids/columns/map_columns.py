@@ -15,7 +15,6 @@ from typing import Protocol
 from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.column_mapping import ColumnMapping
-from generator.core.values.schemes import ROUND_COLUMN
 from generator.read.formats.cells.grid import Grid, column_name, text_cell
 from generator.read.formats.cells.header_names import SINGLE_AMOUNT, Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import normalise_label, readable_label, without_brackets
@@ -48,6 +47,7 @@ from generator.read.grids.heading.header_rows import (
 )
 from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.row_data.contract_terms import FIRST, LAST, WORDS
+from generator.read.grids.schema_roles import ROUND_COLUMN
 
 _YEAR = lazy_regex(r"([12]\d{3})年?")
 _ACCOUNT = lazy_regex("(?:会计|收支|总账|一级)?科目(?:名称)?")

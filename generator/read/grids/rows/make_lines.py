@@ -16,7 +16,6 @@ from string import ascii_letters, digits
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.entry_mark import REMARKS, has_mark
-from generator.core.values.schemes import ROUND_COLUMN
 from generator.read.formats.cells.cell_parser import read_cell
 from generator.read.formats.cells.grid import Kind, column_name
 from generator.read.formats.cells.header_names import is_serial, side_in
@@ -53,6 +52,7 @@ from generator.read.grids.rows.numbered_parts import NumberedLine, mark_numbered
 from generator.read.grids.rows.recipient_names import is_known_name, person_naming, scheme_naming
 from generator.read.grids.rows.side_labels import clear_side_hints
 from generator.read.grids.schema_roles import (
+    ROUND_COLUMN,
     account_columns,
     added_up,
     is_needed,
