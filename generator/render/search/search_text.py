@@ -101,11 +101,11 @@ def _sentence_html(content: str) -> Iterator[str]:
 
 
 def document_texts(
-    resource: Resource, wording: IndexWording = AS_WRITTEN, amended: Sequence[ShownArticle] = ()
+    resource: Resource, wording: IndexWording = AS_WRITTEN, amended: Sequence[ShownArticle] | None = None
 ) -> Iterator[Group]:
     """Yield what a document says outside tables: its text, its header fields, its articles and steps.
 
-    ``amended`` are the articles that the page shows in place of the file's, if there are such.
+    ``amended`` are the articles to index in place of the file's, if amendments change those.
     """
     if not resource.item.is_document or not len(resource.table):
         return
@@ -114,8 +114,12 @@ def document_texts(
     for table in resource.parts.values():
         if not len(table):
             continue
-        if is_rule_book(table):
-            yield ARTICLE, articles, list(_article_lines(amended or read_articles(table)))
+        if is_rule_book(table) and amended is not None:
+            # An inserted article has the next free anchor, so the anchors are not in order.
+            for article, line in zip(amended, _article_lines(amended), strict=True):
+                yield ARTICLE, int(article.anchor.removeprefix(ARTICLE)) - 1, [line]
+        elif is_rule_book(table):
+            yield ARTICLE, articles, list(_article_lines(read_articles(table)))
             articles += len(table)
         elif table.schema.is_steps:
             yield STEP, steps, list(_step_lines(table, wording))

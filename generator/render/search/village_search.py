@@ -36,7 +36,7 @@ from generator.render.search.search_text import (
 from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.entitlement.latest_lists import latest_lists
-from generator.render.village.period.statute_view import articles_on_page
+from generator.render.village.period.statute_view import articles_for_search
 from generator.render.village.year.comparison_url import comparison_url
 from generator.subjects.rules.edition import RULES
 
@@ -312,7 +312,7 @@ def _page_entries(
                 _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
             )
             if resource.path in village_data.tables:
-                groups += document_texts(resource, wording, articles_on_page(village_data, resource))
+                groups += document_texts(resource, wording, articles_for_search(village_data, resource))
             yield (
                 _relative_url(village_data, url),
                 page_by_url[url].title,

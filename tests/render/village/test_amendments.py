@@ -7,6 +7,8 @@ from datetime import date
 import pytest
 
 from generator.render.answers.editions import current_edition
+from generator.render.search.search_text import ARTICLE, document_texts
+from generator.render.village.period.statute_view import articles_for_search
 from tests.support.pages.amendments import (
     ARTICLES,
     CHINESE_HEAD,
@@ -94,6 +96,22 @@ def test_the_page_has_the_history_of_an_article_and_search_has_its_text_in_force
     index = b"".join(file.content for file in site.files if "search" in file.path).decode()
     assert NEW in index
     assert STRAW not in index
+
+
+def test_search_leads_to_an_inserted_article_and_lacks_a_wording_that_was_amended_again(county: SmallCounty):
+    county.put("village_rules/2026-12-01.yaml", "amends: 2026-07-20\nreplace: {2: Bale straw.}")
+    village = amended(county, HEAD + f"replace: {{2: {NEW}}}\nadd: {{1a: Sort glass.}}")
+
+    groups = [
+        group
+        for record in village.items["village_rules"]
+        for group in document_texts(record, amended=articles_for_search(village, record))
+    ]
+
+    by_anchor = {f"a{before + 1}": lines[0] for kind, before, lines in groups if kind == ARTICLE}
+    assert by_anchor["a2"].endswith("Bale straw.")
+    assert by_anchor["a5"].endswith("Sort glass.")
+    assert NEW not in str(groups)
 
 
 @pytest.mark.parametrize(

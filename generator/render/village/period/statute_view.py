@@ -135,6 +135,15 @@ def articles_on_page(village_data: VillageData, resource: Resource) -> tuple[Sho
     return tuple(marked.article for marked in view.articles)
 
 
+def articles_for_search(village_data: VillageData, resource: Resource) -> tuple[ShownArticle, ...] | None:
+    """Return the articles to index for an amendment or an amended edition; None for any other record."""
+    view = statute_view(village_data, resource)
+    if view and view.edition_url and not view.note:
+        # An applied change is found in its edition, where a later amendment may have changed it again.
+        return tuple(marked.article for marked in view.articles if not marked.mark)
+    return articles_on_page(village_data, resource) or None
+
+
 def _statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
     if resource.item.layout != "document":
         return None
