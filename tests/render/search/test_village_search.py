@@ -171,8 +171,9 @@ def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
     found = everything_found(replace(site, files=others)) + str(asked)
 
     assert [name for name in names if name in found] == []
-    # 丁氏平川 lost the election, but leads a group.
-    assert names & holders == {"甲氏青松", "丙氏秋兰", "戊氏冬梅", "己氏秧田", "丁氏平川"}
+    # The roster has the winners, and the losers who lead a group.
+    in_office = set(books["qingshi"].items["roster"][-1].parts["名单"].column("姓名"))
+    assert names & holders == names & in_office != names
 
 
 def correction_note(corrections: Corrections, path: str, versions: list[str]) -> str:

@@ -19,7 +19,7 @@ from generator.render.parts.place_names import place_name, short_names
 # A number that is not part of a date or of a voucher's number.
 _NUMBER = re.compile(r"(?:^-|(?<![0-9.-]))([0-9]+(?:\.[0-9]+)?)(?![0-9.-])")
 _EXCERPT = 60
-_CURRENCY_WORDS = ("yuan", "rmb", "cny", "¥", "￥", "元", "块")
+_CURRENCY_WORDS = ("yuan", "rmb", "cny", "¥", "￥", "元")
 
 
 @dataclass(frozen=True, slots=True)
