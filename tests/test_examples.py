@@ -54,6 +54,8 @@ def test_every_code_has_exactly_one_home():
     of_mistakes += ["book-numbered"]  # tests/check/arithmetic/test_numbered_books.py
     of_mistakes += ["row-swallowed", "amount-split"]
     of_mistakes += ["candidate-or-margin"]  # tests/read/test_tallies.py
+    # tests/render/village/test_amendments.py
+    of_mistakes += ["edition-unknown", "edition-unclear", "amendment-misfit"]
     # tests/check/reports/test_named_books.py
     of_mistakes += ["book-repeated", "book-statement", "balance-negative", "amount-missing"]
     of_mistakes += ["transfer-half", "account-unknown"]
