@@ -115,6 +115,7 @@ def test_a_refused_question_keeps_its_text_in_both_languages_and_says_that_its_f
 
     assert (refused.status, "文件没有保存" in refused.text) == (422, True)
     assert "The files that you chose were not kept" in english.text
+    assert "Unanswered" in english.text
     assert [page.html.count("电话 13812345678") for page in (refused, english)] == [1, 1]
 
 

@@ -201,12 +201,12 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
     kinds: Sequence[StepKind]
     if question is not None:
-        page = _drawn(pages.question, question)
+        page = _drawn(lambda: _pages(context, worklist).question(question))
         kinds = _NEXT_STEPS[question.state]
         version = version_of(question)
         is_hidden = question.names_others
     elif gone is not None:
-        page = _drawn(pages.gone, village, gone)
+        page = _drawn(lambda: _pages(context, worklist).gone(village, gone))
         kinds = _NEXT_STEPS[gone.state]
         version = version_of(gone)
         is_hidden = may_name_others(gone, worklist.rules)
@@ -260,14 +260,15 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     worklist = asked_worklist(context, [chosen])
     if worklist is None:
         return _no_longer_asked()
-    pages = WorklistPages(worklist, to, _renderer())
+    # The pages cache their words, so each language needs its own.
+    pages = partial(WorklistPages, worklist, to, _renderer())
     if asked := next(
         (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
     ):
-        page = _drawn(pages.question, asked, is_for_village=True)
+        page = _drawn(lambda: pages().question(asked, is_for_village=True))
         version = version_of(asked)
     elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
-        page = _drawn(pages.gone, chosen, gone, is_for_village=True)
+        page = _drawn(lambda: pages().gone(chosen, gone, is_for_village=True))
         version = version_of(gone)
     else:
         return _no_longer_asked()
