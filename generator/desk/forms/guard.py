@@ -14,10 +14,11 @@ from flask import Flask, Response, g, redirect, render_template, request, sessio
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.desk.forms.answer_pages import answer_address, keep_answer_page, note_template
-from generator.desk.forms.stamps import Stamp, note_shown_state, requested_subject, stamped
+from generator.desk.forms.stamps import note_shown_state, requested_subject, stamped
 from generator.desk.forms.subjects import MERGING_ROUTES, Draft, Subject
-from generator.desk.stores.sent_forms import FormOutcome
+from generator.desk.stores.sent_forms import Autosave, FormOutcome
 from generator.desk.web.app_context import current_context
+from generator.desk.web.form_stamp import Stamp
 from generator.desk.web.problem_page import problem_page
 from generator.desk.web.reader_language import flash
 
@@ -52,7 +53,7 @@ def _check_form() -> AnyResponse | None:
     if subject is not None and request.endpoint not in MERGING_ROUTES:
         context = current_context()
         state = subject.state(context)
-        if state not in (stamp.state, context.sent_forms.autosaved_state(stamp.page_id)):
+        if state not in (stamp.state, context.sent_forms.autosave(stamp.page_id).state):
             return _outdated_page(subject, state)
     return None
 
@@ -74,22 +75,6 @@ def answer_if_repeated() -> AnyResponse | None:
         if message not in waiting:
             flash(message)
     return redirect(outcome.address)
-
-
-def note_autosave() -> None:
-    """Record that the current form has saved its draft while its page stays open."""
-    subject = requested_subject()
-    assert isinstance(subject, Draft)
-    context = current_context()
-    context.sent_forms.note_autosave(Stamp.sent().page_id, subject.state(context))
-
-
-def autosaved_version() -> str:
-    """Return the version that the current form's page last saved by itself; "" if it saved none.
-
-    The page may have been sent before the answer to its autosave arrived.
-    """
-    return Draft.version_in(current_context().sent_forms.autosaved_state(Stamp.sent().page_id))
 
 
 def _outdated_page(subject: Subject, state: str) -> Response:
@@ -127,6 +112,8 @@ def _finish_response(response: Response) -> Response:
         return response
     if is_page:
         keep_answer_page(response)
+    elif response.status_code == HTTPStatus.OK:
+        _note_autosave()
     is_accepted = response.status_code < HTTPStatus.BAD_REQUEST and "is_repeated" not in g
     if is_accepted and (is_page or response.location) and request.endpoint not in _REPEATABLE_ROUTES:
         outcome = FormOutcome(response.location or answer_address(), _waiting_messages())
@@ -137,6 +124,15 @@ def _finish_response(response: Response) -> Response:
 def _name_request() -> None:
     # The environment goes with the request to the pool.
     request.environ.setdefault(_REQUEST_ID, secrets.token_hex(8))
+
+
+def _note_autosave() -> None:
+    """Record the state of a draft whose form was answered without a new page, so that its page stays open."""
+    subject = requested_subject()
+    if isinstance(subject, Draft):
+        context = current_context()
+        autosave = Autosave(str(context.uploads.load(subject.name).version), subject.state(context))
+        context.sent_forms.note_autosave(Stamp.sent().page_id, autosave)
 
 
 def _release_subject(_error: BaseException | None) -> None:

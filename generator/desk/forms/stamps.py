@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import re
 import secrets
-from dataclasses import dataclass
 from html import unescape
 from urllib.parse import parse_qsl, unquote, urlsplit
 
@@ -18,8 +17,8 @@ from werkzeug.exceptions import HTTPException
 
 from generator.desk.forms.subjects import Subject, subject_of
 from generator.desk.web.app_context import current_context
+from generator.desk.web.form_stamp import STAMP, Stamp
 
-STAMP = "stamp"
 # The field that lists the names of a form's boxes for text. A box for a passphrase is never among them.
 TEXT_BOXES = "text_boxes"
 _NOT_TEXT = ("hidden", "password", "file", "checkbox", "radio", "submit")
@@ -27,24 +26,6 @@ _NOT_TEXT = ("hidden", "password", "file", "checkbox", "radio", "submit")
 _FORM = re.compile(r'<form\b([^>]*\smethod="post"[^>]*)>(.*?)</form>', re.DOTALL)
 _BOX = re.compile(r"<(?:input|textarea)\b([^>]*)>")
 _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
-
-
-@dataclass(frozen=True, slots=True)
-class Stamp:
-    """The random id of one showing of a page, and the state in which it showed a form's subject."""
-
-    page_id: str
-    state: str
-
-    @classmethod
-    def sent(cls) -> Stamp:
-        """Return the stamp of the current request; its ``page_id`` is "" if there is none."""
-        page_id, _colon, state = request.form.get(STAMP, "")[:200].partition(":")
-        return cls(page_id, state)
-
-    def __str__(self) -> str:
-        """Return the value of the form's field."""
-        return f"{self.page_id}:{self.state}"
 
 
 def requested_subject() -> Subject | None:

@@ -70,11 +70,6 @@ class Draft(Subject):
             return _GONE
         return f"{upload.version}-{_digest(upload.receipts)}"
 
-    @staticmethod
-    def version_in(state: str) -> str:
-        """Return the version that a draft has in ``state``."""
-        return state.partition("-")[0]
-
     def change(self, state: str) -> str:
         """Return that the draft was edited, or is gone."""
         if state == _GONE:

@@ -36,6 +36,14 @@ class AnswerPage:
     html: Mapping[str, str]
 
 
+@dataclass(frozen=True, slots=True)
+class Autosave:
+    """The version and the state of a draft after its open page has saved it."""
+
+    version: str = ""
+    state: str = ""
+
+
 class SentForms:
     """What the desk knows of recent forms. The oldest entries make room for new ones."""
 
@@ -45,7 +53,7 @@ class SentForms:
         self._held: dict[str, str] = {}
         self._outcomes: dict[str, FormOutcome] = {}
         self._pages: dict[str, AnswerPage] = {}
-        self._autosaves: dict[str, str] = {}
+        self._autosaves: dict[str, Autosave] = {}
 
     def acquire(self, request_id: str, subject: str) -> None:
         """Wait until no other form about ``subject`` is being carried out, and make later ones wait."""
@@ -68,13 +76,13 @@ class SentForms:
         """Record that a form was accepted."""
         self._put(self._outcomes, fingerprint, outcome, _MOST_FORMS)
 
-    def autosaved_state(self, page_id: str) -> str:
-        """Return the state in which an open page last saved its draft; "" if it has not saved it."""
-        return self._autosaves.get(page_id, "")
+    def autosave(self, page_id: str) -> Autosave:
+        """Return the last autosave of a page; an empty one if there was none."""
+        return self._autosaves.get(page_id, Autosave())
 
-    def note_autosave(self, page_id: str, state: str) -> None:
+    def note_autosave(self, page_id: str, autosave: Autosave) -> None:
         """Record that a page has saved its draft and stays open."""
-        self._put(self._autosaves, page_id, state, _MOST_FORMS)
+        self._put(self._autosaves, page_id, autosave, _MOST_FORMS)
 
     def page(self, name: str, moment: datetime) -> AnswerPage | None:
         """Return a kept page, or None if it is gone."""

@@ -16,9 +16,10 @@ from typing import Any
 import pytest
 
 from generator.desk.app import create_app
-from generator.desk.forms.stamps import STAMP, Stamp, subject_at
+from generator.desk.forms.stamps import subject_at
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
+from generator.desk.web.form_stamp import STAMP, Stamp
 from generator.render.templating.template_compiler import HashedBytecodeCache
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of

@@ -17,7 +17,6 @@ from werkzeug.wrappers import Response as AnyResponse
 from generator.core.language import _
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
-from generator.desk.forms.guard import note_autosave
 from generator.desk.pages.clerk.documents.begin_document import (
     begin_document,
     filled_from_source,
@@ -193,8 +192,6 @@ def save(key: str) -> AnyResponse:
         # Autosave while the clerk types; the page continues with the version in the response.
         response = apply_edit(context, key, edit, "")
         is_saved = response.status_code == HTTPStatus.FOUND
-        if is_saved:
-            note_autosave()
         return Response(
             str(context.uploads.load(key).version), 200 if is_saved else 409, mimetype="text/plain"
         )

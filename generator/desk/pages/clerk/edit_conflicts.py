@@ -16,10 +16,10 @@ from werkzeug.wrappers import Response
 
 from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
 from generator.core.language.translate import desk_term
-from generator.desk.forms.guard import autosaved_version
 from generator.desk.pages.views.row_choices import answer_titles
 from generator.desk.stores.uploads import EditConflictError, TableHints, Upload
 from generator.desk.web.app_context import AppContext
+from generator.desk.web.form_stamp import Stamp
 from generator.desk.web.typed_cells import with_typed_cells
 from generator.importer.staging.verdict import money
 from generator.read.grids.cell_findings import HIDDEN
@@ -74,7 +74,9 @@ def _form_of(context: AppContext) -> MultiDict[str, str]:
     form: MultiDict[str, str] = MultiDict(request.form)
     if pending is not None:
         form = MultiDict([(name, text) for name, texts in pending.items() for text in texts])
-    form["version"] = autosaved_version() or request.form.get("version", "")
+    # A page may be sent before the answer to its own autosave has brought it the new version.
+    autosave = context.sent_forms.autosave(Stamp.sent().page_id)
+    form["version"] = autosave.version or request.form.get("version", "")
     return form
 
 
