@@ -244,12 +244,14 @@ def _total_changes(before: Village, after: Village) -> Iterator[Change]:
 def _changed_totals(
     before: Village, after: Village, rows: Village, month: str, *, is_in: bool
 ) -> list[tuple[int, int]]:
-    """Return each total that the new meanings change in ``rows``: of the month, and of single files."""
+    """Return each total that the new meanings change in ``rows``: of the month, its files and their parts."""
     groups: dict[str, list[Entry]] = {}
     for entry in rows.entries.values():
         if entry.month == month:
-            groups.setdefault("", []).append(entry)
-            groups.setdefault(ledger_stem(rows, entry.book, month), []).append(entry)
+            stem = ledger_stem(rows, entry.book, month)
+            is_in_second_part = entry.day >= rows.filings[month].second_part
+            for group in ("", stem, f"{stem}, second part: {is_in_second_part}"):
+                groups.setdefault(group, []).append(entry)
     pairs = ((_total(before, own, is_in=is_in), _total(after, own, is_in=is_in)) for own in groups.values())
     return [(old, new) for old, new in pairs if old != new]
 
