@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 import shutil
@@ -17,7 +18,7 @@ from generator.core.values.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.publish.buckets import Store, release_files
-from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
 from tests.support.publish.shown_county import AUGUST
 
 pytestmark = pytest.mark.soak
@@ -32,6 +33,8 @@ class Pipeline(HookedServer):
     def __init__(self, folder: Path, host: str, bucket: Store, endpoint: str) -> None:
         super().__init__(folder)
         self.host = host
+        self.keeps_cache = False
+        self.event = "push"
         self.bucket = bucket
         self.settings = {"CUNWU_BUCKET": f"s3://{bucket.name}", "CUNWU_ENDPOINT": endpoint}
         if host != "gitea":
@@ -46,8 +49,7 @@ class Pipeline(HookedServer):
     def push_and_run(self) -> subprocess.CompletedProcess[str]:
         self.commit()
         self.git("push", "--quiet", "--force", "origin", "main")
-        shutil.rmtree(self.work, ignore_errors=True)
-        self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
+        self._start_runner()
         with_compiled_templates(self.work)
         self.send_lists()
         script, variables = self._publishing_step()
@@ -62,6 +64,16 @@ class Pipeline(HookedServer):
         self.git("pull", "--quiet", "origin", "main")
         assert not [secret for secret in SECRETS.values() if secret in done.stdout + done.stderr]
         return done
+
+    def _start_runner(self) -> None:
+        former = self.folder / "former-runner"
+        if self.work.exists():
+            self.work.rename(former)
+        self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
+        if self.keeps_cache and former.exists():
+            for cached in ("site", "build/state"):
+                shutil.copytree(former / cached, self.work / cached)
+        shutil.rmtree(former, ignore_errors=True)
 
     def green_site(self) -> str:
         """Run the pipeline, which must be green, and return the text of the bucket."""
@@ -97,6 +109,7 @@ class Pipeline(HookedServer):
             "CI_PROJECT_DIR": str(self.work),
             "CUNWU": str(Path(sys.executable).with_name("cunwu")),
             "CUNWU_PAUSES": "0",
+            "GITHUB_EVENT_NAME": self.event,
             "HOME": str(self.folder),
             "PATH": os.environ["PATH"],
             "REPOSITORY": "county",
@@ -172,3 +185,37 @@ def test_a_refused_commit_finishes_the_upload_that_removes_an_expired_list(
 
     assert refused.returncode == 1 and "cunwu-status: not-published" in refused.stdout
     assert LISTED[0] not in county.site_text()
+
+
+def test_a_village_that_the_bucket_has_stays_packed_until_the_night_or_a_loss(
+    tmp_path: Path, store: Store, failing
+):
+    county = Pipeline(tmp_path, "github", store, failing(lambda method, path, count: 0).address)
+    county.keeps_cache = True
+    county.green_site()
+    neighbour_ledger = f"{NEIGHBOUR}/finance/2026-08.csv"
+    before = {key: content for key, content in store.site().items() if key.startswith("qingshi/")}
+
+    # A run that opened this damaged pack would build the village again, and write a new one.
+    root_hash = json.loads(before["qingshi/manifest.json"])["root"]
+    pack = county.work / "build/state/packs" / root_hash
+    pack.write_bytes(b"damaged")
+    county.edit(neighbour_ledger, "修剪竹林", "修剪茶园")
+    pushed = county.push_and_run()
+
+    assert pushed.returncode == 0, pushed.stdout + pushed.stderr
+    assert pack.read_bytes() == b"damaged"
+    assert store.has_text("修剪茶园")
+    assert before.items() <= store.site().items()
+    assert not (county.www / "current").exists()
+
+    store.client.delete_object(Bucket=store.name, Key="qingshi/finance/2026-08/index.html")
+    county.event = "schedule"
+    assert LISTED[0] in county.green_site()
+    assert pack.read_bytes() != b"damaged"
+
+    for key in store.objects():
+        store.client.delete_object(Bucket=store.name, Key=key)
+    county.event = "push"
+    county.edit(neighbour_ledger, "修剪茶园", "修剪果园")
+    assert LISTED[0] in county.green_site()

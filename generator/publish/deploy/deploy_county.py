@@ -15,6 +15,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from generator.check.reports.finding_text import line_with_file
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.settings import load_settings
 from generator.core.git.remote.passwords import own_token_options
 from generator.core.git.remote.push_outcome import Outcome
@@ -28,7 +29,7 @@ from generator.core.system.crash import CRASHED
 from generator.core.system.file_lock import file_lock
 from generator.core.values.clock import Clock
 from generator.core.values.finding import HaltError, SetupError
-from generator.core.values.manifest import HELD, KEPT
+from generator.core.values.manifest import HELD, KEPT, Manifest
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES, LogKind, read_log
 from generator.core.values.shown_records import UNREACHED_NOTE
@@ -67,16 +68,19 @@ from generator.publish.log.log_file import (
 )
 from generator.publish.mirrors.known_mirrors import has_mirrors
 from generator.publish.releases.check_release import ReleaseProblems
+from generator.publish.releases.pipeline_site import PipelineSite
 from generator.publish.releases.publish_site import PublishResult
 from generator.publish.releases.stage_release import manifest_in
 from generator.publish.site_size import HostUsage
 from generator.publish.steps.remove_names import withhold_lists
 from generator.publish.storage.release_folders import (
     CURRENT,
+    RELEASES,
     current_release,
     log_line_number,
     require_links,
 )
+from generator.publish.storage.village_trees import TREES
 from generator.read.registers.receipt_store import ERASED
 
 # Findings that a new copy of the pages repairs.
@@ -123,6 +127,7 @@ def deploy_county(
                 run.finish_build()
                 # What was erased must go, whether or not anything is published.
                 run.sweep(clone)
+                run.discard_partial_release()
     if job.is_staged and run.has_republished:
         return DeployResult(run.outcome, 0)
     if job.is_staged and not job.bucket and run.exit_code and run.outcome.is_served:
@@ -160,8 +165,7 @@ class _Deployment(JobRun):
         self._usage: HostUsage | None = None
         self._lists_problem = ""
         self._cache: SealedCache | None = None
-        self._passed: frozenset[str] | None = None
-        self._movable = frozenset[str]()
+        self._pipeline: PipelineSite | None = None
 
     def publish(self, clone: WorkClone) -> None:
         """Run the steps in their order; raises StepError only while the site is as it was."""
@@ -364,16 +368,37 @@ class _Deployment(JobRun):
     def _open_cache(self, clone: WorkClone) -> str:
         """Return the commit up to which a pipeline's earlier runs examined all under today's rules, or ""."""
         job = self.job
-        self._passed = frozenset()
         with self.step(_("the settings are wrong; see above")):
-            self._cache = SealedCache(job.root)
-            last = None if job.is_night or job.is_scheduled else self._cache.passed_on(job.day)
-        if last is None or not clone.continues(last.facts["commit"]):
-            return ""
-        self._passed = frozenset(last.parts.values())
-        if job.is_staged:
-            self._movable = self._passed & self._cache.restored
-        return last.facts["commit"]
+            self._cache = cache = SealedCache(job.root)
+            last = None if job.is_night or job.is_scheduled else cache.passed_on(job.day)
+            if last is None or not clone.continues(last.facts["commit"]):
+                last = Manifest({})
+            cache.restore(uploaded=self._uploaded_villages(cache.config, last))
+        self._pipeline = PipelineSite(
+            passed=last,
+            is_disposable=job.is_staged,
+            restored=frozenset(cache.restored),
+            uploaded=frozenset(cache.still_packed),
+        )
+        return last.facts.get("commit", "")
+
+    def _uploaded_villages(self, config: CountyConfig, last: Manifest) -> set[str]:
+        """Return the root hashes of the villages of the release ``last`` whose pages no step will read."""
+        job = self.job
+        if not (job.bucket and job.is_staged and last.parts):
+            return set()
+        # Measuring the site, and copying it to another mirror, need every file.
+        if config.settings.size_limit_mb or has_mirrors(job.target):
+            return set()
+        from generator.publish.deploy.deploy_mirrors import require_bucket, villages_in_bucket
+
+        return villages_in_bucket(require_bucket(self, job.bucket), config, last)
+
+    def discard_partial_release(self) -> None:
+        """Remove a release that lacks the pages of uploaded villages, so that no later run reuses it."""
+        if self._pipeline and self._pipeline.uploaded:
+            for name in (CURRENT, RELEASES, TREES):
+                remove_file(self.job.target / name)
 
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
@@ -474,7 +499,7 @@ class _Deployment(JobRun):
             self._fail()
 
     def _release(self, *, is_whole: bool = False) -> ReleaseProblems:
-        result = self.steps.publish(is_whole=is_whole, passed=self._passed, movable=self._movable)
+        result = self.steps.publish(is_whole=is_whole, pipeline=self._pipeline)
         self._usage = result.usage
         if result.usage:
             report_usage(self.job, result.usage, self.console)
@@ -509,10 +534,11 @@ class _Deployment(JobRun):
 
     def _close_cache(self, cache: SealedCache) -> str:
         """Return its seal, with the lists taken out: others can read a cache, and beyond their display."""
-        site = self.job.root / "site"
+        job = self.job
+        site = job.root / "site"
         with suppress(StepError), self.step(""):
-            withhold_lists(site, self.job.root, self.console)
-            return cache.seal(self.job.target / CURRENT, is_staged=self.job.is_staged)
+            withhold_lists(site, job.root, self.console)
+            return cache.seal(job.target / CURRENT, is_staged=job.is_staged, has_bucket=bool(job.bucket))
         shutil.rmtree(site, ignore_errors=True)
         return ""
 

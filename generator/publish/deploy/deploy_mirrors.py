@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+from generator.core.config.county_config import CountyConfig
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.language import _
+from generator.core.values.manifest import Manifest
 from generator.core.values.publication_log import NAME as LOG
 from generator.publish.deploy.deploy_job import JobRun, StepError
 from generator.publish.deploy.verify_bucket import require_pages_removed, verify_bucket
 from generator.publish.mirrors.bucket_client import Bucket
-from generator.publish.mirrors.bucket_index import INDEX, read_root
+from generator.publish.mirrors.bucket_index import INDEX, BucketIndex, read_root, village_digest
 from generator.publish.mirrors.bucket_keys import environment_keys, stored_keys
+from generator.publish.mirrors.bucket_objects import Headers
 from generator.publish.mirrors.known_mirrors import KnownMirror
+from generator.publish.mirrors.list_items import configured_lists
 from generator.publish.mirrors.mirror_access import open_bucket
 from generator.publish.mirrors.update_mirrors import update_mirrors
 from generator.publish.storage.release_folders import CURRENT
@@ -28,6 +32,17 @@ def has_whole_release(bucket: Bucket, log: bytes) -> bool:
     """Return whether the release with the publication ``log`` was uploaded to its end; raises SetupError."""
     index = read_root(bucket.read(INDEX) or b"")
     return index is not None and index.is_complete and bucket.read(LOG) == log
+
+
+def villages_in_bucket(bucket: Bucket, config: CountyConfig, release: Manifest) -> set[str]:
+    """Return the root hashes of the villages of ``release`` that an upload would skip; raises SetupError."""
+    index = read_root(bucket.read(INDEX) or b"") or BucketIndex()
+    headers = Headers.of(configured_lists(config).pattern)
+    return {
+        root_hash
+        for part, root_hash in release.parts.items()
+        if index.has_village(part, village_digest(root_hash, headers))
+    }
 
 
 def deploy_mirrors(run: JobRun) -> None:

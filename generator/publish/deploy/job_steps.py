@@ -20,6 +20,7 @@ from generator.publish.builder.config_cache import load_county
 from generator.publish.builder.workers.executors import ProcessPool
 from generator.publish.deploy.deploy_job import DeployJob
 from generator.publish.releases.check_release import ReleaseProblems
+from generator.publish.releases.pipeline_site import PipelineSite
 from generator.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator.publish.steps.build_step import build_and_report, build_quietly
 from generator.publish.steps.publish_options import publish_options
@@ -111,7 +112,7 @@ class JobSteps:
         return {finding.code for finding in result.findings if finding.is_error}
 
     def publish(
-        self, *, is_whole: bool, passed: frozenset[str] | None, movable: frozenset[str]
+        self, *, is_whole: bool, pipeline: PipelineSite | None
     ) -> PublishResult | UnchangedSite | ReleaseProblems:
         """Serve the built site; ``PublishOptions`` explains the arguments."""
         job = self.job
@@ -133,8 +134,7 @@ class JobSteps:
             pages_host=job.pages_host,
             is_takedown=job.is_takedown,
             has_compressed_copies=job.serves_compressed_copies,
-            passed=passed,
-            movable=movable,
+            pipeline=pipeline,
         )
         return publish_and_report(
             config, job.target, options, clock=self.clock, console=self.console, is_staged=job.is_staged

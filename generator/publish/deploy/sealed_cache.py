@@ -22,6 +22,8 @@ from generator.core.system.file_stats import racy_threshold
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.manifest import RULES, UNBUILT, Manifest, sound_manifest
+from generator.core.values.shown_records import NAME as SHOWN
+from generator.core.values.shown_records import REPLACED_VERSIONS
 from generator.core.values.site import TITLES
 from generator.core.values.village import Village
 from generator.privacy.allowlist import load_allowances, ruleset_hash
@@ -39,6 +41,7 @@ from generator.publish.deploy.work_clone import WorkClone
 from generator.publish.log.log_file import committed_seal
 from generator.publish.releases.stage_release import link_or_copy, names_in
 from generator.publish.releases.stricter_rules import stricter_digest
+from generator.publish.serving_rules import languages_below
 from generator.read.folders.find_files import office_phones, sorted_entries
 
 _NOTE = "cunwu-cache"
@@ -84,13 +87,20 @@ class SealedCache:
             folder.mkdir(parents=True, exist_ok=True)
         # The root hashes of the villages whose files are all in site/, and were hashed by this run.
         self.restored: set[str] = set()
+        # The root hashes of the villages whose pages were left in their packs.
+        self.still_packed: set[str] = set()
         self._published = self._unpack(*committed_seal(root))
         with open_database(paths.cache) as cache:
-            loaded = cached_config(root, cache, before := racy_threshold())
-            self._config = loaded.config
+            before = racy_threshold()
+            loaded = cached_config(root, cache, before)
+            self.config = loaded.config
             self._county = cached_villages(loaded, cache, layout_digest(loaded, before))
-            self._restore_pages(BuiltSites(cache))
-        paths.overview.write_bytes(HASHED)
+
+    def restore(self, *, uploaded: Container[str]) -> None:
+        """Make site/ fit for a build. The pages of the villages ``uploaded`` (root hashes) stay packed."""
+        with open_database(self._paths.cache) as cache:
+            self._restore_pages(BuiltSites(cache), uploaded)
+        self._paths.overview.write_bytes(HASHED)
 
     def _unpack(self, seal: str, logged_root: str) -> Manifest:
         for path in set(self._paths.states.iterdir()) - {self._archive, self._packs}:
@@ -102,7 +112,7 @@ class SealedCache:
             archive.extractall(self._paths.states)
         return _manifest_with(logged_root, self._paths.states / MANIFEST)
 
-    def _restore_pages(self, sites: BuiltSites) -> None:
+    def _restore_pages(self, sites: BuiltSites, uploaded: Container[str]) -> None:
         """Leave in site/ only files with the hash that ``sites`` recorded, and give them back their times."""
         site = self._paths.site
         villages = list(self._villages(sites))
@@ -112,15 +122,21 @@ class SealedCache:
         sound = _prune(str(site), "", expected)
         packs = []
         for village, manifest in villages:
+            root_hash = sites.get(village.slug).root
+            pack = self._packs / root_hash
             lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
-            packs.append(Pack(village, self._packs / sites.get(village.slug).root, lacking))
-        results = parallel_map(Packer.unpack, packs, make_state=partial(Packer, self._config, site))
+            if root_hash in uploaded and pack.is_file() and self._indexes(village).isdisjoint(lacking):
+                self.still_packed.add(root_hash)
+                lacking = {}
+            packs.append(Pack(village, pack, lacking))
+        results = parallel_map(Packer.unpack, packs, make_state=partial(Packer, self.config, site))
         for (village, manifest), is_complete in zip(villages, results, strict=True):
             # A village without its manifest is built again.
             if is_complete:
                 root_hash = sites.get(village.slug).root
                 (site / manifest_path(village.slug)).write_bytes(manifest.content(root_hash))
                 self.restored.add(root_hash)
+        self.restored -= self.still_packed
         for name in (PORTAL, *(village.slug for village, _manifest in villages)):
             for path, (_size, time) in sites.get(name).stats.items():
                 with suppress(OSError):
@@ -134,7 +150,7 @@ class SealedCache:
 
     def passed_on(self, day: date) -> Manifest | None:
         """Return the manifest of the log's last line, if its files passed the privacy rules of ``day``."""
-        config = self._config
+        config = self.config
         rules = office_phones(config, self._county), load_allowances(config.root), day
         digests = ruleset_hash(*rules), stricter_digest(self._paths.phones, *rules)
         return self._published if self._published.facts.get(RULES, "") in digests else None
@@ -148,7 +164,7 @@ class SealedCache:
                 sites.forget(slug)
         return bool(known)
 
-    def seal(self, served: Path, *, is_staged: bool) -> str:
+    def seal(self, served: Path, *, is_staged: bool, has_bucket: bool) -> str:
         """Return the seal, after packing the villages' files that ``served`` has and site/ lacks.
 
         Those are the lists of persons. With ``is_staged`` they are all pages, because the code host uploads
@@ -168,6 +184,8 @@ class SealedCache:
         if is_staged:
             self._remove_pages(sites, villages.values(), served)
         self._update_packs(villages, served)
+        if is_staged and has_bucket:
+            self._copy_indexes(villages.values(), served)
         # Without a new line there is no commit, so the archive of the last one must stay.
         if _read(served / MANIFEST) != self._published.content():
             with ZipFile(self._archive, "w") as archive:
@@ -190,10 +208,24 @@ class SealedCache:
                 if path.startswith(f"{village.slug}/receipts/"):
                     link_or_copy(served / path, site / path)
 
+    def _copy_indexes(self, villages: Iterable[Village], served: Path) -> None:
+        """Put the indexes of ``villages`` into site/, so that the next run need not open their packs."""
+        for village in villages:
+            for path in self._indexes(village):
+                if (served / path).is_file():
+                    link_or_copy(served / path, self._paths.site / path)
+
+    def _indexes(self, village: Village) -> set[str]:
+        """Return the files that the portal and the publication read of every village. None lists persons."""
+        slug = village.slug
+        homes = (slug, *(f"{language}/{slug}" for language in languages_below(self.config)))
+        titles = (f"{home}/search/{TITLES}" for home in homes)
+        return {f"{slug}/{SHOWN}", f"{slug}/{REPLACED_VERSIONS}", *titles}
+
     def _update_packs(self, villages: Mapping[str, Village], served: Path) -> None:
-        """Keep the packs that restored one of ``villages``, given by root hash, and pack the others."""
+        """Keep the sound or unopened packs of ``villages``, given by root hash, and pack the others."""
         self._packs.mkdir(exist_ok=True)  # a purge deletes the folder
-        reusable = self.restored & villages.keys()
+        reusable = (self.restored | self.still_packed) & villages.keys()
         for file in list(self._packs.iterdir()):
             if file.name not in reusable:
                 remove_file(file)
@@ -205,7 +237,7 @@ class SealedCache:
             files = names_in(served / manifest_path(village.slug))
             if lacking := {path: files[path] for path in files if not os.access(f"{site}/{path}", os.F_OK)}:
                 packs.append(Pack(village, self._packs / root_hash, lacking))
-        list(parallel_map(Packer.pack, packs, make_state=partial(Packer, self._config, served)))
+        list(parallel_map(Packer.pack, packs, make_state=partial(Packer, self.config, served)))
 
 
 def _portal_files(sites: BuiltSites) -> dict[str, str]:

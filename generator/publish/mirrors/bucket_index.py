@@ -5,14 +5,13 @@ The index has a root file and one file per village. ``part`` is the path of a vi
 
 from __future__ import annotations
 
+import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from generator.core.values.manifest import NAME as MANIFEST
-from generator.publish.mirrors.bucket_objects import (
-    BOOKKEEPING,
-)
+from generator.publish.mirrors.bucket_objects import BOOKKEEPING, Headers
 
 INDEX = f"{BOOKKEEPING}objects.json"
 VILLAGE_INDEXES = f"{BOOKKEEPING}objects/"
@@ -46,10 +45,19 @@ class BucketIndex:
             return False
         return all(village.digest for village in self.parts.values())
 
+    def has_village(self, part: str, digest: str) -> bool:
+        """Return whether a village with this ``village_digest`` was uploaded whole."""
+        return part in self.parts and self.parts[part].digest == digest
+
     def content(self) -> bytes:
         """Return the index's root file as it is stored in the bucket."""
         parts = {part: [village.digest, village.count] for part, village in sorted(self.parts.items())}
         return _json_bytes({"form": _FORMAT, "objects": dict(sorted(self.objects.items())), "parts": parts})
+
+
+def village_digest(root: str, headers: Headers) -> str:
+    """Return a digest of all that decides a village's objects: its manifest root and the header rules."""
+    return hashlib.sha256(f"{headers.rules_text}\n{root}".encode()).hexdigest()
 
 
 def read_root(content: bytes) -> BucketIndex | None:

@@ -29,6 +29,7 @@ from generator.publish.mirrors.bucket_index import (
     read_index_v2,
     read_part,
     read_root,
+    village_digest,
 )
 from generator.publish.mirrors.bucket_objects import (
     STAGED,
@@ -76,13 +77,9 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[
     bucket_index, is_current = reader.root(folder, manifest)
     portal = objects_of(folder, own_files_below(folder), manifest.files, headers)
     village_digests = {
-        manifest_path: _village_digest(digest, headers) for manifest_path, digest in manifest.parts.items()
+        manifest_path: village_digest(digest, headers) for manifest_path, digest in manifest.parts.items()
     }
-    changed = [
-        manifest_path
-        for manifest_path, village_digest in village_digests.items()
-        if bucket_index.parts.get(manifest_path, IndexedVillage("", 0)).digest != village_digest
-    ]
+    changed = [part for part, digest in village_digests.items() if not bucket_index.has_village(part, digest)]
     vanished = [manifest_path for manifest_path in bucket_index.parts if manifest_path not in village_digests]
     todo = plan(portal, bucket_index.objects)
     staged_keys = frozenset(bucket.keys(STAGED))
@@ -306,11 +303,6 @@ def _delete_stale(
         if village.gone and village.key_digests:
             _put_index(bucket, index_key_of(village.part), index_of_part(village.key_digests))
     return sorted(stale)
-
-
-def _village_digest(root: str, headers: Headers) -> str:
-    """Return a digest of all that decides a village's objects: its manifest root and the header rules."""
-    return hashlib.sha256(f"{headers.rules_text}\n{root}".encode()).hexdigest()
 
 
 def _put_index(bucket: Bucket, key: str, content: bytes) -> None:

@@ -19,7 +19,7 @@ from generator.privacy.leaks import Leak
 from generator.publish.releases.stage_release import StagedRelease, names_in, part_at
 from generator.publish.site_size import HostUsage
 from generator.publish.storage.precompress import ASSETS, compress
-from generator.publish.storage.release_folders import read_rules
+from generator.publish.storage.release_folders import read_rules, walk_files
 from generator.publish.storage.village_trees import VillageTree
 
 # A function that scans the given files of a folder for personal data. It runs in worker processes if many
@@ -27,6 +27,7 @@ from generator.publish.storage.village_trees import VillageTree
 Scan = Callable[[Path, Container[str]], list[Leak]]
 # A village's new files, the root hash that their manifest must have, and its already checked old files.
 TreeTask = tuple[VillageTree, str, VillageTree | None]
+_NO_FILES: Mapping[str, str] = MappingProxyType({})
 _NO_CONTENTS: Mapping[str, bytes] = MappingProxyType({})
 
 
@@ -52,7 +53,12 @@ def tree_tasks(staged: StagedRelease) -> list[TreeTask]:
 
 
 def release_problems(
-    staged: StagedRelease, results: Sequence[ReleaseProblems], scan: Scan, rules_digest: str
+    staged: StagedRelease,
+    results: Sequence[ReleaseProblems],
+    scan: Scan,
+    rules_digest: str,
+    *,
+    passed: Mapping[str, str],
 ) -> ReleaseProblems:
     """Combine the ``results`` of the new villages with the problems of the portal and the reused villages."""
     portal_files = staged.manifest.files
@@ -61,14 +67,18 @@ def release_problems(
         staged.folder, {path: portal_files[path] for path in portal_files if path not in staged.linked}
     )
     leaks = [leak for result in results for leak in result.leaks]
-    return ReleaseProblems(tuple(findings), (*leaks, *leaks_of_reused(staged, scan, rules_digest)))
+    leaks += leaks_of_reused(staged, scan, rules_digest, passed=passed)
+    return ReleaseProblems(tuple(findings), tuple(leaks))
 
 
-def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Iterator[Leak]:
+def leaks_of_reused(
+    staged: StagedRelease, scan: Scan, rules_digest: str, *, passed: Mapping[str, str] = _NO_FILES
+) -> Iterator[Leak]:
     """Yield the personal data found in a release's reused villages and in the portal's files.
 
     ``rules_digest`` identifies the privacy rules. Files that already passed those rules are skipped, and a
-    village that passes now gets the digest in its metadata. Only errors are yielded, not warnings.
+    village that passes now gets the digest in its metadata. ``passed`` has the hashes of the portal's files
+    that passed in an earlier run of a pipeline. Only errors are yielded, not warnings.
     """
     unscanned = [
         tree for tree in staged.known if not rules_digest or tree.metadata.rules_digest != rules_digest
@@ -83,6 +93,7 @@ def leaks_of_reused(staged: StagedRelease, scan: Scan, rules_digest: str) -> Ite
         bool(rules_digest) and staged.former is not None and read_rules(staged.former) == rules_digest
     )
     portal_files = staged.copied if has_same_rules else staged.copied | staged.linked
+    portal_files -= {path for path, digest in staged.manifest.files.items() if passed.get(path) == digest}
     if portal_files:
         yield from _errors(scan(staged.folder, portal_files))
 
@@ -114,6 +125,12 @@ def check_tree(
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
     leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (manifest_path, *new)}))
     return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files, contents)), tuple(leaks))
+
+
+def unlisted_files(tree: VillageTree) -> ReleaseProblems:
+    """Return a finding for each file of a moved village that is not in its manifest: no scan reads it."""
+    unlisted = sorted(set(walk_files(tree.files)) - _paths_of(tree))
+    return ReleaseProblems(tuple(Finding.of("site-file-extra", Place(path)) for path in unlisted))
 
 
 def _leaks_of_tree(scan: Scan, tree: VillageTree) -> list[Leak]:

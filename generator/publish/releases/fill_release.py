@@ -23,10 +23,12 @@ from generator.publish.releases.check_release import (
     check_tree,
     release_problems,
     tree_tasks,
+    unlisted_files,
 )
+from generator.publish.releases.pipeline_site import PipelineSite
 from generator.publish.releases.stage_release import StagedRelease, fill_tree, move_tree
 from generator.publish.serving_rules import temporary_lists
-from generator.publish.storage.village_trees import VillageTree
+from generator.publish.storage.village_trees import DisplayedList, VillageTree
 from generator.read.folders.find_files import County
 
 
@@ -34,9 +36,7 @@ from generator.read.folders.find_files import County
 class ReleaseRules:
     """The inputs for checking a site that was built for the date ``as_of``.
 
-    ``digest`` identifies the privacy rules that ``scan`` applies. ``passed`` are the root hashes of the
-    villages that were already published under those rules, and need no scan. The ``movable`` ones among them
-    are already hashed too, and are moved out of the built site.
+    ``digest`` identifies the privacy rules that ``scan`` applies. Outside a pipeline, ``pipeline`` is empty.
     """
 
     config: CountyConfig
@@ -44,12 +44,11 @@ class ReleaseRules:
     scan: Scan
     digest: str
     as_of: date
-    passed: frozenset[str] = frozenset()
-    movable: frozenset[str] = frozenset()
+    pipeline: PipelineSite
 
 
 def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: date) -> ReleaseProblems:
-    """Copy the new villages from ``site`` into ``staged``, in parallel; return the release's problems.
+    """Put the new villages of ``site`` into ``staged``, in parallel; return the release's problems.
 
     For each village that passes, the metadata records its lists of persons and the privacy rules used.
     """
@@ -58,9 +57,9 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
     results = [
         *parallel_map(_TreeFiller.fill, tree_tasks(staged), make_state=partial(_TreeFiller, site, rules))
     ]
-    if problems := release_problems(
-        staged, [problems for _tree, problems in results], rules.scan, rules.digest
-    ):
+    of_villages = [problems for _tree, problems in results]
+    passed = rules.pipeline.passed.files
+    if problems := release_problems(staged, of_villages, rules.scan, rules.digest, passed=passed):
         return problems
     return ReleaseProblems(
         tuple(_expired_pages([*(tree for tree, _problems in results), *staged.known], today))
@@ -76,21 +75,28 @@ class _TreeFiller:
     def fill(self, task: TreeTask) -> tuple[VillageTree, ReleaseProblems]:
         tree, root, _former = task
         rules = self._rules
-        if root in rules.movable:
-            move_tree(self._site, tree)
-        elif problems := self._copy_and_check(task):
+        if problems := self._place_and_check(task):
             return tree, problems
-        lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
+        lists: tuple[DisplayedList, ...] = ()
+        # An uploaded village has no expired list, because the build would have given it new pages.
+        if root not in rules.pipeline.uploaded:
+            lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
         register = self._registers.digest(tree.metadata.part.rpartition("/")[0])
         tree = tree.update_metadata(rules_digest=rules.digest, lists=lists, register=register)
         return tree, ReleaseProblems()
 
-    def _copy_and_check(self, task: TreeTask) -> ReleaseProblems:
+    def _place_and_check(self, task: TreeTask) -> ReleaseProblems:
         tree, root, former = task
         rules = self._rules
-        contents = fill_tree(self._site, tree, former)
-        scan: Scan = (lambda _folder, _only: []) if root in rules.passed else rules.scan
-        return check_tree(scan, rules.digest, task, contents)
+        pipeline = rules.pipeline
+        part = tree.metadata.part
+        scan: Scan = (lambda _folder, _only: []) if pipeline.has_passed(part, root) else rules.scan
+        if not pipeline.is_disposable:
+            return check_tree(scan, rules.digest, task, fill_tree(self._site, tree, former))
+        move_tree(self._site, tree)
+        if root in pipeline.uploaded or pipeline.is_checked(part, root):
+            return ReleaseProblems()
+        return unlisted_files(tree) or check_tree(scan, rules.digest, task)
 
 
 def _expired_pages(trees: Iterable[VillageTree], today: date) -> Iterator[Finding]:

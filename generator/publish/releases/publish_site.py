@@ -40,6 +40,7 @@ from generator.publish.releases.check_release import ReleaseProblems, Scan, prec
 from generator.publish.releases.fill_release import ReleaseRules, fill_release
 from generator.publish.releases.kept_villages import SiteChange
 from generator.publish.releases.last_days import link_last_days
+from generator.publish.releases.pipeline_site import PipelineSite
 from generator.publish.releases.plan_release import NO_NOTICE, ReleaseNotice, plan_release
 from generator.publish.releases.record_hashes import (
     committed_tree,
@@ -98,9 +99,8 @@ class PublishOptions:
     account pushed which commits. ``day`` is today, and decides which lists of persons have expired.
 
     ``scan`` finds personal data, and ``rules_digest`` identifies its rules. Unless that digest is "", files
-    that passed the same rules, or those of ``stricter_digest``, are not scanned again. A pipeline gives the
-    root hashes of such villages as ``passed``; the manifest then records the digest. Those that it has
-    just hashed, and no longer needs in the built site, are ``movable``: they enter the release unread.
+    that passed the same rules, or those of ``stricter_digest``, are not scanned again. A ``pipeline`` has no
+    earlier release on disk, so it says which files those are; the manifest then records the digest.
 
     ``keep`` is the number of releases kept for rollbacks. ``is_whole`` reuses nothing from earlier releases.
     With ``only_changes``, a site that equals the live one is not published. The villages ``dropped`` (slugs)
@@ -127,11 +127,10 @@ class PublishOptions:
     pushes: Sequence[Push] = ()
     dropped: tuple[str, ...] = ()
     outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
-    passed: frozenset[str] | None = None
+    pipeline: PipelineSite | None = None
     stricter_digest: str | None = None
     pages_host: str = ""
     is_takedown: bool = False
-    movable: frozenset[str] = frozenset()
     has_compressed_copies: bool = True
 
 
@@ -185,7 +184,7 @@ def publish_site(
         return problems
     require_git(config.root, config.settings.content)
     manifest = built_manifest(site)
-    if options.passed is not None:
+    if options.pipeline is not None:
         manifest = replace(manifest, facts={**manifest.facts, RULES: options.rules_digest})
     open_target(target)
     with file_lock(target / LOCK, options.waiting):
@@ -233,10 +232,8 @@ def publish_site(
             carried=plan.carried,
         ) as staged:
             log_step(_("Verifying the pages and scanning for personal data"))
-            passed = options.passed or frozenset()
-            rules = ReleaseRules(
-                config, county, options.scan, options.rules_digest, entry.as_of, passed, options.movable
-            )
+            pipeline = options.pipeline or PipelineSite()
+            rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of, pipeline)
             if problems := fill_release(staged, site, rules, options.day):
                 return problems
             usage = _usage_of(staged, log, config, county, options)
