@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -169,9 +169,38 @@ def record_site(village_data: VillageData, renderer: Renderer, resource: Resourc
     published = publish_resource(village_data, resource)
     with own_terms(village_data):
         page = period_page(village_data, renderer, resource, published)
+    return _site_with_page(village_data, page)
+
+
+def home_site(village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...]) -> Site:
+    """Return a site with the home page alone, which prints as it does in the whole site; feeds are empty."""
+    download_set = linked_downloads(village_data.config)
+    with download_set.worded(village_data.config):
+        downloads = _downloads(replace(village_data, prefix=""), download_set)
+    with own_terms(village_data):
+        page = _home_page(village_data, renderer, villages, downloads)
+    return _site_with_page(village_data, page)
+
+
+def _site_with_page(village_data: VillageData, page: Page) -> Site:
+    with own_terms(village_data):
         nav = _nav(village_data)
-    feeds = tuple(File(url, b"") for url in feed_urls(village_data))
+    # Only the site in the main language has feeds.
+    feeds = () if village_data.prefix else tuple(File(url, b"") for url in feed_urls(village_data))
     return Site(site_name(village_data), village_data.url, nav, (page,), feeds)
+
+
+def in_each_language(
+    village_data: VillageData, renderer: Renderer, make: Callable[[VillageData, Renderer], Site]
+) -> tuple[tuple[Language | None, Site], ...]:
+    """Return the site that ``make`` gives in each language of the county, the main one first."""
+
+    def make_below(prefix: str) -> Site:
+        if not prefix:
+            return make(village_data, renderer)
+        return make(replace(village_data, prefix=prefix), renderer.below(prefix))
+
+    return build_per_language(village_data.config.languages, make_below)
 
 
 def village_sites(
@@ -180,14 +209,11 @@ def village_sites(
     """Return the site of one village in each language of the county, the main one with the files first."""
     downloads = _all_downloads(village_data)
 
-    def make(prefix: str) -> Site:
-        if not prefix:
-            return _main_site(village_data, renderer, villages, downloads)
-        return _translated_site(
-            replace(village_data, prefix=prefix), renderer.below(prefix), villages, downloads
-        )
+    def make(own_data: VillageData, own_renderer: Renderer) -> Site:
+        make_site = _translated_site if own_data.prefix else _main_site
+        return make_site(own_data, own_renderer, villages, downloads)
 
-    return build_per_language(village_data.config.languages, make)
+    return in_each_language(village_data, renderer, make)
 
 
 def _translated_site(
@@ -208,11 +234,10 @@ def _pages(
     village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _AllDownloads
 ) -> tuple[Page, ...]:
     resources = village_data.checked_village.package.resources
-    published, package, zipped, stand_in = downloads.by_set[linked_downloads(village_data.config)]
+    linked = downloads.by_set[linked_downloads(village_data.config)]
+    published = linked.published
     pages = (
-        home_page(
-            village_data, renderer, package=package, zipped=None if stand_in else zipped, villages=villages
-        ),
+        _home_page(village_data, renderer, villages, linked),
         calendar_page(village_data, renderer),
         entitlement_page(village_data, renderer),
         whom_to_ask_page(village_data, renderer),
@@ -228,6 +253,13 @@ def _pages(
         search_page(village_data, renderer),
     )
     return (*pages, *former_period_pages(village_data, renderer, published, pages))
+
+
+def _home_page(
+    village_data: VillageData, renderer: Renderer, villages: tuple[ListLink, ...], downloads: _Downloads
+) -> Page:
+    zipped = None if downloads.stand_in else downloads.zipped
+    return home_page(village_data, renderer, package=downloads.package, zipped=zipped, villages=villages)
 
 
 def _nav(village_data: VillageData) -> tuple[NavEntry, ...]:

@@ -24,6 +24,7 @@ from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.publish.steps.build_step import print_report
 
 if TYPE_CHECKING:
+    from generator.render.mkdocs.background_builds import PagesWritten
     from generator.render.mkdocs.county_hook import BuiltCounty
 
 
@@ -44,16 +45,16 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
 
     paths = BuildPaths.below(root)
 
-    def preview() -> BuiltCounty:
-        county = build_preview(root, as_of=as_of)
+    def preview(first_pages: PagesWritten | None = None) -> BuiltCounty:
+        county = build_preview(root, as_of=as_of, first_pages=first_pages)
         for warning in county.warnings:
             warn(warning)
         return county
 
-    def rebuild() -> None:
+    def rebuild(first_pages: PagesWritten) -> None:
         # Half-written settings are normal during editing, so the server stays up.
         try:
-            preview()
+            preview(first_pages)
         except SetupError as error:
             warn(_("Error in the settings: {problem}").format(problem=error))
 
@@ -66,7 +67,13 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
         serve_output(paths.site, sources, rebuild, ("127.0.0.1", port))
 
 
-def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None = None) -> BuiltCounty:
+def build_preview(
+    root: Path,
+    emptied: Path | None = None,
+    *,
+    as_of: date | None = None,
+    first_pages: PagesWritten | None = None,
+) -> BuiltCounty:
     """Build the county at ``root`` and print the report; ``emptied`` is a folder that MkDocs has cleaned."""
     from generator.publish.builder.jobs import manifest_path
     from generator.render.mkdocs.county_hook import BuiltCounty
@@ -81,6 +88,7 @@ def build_preview(root: Path, emptied: Path | None = None, *, as_of: date | None
         is_whole=emptied is not None and emptied.resolve() == paths.site.resolve(),
         progress=draw_progress,
         today=effective_date(None, None),
+        first_pages=first_pages,
     )
     print_report(report, time.monotonic() - started, root, TERMINAL)
     settings = load_settings(root)

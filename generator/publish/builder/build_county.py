@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from datetime import date
@@ -84,6 +84,7 @@ def run_build(
     today: date | None = None,
     has_audit_site: bool = True,
     is_audit_next: bool = False,
+    first_pages: Callable[[Iterable[str]], None] | None = None,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the date ``as_of``; raises SetupError.
 
@@ -95,6 +96,8 @@ def run_build(
     ``today`` is the real date. Except in a demo county, a list of persons that has expired by then is not
     published, whatever ``as_of`` says. If ``has_audit_site`` is False, the audit site and its red flags are
     left out. ``is_audit_next`` says that a build with them follows the publication.
+
+    A preview with one worker passes ``first_pages``; ``BuildContext`` explains it.
     """
 
     def run_steps() -> BuildReport:
@@ -122,7 +125,7 @@ def run_build(
                 jobs = build.find_jobs(is_whole=is_whole)
                 build.remove_gone_villages()
                 log_step(_("Building the villages that changed"))
-                build.write_villages(jobs, executor or ProcessPool(workers), progress)
+                build.write_villages(jobs, executor or ProcessPool(workers), progress, first_pages)
                 # Free the jobs before building the portal, to keep peak memory low.
                 del jobs
                 build.collect_findings()
@@ -239,7 +242,11 @@ class _Build:
         return [replace(job, former=replace(job.former, stats={})) for job in jobs] if is_whole else jobs
 
     def write_villages(
-        self, jobs: Sequence[VillageJob], executor: BuildExecutor, progress: Callable[[int, int, str], None]
+        self,
+        jobs: Sequence[VillageJob],
+        executor: BuildExecutor,
+        progress: Callable[[int, int, str], None],
+        first_pages: Callable[[Iterable[str]], None] | None,
     ) -> None:
         """Run the jobs on ``executor``, and save a cache entry for each village that succeeds."""
         discard_foreign_cache(self._context.templates, self._cache.program)
@@ -249,7 +256,8 @@ class _Build:
         self._sites.save({slug: replace(job.former, inputs="", stats={}) for slug, job in by_slug.items()})
         self._flags.forget(by_slug)
         write_bytes_atomic(str(self._paths.overview), b"")
-        for done, result in enumerate(executor.run_jobs(jobs, self._context), start=1):
+        context = replace(self._context, first_pages=first_pages)
+        for done, result in enumerate(executor.run_jobs(jobs, context), start=1):
             self.report.add(result)
             if isinstance(result, BuildResult):
                 job = by_slug[result.slug]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from datetime import date
 from pathlib import Path
@@ -42,6 +43,9 @@ class BuildContext:
     # True if the pages on disk were just verified against their manifests, and need no second hashing.
     are_pages_hashed: bool = field(default=False, kw_only=True)
     audit_step: AuditStep = field(kw_only=True)
+    # If this is given, a village's home page and the page of the record that was saved last are written
+    # before its other pages, and their paths are passed to this function.
+    first_pages: Callable[[Iterable[str]], None] | None = field(default=None, kw_only=True)
 
     @property
     def inputs_digest(self) -> str:

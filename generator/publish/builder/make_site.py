@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import chain
 
 from generator.check.check_village import CheckedVillage
@@ -41,7 +42,7 @@ from generator.render.templating.built_in_templates import TEMPLATES
 from generator.render.village.period.receipt_list import receipt_paths
 from generator.render.village.related_villages import VillageLink
 from generator.render.village.shown_aspects import ShownAspects
-from generator.render.village_site import village_sites
+from generator.render.village_site import home_site, in_each_language, record_site, village_sites
 
 # A village's records, and the state of each receipt that they refer to, by its SHA-256.
 Records = tuple[Package, Mapping[str, Stored]]
@@ -120,6 +121,25 @@ class SiteMaker:
             return compared
         site = self._render_pages(sources, compared)
         return self._scan_pages(sources.village, site) or site
+
+    def first_pages(self, sources: VillageSources, village_data: VillageData) -> Iterator[list[File]]:
+        """Yield the page of the record that was saved last, and then the home page, each in all languages.
+
+        Nothing more is yielded after a page with personal data; the scan of the whole site will report it.
+        """
+        links = tuple(link.line() for link in sources.links)
+        makers: list[Callable[[VillageData, Renderer], Site]] = [partial(home_site, villages=links)]
+        if resources := village_data.checked_village.package.resources:
+            saved = {file.display_path: file.modified() for file in sources.files.files}
+            newest = max(resources, key=lambda resource: saved.get(resource.path, 0))
+            makers.insert(0, partial(record_site, resource=newest))
+        for make in makers:
+            sites = in_each_language(village_data, self._renderer, make)
+            files = print_sites(self._page_renderer, sites)
+            pages = [file for file in files if file.path.endswith(".html")]
+            if self._gate.leaks_of_files(sources.village, pages):
+                return
+            yield pages
 
     def read_records(self, sources: VillageSources) -> Records:
         """Parse the village's files into typed tables, and look up their receipts."""

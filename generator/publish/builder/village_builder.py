@@ -149,6 +149,7 @@ class VillageBuilder:
 
         def needs_pages(village_data: VillageData) -> bool:
             nonlocal rendered_from
+            self._write_first_pages(sources, village_data)
             # A first build skips this slow digest, and relies on ``BuiltSite.first_line`` instead.
             if previous.site.root:
                 rendered_from = previous.digest.text + data_digest(village_data)
@@ -164,6 +165,15 @@ class VillageBuilder:
             flags = self._flags(made.unmasked, sources) if self._context.has_audit_site else None
             return self._keep_pages(previous.slug, entry, flags)
         return self._write(made, sources, previous, privacy_warnings, rendered_from)
+
+    def _write_first_pages(self, sources: VillageSources, village_data: VillageData) -> None:
+        """Write the pages that somebody at the preview is waiting for."""
+        context = self._context
+        if context.first_pages is None:
+            return
+        for pages in self._maker.first_pages(sources, village_data):
+            write_files(context.output, pages, (), context.writer)
+            context.first_pages([page.path for page in pages])
 
     def _keep_pages(self, slug: str, entry: BuiltSite, flags: PackedFlags | None) -> BuildResult:
         return BuildResult(slug, 0, 0, 0, site=self._with_manifest_stat(slug, entry), flags=flags)

@@ -7,6 +7,7 @@ import os
 from collections.abc import Container, Sequence
 from dataclasses import dataclass, field, replace
 from io import FileIO
+from pathlib import Path
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlText
@@ -86,6 +87,13 @@ class SourceFile:
         if isinstance(content, bytes) and self.is_record:
             self._content = content
         return content
+
+    def modified(self) -> int:
+        """Return when the file was last saved, in nanoseconds; 0 if it is gone."""
+        try:
+            return Path(self.path).stat().st_mtime_ns
+        except OSError:
+            return 0
 
     def _published_bytes(self) -> bytes | None:
         """Return the file's bytes if exactly those were published, perhaps under an earlier size limit."""
