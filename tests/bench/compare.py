@@ -11,6 +11,7 @@ import tempfile
 import time
 import venv
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import product
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,9 +20,10 @@ from tests.bench.county import UNIFORM, VARIED, add_county_option, refresh_index
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed
 from tests.bench.names import ROOT
-from tests.bench.roads import Pipeline, Road, Server, run
+from tests.bench.roads import HOSTS, BucketPipeline, Pipeline, Road, Server, run
 from tests.bench.tables import village_files
 from tests.bench.turns import Side, take_turns
+from tests.support.publish.buckets import s3_service
 
 
 class Row(NamedTuple):
@@ -80,17 +82,42 @@ def _pipeline_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
     for road in roads:
         road.correct()
     yield (row := _publish("pipeline: a changed row", roads))
-    packing = _seconds({road.log: road.prepare_packing() for road in roads})
-    yield Row("pipeline: packing cache and site", packing)
     installing = _seconds(
         {folder / "install.log": prepare_install(folder / "install", pythons[folder]) for folder in pythons}
     )
     yield Row("pipeline: installing, first import", installing)
-    totals = [sum(steps) for steps in zip(row.seconds, packing, installing, strict=True)]
-    yield Row("pipeline: a changed row with both", totals)
+    for host in HOSTS:
+        delivery = _seconds({road.log: road.prepare_delivery(host) for road in roads})
+        totals = [sum(steps) for steps in zip(row.seconds, delivery, installing, strict=True)]
+        yield Row(f"pipeline: a changed row's job on {host}", totals)
 
 
-PARTS = {"build": _build_rows, "server": _server_rows, "pipeline": _pipeline_rows}
+def _bucket_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
+    """Yield the cost of a changed row in the county and in its first village alone, and of each other one."""
+    alone = shutil.copytree(county, county.with_name("one-village"))
+    others = [file.parent.relative_to(alone / "content") for file in village_files(alone)[1:]]
+    for village, root in product(others, ("content", "content_private")):
+        shutil.rmtree(alone / root / village, ignore_errors=True)
+    costs = []
+    with s3_service(county.with_name("s3.log")) as endpoint:
+        for source, size in ((alone, 1), (county, len(others) + 1)):
+            roads = [
+                BucketPipeline(source, folder / f"bucket-{size}", endpoint=endpoint, python=python)
+                for folder, python in pythons.items()
+            ]
+            # The second run also compares each village that has a past with the log's first entry.
+            for _earlier_run in range(2):
+                _publish("", roads)
+                for road in roads:
+                    road.correct()
+            row = _publish(f"bucket: a changed row, {size} villages", roads)
+            costs.append(row.seconds)
+            yield row
+    further = [(more - less) / len(others) for less, more in zip(*costs, strict=True)]
+    yield Row("bucket: 100 unchanged villages", [100 * seconds for seconds in further])
+
+
+PARTS = {"build": _build_rows, "server": _server_rows, "pipeline": _pipeline_rows, "bucket": _bucket_rows}
 
 
 def _publish(name: str, roads: Sequence[Road]) -> Row:

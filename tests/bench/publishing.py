@@ -14,7 +14,7 @@ from pathlib import Path
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed, run_measured, tell
 from tests.bench.ours import PROGRAM
-from tests.bench.roads import Pipeline, Road, Server, run
+from tests.bench.roads import HOSTS, Pipeline, Road, Server, run
 
 _POLL = 0.02
 _NGINX = Path("/usr/sbin/nginx")
@@ -33,14 +33,13 @@ def pipeline_figures(pipeline: Pipeline) -> dict[str, float]:
     figures |= _publish("pipeline_record", pipeline)
     pipeline.correct()
     figures |= _publish("pipeline_row", pipeline)
-    packing = run_measured(pipeline.prepare_packing(), pipeline.log)
     installing = run_measured(prepare_install(pipeline.folder / "install"), pipeline.log)
-    return figures | {
-        "pipeline_install_s": installing.seconds,
-        "pipeline_packing_s": packing.seconds,
-        "pipeline_job_s": installing.seconds + figures["pipeline_row_s"] + packing.seconds,
-        "pipeline_job_cpu_s": installing.cpu_seconds + figures["pipeline_row_cpu_s"] + packing.cpu_seconds,
-    }
+    figures["pipeline_install_s"] = installing.seconds
+    for host in HOSTS:
+        delivery = run_measured(pipeline.prepare_delivery(host), pipeline.log)
+        figures[f"{host}_delivery_s"] = delivery.seconds
+        figures[f"{host}_job_s"] = installing.seconds + figures["pipeline_row_s"] + delivery.seconds
+    return figures
 
 
 def server_figures(server: Server) -> dict[str, float]:

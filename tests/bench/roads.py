@@ -5,8 +5,10 @@ A road prepares each step and returns its command. The caller times that, alone 
 
 from __future__ import annotations
 
+import gzip
 import os
 import re
+import secrets
 import shlex
 import shutil
 import subprocess
@@ -15,6 +17,7 @@ import time
 from abc import ABC, abstractmethod
 from pathlib import Path
 
+from generator.admin.county.template_files import template_text
 from generator.core.system.file_stats import RACY_NS
 from tests.bench.county import commit_history, refresh_index
 from tests.bench.ledgers import MONTHS, with_marked_row
@@ -23,6 +26,8 @@ from tests.bench.ours import CHANGED, WRITTEN
 from tests.bench.tables import language_folders, village_files
 
 CACHED = ("site", "build/state")
+HOSTS = ("github", "gitlab")
+_MADE_UP = "made-up"
 _NEWEST = f"finance/{MONTHS[-1]}.csv"
 _REGISTER = "publications.csv"
 _LISTS = "private/content_private"
@@ -75,11 +80,14 @@ class Road(ABC):
     def require_published(self) -> None:
         """Raise RunFailed unless the pages show the last commit: a push succeeds even where they do not."""
         for address, mark in self.marks.items():
-            page = self.target / f"current{address}index.html"
-            if not page.is_file() or mark not in page.read_text(encoding="utf-8"):
+            if mark not in self._page(address):
                 raise RunFailed(
                     f"{address} is not published:\n{self.log.read_text(encoding='utf-8')[-2000:]}"
                 )
+
+    def _page(self, address: str) -> str:
+        page = self.target / f"current{address}index.html"
+        return page.read_text(encoding="utf-8") if page.is_file() else ""
 
     def git_processes(self) -> int:
         """Return how many git processes the last command ran."""
@@ -157,26 +165,69 @@ class Pipeline(Road):
             shutil.rmtree(folder, ignore_errors=True)
         # A real job installs the program meanwhile, and a build caches nothing about brand-new files.
         time.sleep(RACY_NS / 1e9)
-        # A county in two languages is too large for GitHub Pages, whose limit cannot be raised.
-        host = "github" if len(language_folders(self.county)) == 1 else "gitlab"
         job = (
             "CI=true",
             "CUNWU_STAGED=1",
-            f"CUNWU_PAGES={host}",
             "CUNWU_FORMAT=github",
             f"CUNWU_PRIVATE={self.folder / 'private'}",
+            *self._destination(),
         )
         return self._traced(*job, *self.program, "deploy", "--root", self.work, self.target)
 
-    def prepare_packing(self) -> list[str]:
-        """Return the command that packs and unpacks the cache as GitHub does, and packs the site."""
+    def _destination(self) -> list[str]:
+        """Return the variables that say where the site goes."""
+        # A county in two languages is too large for GitHub Pages, whose limit cannot be raised.
+        host = "github" if len(language_folders(self.county)) == 1 else "gitlab"
+        return [f"CUNWU_PAGES={host}"]
+
+    def prepare_delivery(self, host: str) -> list[str]:
+        """Return the command for the rest of a job on ``host``, one of HOSTS, without network transfers.
+
+        The job copies the site with its workflow's own lines. The host then compresses the site and the
+        cache, and unpacks the cache for the next run.
+        """
+        workflow = template_text(f"{host}.yml")
+        lines = re.findall(
+            r"(?m)^[ -]*((?:rm -rf public &&|cp -rLl|find public|grep -E '\[\.\]).*)", workflow
+        )
+        copying = "\n".join(lines).replace("build/www", "$RUNNER_TEMP/www")
         script = f"""
             cd {shlex.quote(str(self.work))}
+            {copying}
+            tar --dereference -czf ../site.tar.gz -C public .
             tar --posix --zstd -cf ../cache.tzst {shlex.join(CACHED)}
             tar --zstd -xf ../cache.tzst -C ..
-            tar --dereference -cf ../site.tar -C {shlex.quote(str(self.target / "current"))} .
+            rm -rf public
         """
-        return isolated("sh", "-ec", script)
+        return isolated(f"RUNNER_TEMP={self.target.parent}", "sh", "-ec", script)
+
+
+class BucketPipeline(Pipeline):
+    """The same job with a bucket, on the S3 service at ``endpoint``."""
+
+    def __init__(self, county: Path, folder: Path, *, endpoint: str, python: str) -> None:
+        import boto3
+
+        super().__init__(county, folder, python=python)
+        self._endpoint = endpoint
+        self._bucket = f"county-{secrets.token_hex(6)}"
+        self._client = boto3.client(
+            "s3", endpoint_url=endpoint, aws_access_key_id=_MADE_UP, aws_secret_access_key=_MADE_UP
+        )
+        self._client.create_bucket(Bucket=self._bucket)
+
+    def _destination(self) -> list[str]:
+        return [
+            f"CUNWU_BUCKET=s3://{self._bucket}",
+            f"CUNWU_ENDPOINT={self._endpoint}",
+            f"AWS_ACCESS_KEY_ID={_MADE_UP}",
+            f"AWS_SECRET_ACCESS_KEY={_MADE_UP}",
+            "AWS_EC2_METADATA_DISABLED=true",
+        ]
+
+    def _page(self, address: str) -> str:
+        stored = self._client.get_object(Bucket=self._bucket, Key=f"{address[1:]}index.html")
+        return gzip.decompress(stored["Body"].read()).decode()
 
 
 def run(*command: str | Path) -> None:

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 import os
 import secrets
-import subprocess
-import sys
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -14,30 +11,15 @@ import pytest
 
 from tests.support.copies import copy_whole
 from tests.support.once import made_once
-from tests.support.publish.buckets import Store
+from tests.support.publish.buckets import Store, s3_service
 from tests.support.publish.fronts import Failing, start_front
 from tests.support.publish.places import Place, make_changed, web
 
 
 @pytest.fixture(scope="session")
 def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    log = tmp_path_factory.mktemp("moto") / "log.txt"
-    with log.open("wb") as told:
-        process = subprocess.Popen(
-            [sys.executable, "-u", "-m", "moto.server", "-H", "127.0.0.1", "-p", "0"],
-            stdout=told,
-            stderr=told,
-        )
-    try:
-        for _ in range(600):
-            lines = [line for line in log.read_text().splitlines() if "Running on http" in line]
-            if lines:
-                break
-            time.sleep(0.1)
-        yield lines[0].partition("Running on ")[2].strip()
-    finally:
-        process.kill()
-        process.wait()
+    with s3_service(tmp_path_factory.mktemp("moto") / "log.txt") as address:
+        yield address
 
 
 @pytest.fixture

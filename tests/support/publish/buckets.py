@@ -4,11 +4,37 @@ from __future__ import annotations
 
 import gzip
 import json
+import subprocess
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from generator.publish.storage.release_folders import files_below
+
+
+@contextmanager
+def s3_service(log: Path) -> Iterator[str]:
+    """Run the server, and yield its address."""
+    with log.open("wb") as told:
+        process = subprocess.Popen(
+            [sys.executable, "-u", "-m", "moto.server", "-H", "127.0.0.1", "-p", "0"],
+            stdout=told,
+            stderr=told,
+        )
+    try:
+        for _ in range(600):
+            lines = [line for line in log.read_text().splitlines() if "Running on http" in line]
+            if lines:
+                break
+            time.sleep(0.1)
+        yield lines[0].partition("Running on ")[2].strip()
+    finally:
+        process.kill()
+        process.wait()
 
 
 @dataclass
