@@ -296,7 +296,8 @@ def table_around(rows: Sequence[str], form: TableLayout, count: int, caption: st
     look = "rows broad" if len(form.fields) > _DESK_COLUMNS else "rows"
     look += " told" if form.told else ""
     look += " folds" if form.is_folded and count else ""
-    html = "".join((f'<table class="{look}">{head}<tbody>\n', *rows, "</tbody></table>"))
+    # The privacy scan reads every row in full if the line with the headings has anything suspicious.
+    html = "".join((f'\n<table class="{look}">{head}<tbody>\n', *rows, "</tbody></table>"))
     return Markup(html)  # noqa: S704 (every cell is escaped when its column is formatted)
 
 

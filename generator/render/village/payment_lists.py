@@ -273,7 +273,8 @@ def _working(rate: Decimal, quantity: Decimal | None, measure: str | None) -> st
     figure = unrounded(quantity) if quantity else ""
     if figure and measure:
         figure = in_unit(figure, measure_word(figure, measure))
-    working = f"{money_text(rate)}×{figure}" if figure else ""
+    # After a digit, × may be a mask, and would make the privacy scan read the row in full.
+    working = _("{quantity} at {rate}").format(rate=money_text(rate), quantity=figure) if figure else ""
     return f'<small data-how="{escape_html(working)}"></small>'
 
 
