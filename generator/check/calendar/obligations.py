@@ -19,6 +19,7 @@ from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import Package, Publication, RegisterKind, Resource, postings_of
 from generator.core.values.village import Village
+from generator.read.folders.find_files import LEDGER
 
 
 class ObligationStatus(StrEnum):
@@ -241,14 +242,15 @@ def first_day_of(village: Village, config: CountyConfig) -> date:
 def first_owed_day(package: Package, config: CountyConfig, item: str) -> date:
     """Return the date from which a village owes the periods of ``item``.
 
-    A village that was added later begins with that month, or with the item's first record if that is earlier.
+    A village that was added later begins with that month, unless its ledgers or the item's records begin
+    earlier.
     """
     village = package.village
     earliest = first_day_of(village, config)
     if village.added_on is None:
         return earliest
     starts = [village.added_on.replace(day=1)]
-    starts += (resource.period.start for resource in package.of_item(item))
+    starts += (resource.period.start for resource in (*package.of_item(LEDGER), *package.of_item(item)))
     starts += (_nil_period(line).start for line in nil_lines(package, item))
     return max(earliest, min(starts))
 

@@ -8,8 +8,9 @@ from pathlib import Path
 
 import pytest
 
-from generator.check.calendar.obligations import Obligation
+from generator.check.calendar.obligations import Obligation, first_owed_day
 from generator.check.check_village import check_village
+from generator.core.config.county_config import load_config
 from generator.core.values.resource import Package, Resource
 from generator.core.values.table import Table
 from generator.render.parts.status_badges import note_of
@@ -170,6 +171,15 @@ def test_a_village_that_was_added_later_owes_from_that_month_or_the_items_first_
 
     missing = [obligation.period.text for obligation in obligations if obligation.resource is None]
     assert sorted(missing) == owed
+
+
+def test_a_village_that_was_added_later_owes_a_statement_of_its_earlier_ledgers(tmp_path: Path):
+    village = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nadded_on: "2026-04-20"\n'
+    root = written(county_at(tmp_path), "content/dong/he/village.yaml", village)
+    written(root, "content/dong/he/finance/2026-01.csv", "日期,摘要,收入,支出\n2026-01-01,期初余额,100,\n")
+    checked = verdict_on(root, date(2026, 5, 20)).checked_villages["he"]
+
+    assert first_owed_day(checked.package, load_config(root), "finance_summary") == date(2026, 1, 1)
 
 
 @pytest.mark.parametrize(
