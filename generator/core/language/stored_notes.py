@@ -20,8 +20,9 @@ from generator.core.language.translate import (
 
 _PLACEHOLDER = re.compile(r"\{(\w+)\}")
 _CHINESE = re.compile(r"[\u3001-\u9fff\uff01-\uff5e]")
+_LIST_MARK = "、"
 # The marks that join the parts of a note, the widest first.
-_MARKS = ("。", "；", "，", "、", " ")
+_MARKS = ("。", "；", "，", _LIST_MARK, " ")
 
 
 def translatable_note(note: str, cells: Mapping[str, str] | None = None) -> str:
@@ -43,6 +44,8 @@ class _NoteReader:
         self._known: dict[str, str | None] = {f"{{{name}}}": cell for name, cell in cells.items()}
         messages = (one for one in language.messages if "{" in one and one not in EXTRA_FACTS)
         likely = [one for one in messages if all(words in note for words in _fixed_words(one))]
+        # A list would otherwise be read as a numbered heading, which has the same mark in Chinese.
+        likely = [message for message in likely if _fixed_words(message) != ["", _LIST_MARK, ""]]
         self._messages = sorted(likely, key=lambda one: len("".join(_fixed_words(one))), reverse=True)
 
     def read(self, text: str) -> str | None:

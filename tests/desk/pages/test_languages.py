@@ -227,6 +227,13 @@ def test_a_stored_note_is_translated_whole_or_not_at_all(note, is_translated):
     assert re.findall(r"\d", shown) == re.findall(r"\d", note)
 
 
+def test_a_stored_list_of_rows_is_translated_as_a_list():
+    with reader_reads(load_language(ROOT, "en")):
+        shown = for_user(translatable_note("改了原表的「支出」一栏：第 5 行、第 6 行、第 7 行"))
+
+    assert shown.endswith(": Row 5, Row 6, Row 7")
+
+
 def test_the_board_names_the_problem_of_a_draft_in_the_language_of_each_reader(desk):
     clerk = desk.person("clerk")
     clerk.get(work_of(clerk.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09")))))
@@ -325,3 +332,28 @@ def test_a_flagged_row_has_its_standard_values_translated_but_not_its_free_text(
 
     assert "<dd>工程建设</dd>" in html
     assert "<dd>维修养护</dd>" not in html
+
+
+def test_a_chinese_county_s_stored_words_are_translated_for_an_english_auditor(desk: Desk):
+    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    for rows, reason in (
+        (ROWS, ""),
+        ([row.replace("90000", "80000").replace("5229", "5329") for row in ROWS], "Typo"),
+    ):
+        review = hand_in(clerk, clerk.put_in("ledger.csv", ledger(*rows)), reason=reason).onward
+        supervisor.post(review, {"act": "pass", "passphrase": PASSWORD})
+    administrator = desk.person("administrator")
+    seen = administrator.get("/settings/thresholds").field("seen.thresholds.large_expense")
+    change = {"seen.thresholds.large_expense": seen, "thresholds.large_expense": "40000", "act": "save"}
+    administrator.post("/settings/thresholds", change)
+    auditor = desk.person("auditor")
+    auditor.get("/account")
+    in_english(auditor)
+
+    pages = {
+        "Typo": auditor.get("/records/qingshi/finance/2026-10/002"),
+        "Canal": auditor.post("/records", {"reference": "Canal"}),
+        "40": auditor.get("/settings/history"),
+    }
+
+    assert [(words in page.text, chinese_words(page)) for words, page in pages.items()] == [(True, set())] * 3
