@@ -11,7 +11,7 @@ from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.flag_log import FlagState, file_store
 from generator.audit.pages.audit_site import worklist_site
 from generator.audit.pages.question_views import MOST_ROWS
-from generator.audit.pages.worklist import Question, Worklist, gather_worklist
+from generator.audit.pages.worklist import Question, Worklist, gather_worklist, with_latin_names
 from generator.audit.pages.worklist_addresses import Addresses, Selection, TranslatedAddresses
 from generator.audit.pages.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator.core.config.county_config import CountyConfig
@@ -29,7 +29,6 @@ from generator.render.audit_editions import AuditEdition, audit_editions
 from generator.render.data.public_receipts import receipt_file
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.parts.file_links import with_file_links
-from generator.render.parts.place_names import latin_name
 from generator.render.renderer import Renderer
 
 
@@ -71,7 +70,7 @@ class WorklistGroups:
         renderer = Renderer(config.root / "site_config" / "theme", context.cache)
         with use_language(self._language):
             self._site = edition.localised(worklist_site())
-            self._pages = WorklistPages(_with_latin_names(worklist), self._to, renderer)
+            self._pages = WorklistPages(with_latin_names(worklist), self._to, renderer)
         self._page_renderer = PageRenderer(config.root, config.settings, context.cache, context.setup)
         self._keys = {id(question): digest_of(repr(question)) for question in self._worklist.questions}
 
@@ -182,12 +181,3 @@ class WorklistGroups:
             page = make()
             page = replace(page, url=self._prefix + page.url, section=self._prefix + section)
             return with_file_links(self._page_renderer.print(self._site, page))
-
-
-def _with_latin_names(worklist: Worklist) -> Worklist:
-    """Return the worklist with its places named as the current edition's pages name them."""
-    return replace(
-        worklist,
-        names={slug: latin_name(name, slug) for slug, name in worklist.names.items()},
-        townships={folder: latin_name(name, folder) for folder, name in worklist.townships.items()},
-    )

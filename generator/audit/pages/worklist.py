@@ -27,6 +27,7 @@ from generator.core.values.village import Village
 from generator.read.folders.find_files import County
 from generator.read.registers.receipt_store import ReceiptStore, store_of
 from generator.render.parts.pagination import local_titles
+from generator.render.parts.place_names import latin_name
 
 
 class Question(NamedTuple):
@@ -165,3 +166,12 @@ def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -
         )
         notices.append(text.format(village=damaged[0], count=len(damaged)))
     return notices
+
+
+def with_latin_names(worklist: Worklist) -> Worklist:
+    """Return the worklist with its places named as the current edition's pages name them."""
+    return replace(
+        worklist,
+        names={slug: latin_name(name, slug) for slug, name in worklist.names.items()},
+        townships={folder: latin_name(name, folder) for folder, name in worklist.townships.items()},
+    )

@@ -300,7 +300,7 @@ class WorklistPages:
         detail = self._views.detail(question, is_for_village=is_for_village)
         heading = _("Questions for {village}") if is_for_village else _("Questions about {village}")
         detail = detail._replace(entry=detail.entry._replace(button=None))
-        view = VillageView(heading.format(village=question.village.name), [detail])
+        view = VillageView(heading.format(village=self._worklist.names[question.village.slug]), [detail])
         return self._page("worklist_village.html.j2", self._to.flag(question), view.heading, view=view)
 
     def gone(self, village: Village, flag: GoneFlag, *, is_for_village: bool = False) -> Page:
@@ -311,7 +311,9 @@ class WorklistPages:
         else:
             heading = _("Questions about {village}")
             gone = self._views.gone(village.slug, [flag])[0]
-        view = VillageView(heading.format(village=village.name), (), gone=[gone._replace(button=None)])
+        view = VillageView(
+            heading.format(village=self._worklist.names[village.slug]), (), gone=[gone._replace(button=None)]
+        )
         return self._page("worklist_village.html.j2", self._to.village(village.slug), view.heading, view=view)
 
     @cached_property

@@ -357,3 +357,12 @@ def test_a_chinese_county_s_stored_words_are_translated_for_an_english_auditor(d
     }
 
     assert [(words in page.text, chinese_words(page)) for words, page in pages.items()] == [(True, set())] * 3
+
+
+def test_the_questions_name_villages_in_latin_letters_for_an_english_reader(clerk):
+    clerk.get("/language/en")
+
+    text = clerk.get("/flags/visits").text
+
+    assert "Qingshi Qingxi" in text
+    assert "青石村" not in text

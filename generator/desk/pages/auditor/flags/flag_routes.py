@@ -21,7 +21,7 @@ from generator.audit.flags.flag_log import (
     log_path,
 )
 from generator.audit.flags.lot_seed import lot_seed
-from generator.audit.pages.worklist import Question, Worklist
+from generator.audit.pages.worklist import Question, Worklist, with_latin_names
 from generator.audit.pages.worklist_addresses import Selection
 from generator.audit.pages.worklist_pages import SCRIPT, STYLES, WorklistPages, asset_content
 from generator.core.config.county_language import county_language
@@ -79,11 +79,17 @@ def _worklist(context: AppContext, only: Village | None = None) -> Worklist:
     )
 
 
+def _named_for_reader(worklist: Worklist) -> Worklist:
+    with use_language(user_language()):
+        return with_latin_names(worklist)
+
+
 def _pages(context: AppContext, worklist: Worklist, *, draws_lots: bool = False) -> WorklistPages:
     snapshot = context.whole_county()
     if draws_lots:
         worklist = replace(worklist, seed=lot_seed(snapshot.config, worklist.as_of))
     place = place_titles(context.account.places, snapshot) if context.account else ""
+    worklist = _named_for_reader(worklist)
     return WorklistPages(worklist, DeskAddresses(may_close=context.may(Action.CLOSE)), _renderer(), place)
 
 
@@ -261,7 +267,7 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     if worklist is None:
         return _no_longer_asked()
     # The pages cache their words, so each language needs its own.
-    pages = partial(WorklistPages, worklist, to, _renderer())
+    pages = partial(WorklistPages, _named_for_reader(worklist), to, _renderer())
     if asked := next(
         (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
     ):
