@@ -15,7 +15,7 @@ from werkzeug.wrappers import Response as AnyResponse
 
 from generator.desk.forms.answer_pages import answer_address, keep_answer_page, note_template
 from generator.desk.forms.stamps import note_shown_state, requested_subject, stamped
-from generator.desk.forms.subjects import MERGING_ROUTES, Draft, Subject
+from generator.desk.forms.subjects import MERGING_ROUTES, Draft, FormSubject
 from generator.desk.stores.sent_forms import Autosave, FormOutcome
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_stamp import Stamp
@@ -77,7 +77,7 @@ def answer_if_repeated() -> AnyResponse | None:
     return redirect(outcome.address)
 
 
-def _outdated_page(subject: Subject, state: str) -> Response:
+def _outdated_page(subject: FormSubject, state: str) -> Response:
     page = render_template("outdated.html.j2", change=subject.change(state), address=subject.address())
     return Response(page, HTTPStatus.CONFLICT, mimetype="text/html")
 

@@ -15,7 +15,7 @@ from flask import current_app, g, request
 from markupsafe import Markup, escape
 from werkzeug.exceptions import HTTPException
 
-from generator.desk.forms.subjects import Subject, subject_of
+from generator.desk.forms.subjects import FormSubject, subject_of
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_stamp import STAMP, Stamp
 
@@ -28,12 +28,12 @@ _BOX = re.compile(r"<(?:input|textarea)\b([^>]*)>")
 _ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
 
 
-def requested_subject() -> Subject | None:
+def requested_subject() -> FormSubject | None:
     """Return the subject of the current request."""
     return subject_of(request.endpoint or "", request.view_args or {}, request.args)
 
 
-def subject_at(address: str) -> Subject | None:
+def subject_at(address: str) -> FormSubject | None:
     """Return the subject of a form that is sent to ``address``."""
     url = urlsplit(address)
     try:
@@ -53,12 +53,12 @@ def note_shown_state() -> None:
         _known_states()[subject] = subject.state(current_context())
 
 
-def _known_states() -> dict[Subject, str]:
-    states: dict[Subject, str] = g.setdefault("subject_states", {})
+def _known_states() -> dict[FormSubject, str]:
+    states: dict[FormSubject, str] = g.setdefault("subject_states", {})
     return states
 
 
-def _shown_state(subject: Subject | None) -> str:
+def _shown_state(subject: FormSubject | None) -> str:
     if subject is None:
         return ""
     states = _known_states()

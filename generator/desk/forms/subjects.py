@@ -41,7 +41,7 @@ _ACCOUNT_CHANGES: Mapping[str, str] = {
 
 
 @dataclass(frozen=True)
-class Subject(ABC):
+class FormSubject(ABC):
     """What a form acts on; ``name`` is the route's argument that identifies it."""
 
     name: str
@@ -59,7 +59,7 @@ class Subject(ABC):
         return url_for("home.show")
 
 
-class Draft(Subject):
+class Draft(FormSubject):
     """An upload, with its edits and receipts."""
 
     def state(self, context: AppContext) -> str:
@@ -81,7 +81,7 @@ class Draft(Subject):
         return url_for("sheet.show", key=self.name)
 
 
-class SubmittedWork(Subject):
+class SubmittedWork(FormSubject):
     """A submission, a posting or a revert. Its content never changes under one name."""
 
     def state(self, context: AppContext) -> str:
@@ -117,7 +117,7 @@ class SubmittedWork(Subject):
         return url_for("done.show_submission", name=self.name)
 
 
-class ManagedAccount(Subject):
+class ManagedAccount(FormSubject):
     """An account, as an administrator sees it."""
 
     def state(self, context: AppContext) -> str:
@@ -135,7 +135,7 @@ class ManagedAccount(Subject):
         return url_for("administration.show_account", number=int(self.name))
 
 
-class BankStatement(Subject):
+class BankStatement(FormSubject):
     """A bank statement that waits in a township's packet."""
 
     def state(self, context: AppContext) -> str:
@@ -150,7 +150,7 @@ class BankStatement(Subject):
         return _("This bank statement has been filed or discarded, or a question about it has been answered.")
 
 
-class PacketRow(Subject):
+class RowOfPacket(FormSubject):
     """A village's row in a township's packet."""
 
     def state(self, context: AppContext) -> str:
@@ -171,7 +171,7 @@ class PacketRow(Subject):
         return _("A draft of this village has been added, changed or submitted.")
 
 
-class _PrivateFiles(Subject):
+class _PrivateFiles(FormSubject):
     """The files in a village's private folder that match ``pattern``."""
 
     pattern: ClassVar[str]
@@ -186,7 +186,7 @@ class _PrivateFiles(Subject):
         return _digest([(path.name, path.read_bytes()) for path in paths if path.is_file()])
 
 
-class Reconciliation(_PrivateFiles):
+class BankReconciliation(_PrivateFiles):
     """A village's bank statements, with their matches and explanations."""
 
     pattern = f"{BANK_FOLDER}/*"
@@ -215,13 +215,13 @@ class EntryLinks(_PrivateFiles):
 
 
 # The kind of subject by a route's blueprint and argument. "" stands for any blueprint.
-_KINDS: Mapping[tuple[str, str], type[Subject]] = {
+_KINDS: Mapping[tuple[str, str], type[FormSubject]] = {
     ("", "key"): Draft,
     ("", "name"): SubmittedWork,
     ("administration", "number"): ManagedAccount,
     ("packet", "number"): BankStatement,
-    ("packet", "village"): PacketRow,
-    ("bank", "village"): Reconciliation,
+    ("packet", "village"): RowOfPacket,
+    ("bank", "village"): BankReconciliation,
     ("links", "village"): EntryLinks,
 }
 # These routes compare the draft's version themselves, to show the differences and let the clerk choose.
@@ -236,7 +236,9 @@ MERGING_ROUTES = frozenset(
 )
 
 
-def subject_of(endpoint: str, arguments: Mapping[str, object], query: Mapping[str, str]) -> Subject | None:
+def subject_of(
+    endpoint: str, arguments: Mapping[str, object], query: Mapping[str, str]
+) -> FormSubject | None:
     """Return the subject of a route with these ``arguments``, if it has one. The query may name a village."""
     if "village" in query:
         arguments = {"village": query["village"], **arguments}

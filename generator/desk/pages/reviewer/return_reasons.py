@@ -10,7 +10,7 @@ from werkzeug.datastructures import MultiDict
 from generator.core.language import _
 from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.pages.reviewer.table_review import TableReview
-from generator.desk.pages.reviewer.table_rows import RowCard
+from generator.desk.pages.views.table_rows import RowCard
 from generator.desk.web.form_input import TEXT_LIMIT, BadFormError, text_field
 
 _MAX_ABOUT_ROWS = 4

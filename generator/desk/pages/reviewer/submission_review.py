@@ -18,11 +18,11 @@ from generator.desk.pages.clerk.submitting.earlier_submissions import returned_b
 from generator.desk.pages.clerk.submitting.previews import changes_of_submission
 from generator.desk.pages.reviewer.bank_result import with_bank_result
 from generator.desk.pages.reviewer.table_review import Notes, TableReview, checked_data, review_of
-from generator.desk.pages.reviewer.table_rows import rows_with_parties
 from generator.desk.pages.views.compared_tables import ComparedTables, changes_between
 from generator.desk.pages.views.contacts_view import contact_changes, village_of
 from generator.desk.pages.views.diff_view import TableChanges
 from generator.desk.pages.views.submission_view import changed_paths
+from generator.desk.pages.views.table_rows import rows_with_parties
 from generator.desk.stores.preview_site import DraftChange
 from generator.desk.stores.table_location import TablePath, parse_table_path
 from generator.desk.submission_service import Submission, SubmissionStatus

@@ -16,9 +16,9 @@ from generator.desk.pages.clerk.submitting.clerk_reminders import reminders_in
 from generator.desk.pages.reviewer.list_names import names_text
 from generator.desk.pages.reviewer.opening_balance import OpeningNotes, opening_notes
 from generator.desk.pages.reviewer.page_lead import ShownSum, lead_of
-from generator.desk.pages.reviewer.table_rows import RowCard, row_cards
 from generator.desk.pages.reviewer.unusual_rows import Unusual, unusual_in
 from generator.desk.pages.views.diff_view import TableChanges, new_record
+from generator.desk.pages.views.table_rows import RowCard, row_cards
 from generator.desk.stores.table_location import TablePath
 from generator.render.data.list_masks import masked
 from generator.render.data.village_data import VillageData, village_data

@@ -11,7 +11,7 @@ from generator.core.values.fixed_reasons import FixedReason
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Resource
 from generator.desk.pages.clerk.submitting.clerk_reminders import ClerkReminder
-from generator.desk.pages.reviewer.table_rows import RowCard
+from generator.desk.pages.views.table_rows import RowCard
 from generator.desk.stores.import_cache import IGNORED_CODES
 from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.money_sums import MoneySums

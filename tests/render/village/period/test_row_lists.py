@@ -20,7 +20,7 @@ Z04,村集体,应付款,南山建筑队,工程尾款,6000,0,6000,0
 
 def lists_in(html: str) -> dict[str, list[str]]:
     """Return the numbers in the file of the rows under each heading."""
-    lists = re.findall(r"<h2>([^<]*)</h2>(<table.*?</table>)", html, re.DOTALL)
+    lists = re.findall(r"<h2>([^<]*)</h2>\s*(<table.*?</table>)", html, re.DOTALL)
     return {title: re.findall(r'data-r="(\d+)"', table) for title, table in lists}
 
 

@@ -18,7 +18,7 @@ from generator.core.values.resource import Resource, publishable
 from generator.core.values.spoken_references import row_keys
 from generator.core.values.table import Table
 from generator.core.values.village import Village
-from generator.desk.pages.reviewer.table_rows import RowCard, row_cards, with_parties
+from generator.desk.pages.views.table_rows import RowCard, row_cards, with_parties
 from generator.desk.web.app_context import AppContext
 from generator.render.data.village_data import village_data
 from generator.render.feeds.correction_reasons import offices_of

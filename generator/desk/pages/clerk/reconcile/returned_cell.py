@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from generator.core.language import _
-from generator.desk.pages.reviewer.table_rows import row_cards
+from generator.desk.pages.views.table_rows import row_cards
 from generator.importer.import_results import ImportedTable
 from generator.read.formats.cells.grid import cell_name
 from generator.read.grids.row_data.row_records import Record
