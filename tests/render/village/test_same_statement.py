@@ -296,4 +296,5 @@ def test_an_english_list_has_one_name_for_a_group_in_its_filter_rows_and_subtota
     page = Parsed(content)
     assert page.values("data-group") == page.values("data-subtotal") == ["Group 1", "Group 12"]
     assert {"Group 1", "Group 12"} <= set(page.texts("td"))
-    assert "一组" not in content
+    # The filter keeps the written name, so that the choice survives a change of language.
+    assert "一组" not in content.replace('data-written="一组"', "")

@@ -11,6 +11,8 @@ from generator.render.mkdocs.manual import SECTIONS
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, written
 from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of
+from tests.support.pages.amendments import TODAY, page_articles, rules_findings
+from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.parsing import Parsed
 
 PUBLISH = "sh ci/publish.sh ../www"
@@ -32,7 +34,7 @@ def missing_quotations(prose: str, folder: Path) -> list[str]:
 
 
 def commands_of(page: str) -> list[Block]:
-    return [block for block in blocks_of(page) if block.language != "text"]
+    return [block for block in blocks_of(page) if block.language not in ("text", "yaml")]
 
 
 def publish_step(reader: Reader, pages: list[str], step: int) -> None:
@@ -80,3 +82,22 @@ def test_the_example_of_a_tally_is_valid_and_only_its_voters_limit_the_votes(tmp
         written(county, file, text)
         done = cunwu("check", file, cwd=county)
         assert done.returncode == code, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize(
+    ("page", "kept", "added"), [("rules.en", "15 tables", "dogs"), ("rules", "15桌", "遛狗")]
+)
+def test_the_example_of_an_amendment_changes_the_example_of_rules(tmp_path: Path, page, kept, added):
+    edition = commands_of(page)[0].text.split("END")[1].removeprefix("'\n")
+    (amendment,) = (block.text for block in blocks_of(page) if block.language == "yaml")
+    county = SmallCounty(tmp_path)
+    county.put("village_rules/2026.yaml", edition)
+    county.put("village_rules/2026-11-18.yaml", amendment)
+    village = county.book(TODAY)
+
+    repealed, replaced, new = page_articles(village)
+
+    assert rules_findings(village) == []
+    assert repealed == "已废止。"
+    assert kept in replaced
+    assert added in new
