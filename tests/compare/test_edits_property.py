@@ -25,7 +25,7 @@ from tests.support.edits.county import (
 )
 from tests.support.edits.edits import EDITS, EDITS_WITHOUT_LOG, Commit, commits_of, mixture
 from tests.support.edits.facts import Village, carrying_village, first_village
-from tests.support.edits.prediction import Change, Prediction, predict, predict_by_commit
+from tests.support.edits.prediction import Change, Prediction, adds_private_name, predict, predict_by_commit
 from tests.support.edits.reports import JsonReport, Report
 from tests.support.once import as_first_made
 from tests.support.soak import with_soak
@@ -57,6 +57,7 @@ MIXTURES = {
     "a book is converted before it is joined": [["convert_ledger"], ["split_by_account"]],
     "three rearrangements": [["join_files", "reorder_mapping"], ["convert_ledger"]],
     "a renamed account has a new amount": [["rename_account"], ["change_amount"]],
+    "a new sub-account names somebody": [["change_sub_account", "change_amount"]],
     "a leak is removed during a split": [["with_phone_number", "split_by_account"]],
     "a dropped column has a new fee": [["drop_column_from_schema", "change_fee"]],
     "redated totals have a new amount": [["change_batch_total", "redate_totals"]],
@@ -168,7 +169,9 @@ class Trial:
         yield from self._secrets_in(comment)
         yield from (f"comment: reveals {text!r}" for text in self._expected.withheld if comment.states(text))
         # A request with personal data in any commit is refused without a word about its changes.
-        if self._has_leak:
+        if self._has_leak or any(adds_private_name(*step) for step in pairwise(self._states)):
+            if not reports.is_refused(comment):
+                yield "comment: does not refuse the personal data"
             return
         if any(one.needs_reason for one in corrections) and not reports.lists_a_record(comment):
             yield "comment: lists no record"

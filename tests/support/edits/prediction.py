@@ -117,6 +117,15 @@ def predict_by_commit(states: Sequence[Village]) -> Prediction:
     return replace(whole, changes=changes, untouched=tuple(sorted(untouched)), withheld=withheld)
 
 
+def adds_private_name(before: Village, after: Village) -> bool:
+    """Return whether a category has a new sub-account. Each names a person, so the scan refuses it."""
+    return bool(_sub_accounts(after) - _sub_accounts(before))
+
+
+def _sub_accounts(village: Village) -> set[str]:
+    return {entry.category.partition("-")[2] for entry in village.entries.values()} - {""}
+
+
 def _shown(village: Village, entry: Entry) -> _ShownEntry:
     description, is_in = entry.description, entry.is_in
     if entry.book == MAPPED_BOOK:

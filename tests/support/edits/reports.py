@@ -79,6 +79,11 @@ def comment(county: EditedCounty) -> Report:
     return Report("comment", _without_tags(text).replace("\\", ""))
 
 
+def is_refused(comment: Report) -> bool:
+    """Return whether a comment withholds the changes because of personal data."""
+    return comment.states("the privacy scan failed")
+
+
 def lists_a_record(comment: Report) -> bool:
     """Return whether a comment has the heading of a record."""
     return "\n#### " in comment.text
