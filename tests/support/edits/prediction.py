@@ -271,14 +271,14 @@ def _total(meanings: Village, entries: list[Entry], *, is_in: bool) -> int:
 
 
 def _rule_changes(before: Village, after: Village) -> Iterator[Change]:
-    """Yield the changed clauses of the rules in force, which are those of the latest year."""
-    year = max(after.editions)
-    old_edition, new_edition = before.editions[max(before.editions)], after.editions[year]
-    for key, new in new_edition.items():
-        old = old_edition[key]
-        if (old.text, old.depth) != (new.text, new.depth):
-            texts = (old.text.rstrip("."), new.text.rstrip("."))
-            yield Change(f"clause {key}", texts=texts, decision="rule", page=f"village_rules/{year}")
+    """Yield the changed clauses of each edition. One that is no longer in force is still a record."""
+    for year, old_edition in before.editions.items():
+        page = f"village_rules/{year}"
+        for key, new in after.editions[year].items():
+            old = old_edition[key]
+            if (old.text, old.depth) != (new.text, new.depth):
+                texts = (old.text.rstrip("."), new.text.rstrip("."))
+                yield Change(f"clause {key} of {year}", texts=texts, decision="rule", page=page)
 
 
 def _election_changes(before: Village, after: Village) -> Iterator[Change]:
