@@ -204,11 +204,15 @@ class PublishedStates:
     def _others(self, moment: Moment, listed: set[str], item: str) -> list[RecordVersion]:
         found = []
         if isinstance(moment, str):
-            day = self._commit_days[moment]
+            position = self._commit_positions[moment]
             for path, versions in self._timeline.by_path.items():
-                earlier = [one for one in versions if one.since <= day]
-                is_other = record_of(path).startswith(f"{item}/") and path not in listed
-                if is_other and earlier and earlier[-1].commit.id != moment:
+                if path in listed or not record_of(path).startswith(f"{item}/"):
+                    continue
+                # A later commit of the same day must not count, so dates cannot select the versions.
+                earlier = [
+                    version for version in in_sequence(versions) if version.commit.position <= position
+                ]
+                if earlier and earlier[-1].commit.id != moment:
                     found.append(
                         committed_record(parse_record_path(path, self._config), earlier[-1], self._read)
                     )
@@ -341,9 +345,10 @@ class PublishedStates:
         return first
 
     @cached_property
-    def _commit_days(self) -> dict[str, date]:
+    def _commit_positions(self) -> dict[str, int]:
         chains = self._timeline.by_path.values()
-        return {one.commit.id: one.since for chain in chains for one in (*chain, *in_sequence(chain))}
+        commits = (version.commit for chain in chains for version in (*chain, *in_sequence(chain)))
+        return {commit.id: commit.position for commit in commits}
 
 
 def _version_at(file: PublishedFile, line: int) -> PublicVersion | None:

@@ -112,10 +112,10 @@ def _lend_reason_of_commit(step: FileStep, changes: FileChanges, earlier: list[C
         lend_reason(reason, balances, earlier, own)
 
 
-def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date]:
+def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date, int]:
     if isinstance(moment, str):
-        return 0, steps[0].correction.since
-    return moment or inf, date.min
+        return 0, steps[0].correction.since, steps[0].versions[0].commit.position
+    return moment or inf, date.min, 0
 
 
 class _Moment:

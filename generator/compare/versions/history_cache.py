@@ -95,16 +95,16 @@ class HistoryCache:
         cached = None if state.is_shallow else self._cache.get_json(_SUMMARY, key)
         index = None
         if cached is not None:
-            head, day, self.digests = cached
+            head, day, count, self.digests = cached
             if head == state.head:
                 return
             if reaches(self._content, state.head, head):
-                index = self._read(state, length, head, date.fromisoformat(day))
+                index = self._read(state, length, head, date.fromisoformat(day), count)
                 index = index if index.continues(head) else None
         if index is None:
             self.digests = {}
             self._cache.delete(_FOLDERS)
-            index = self._read(state, length, "", date.min)
+            index = self._read(state, length, "", date.min, 0)
         for folder in index.folders:
             commits, chains = index.of(folder)
             facts = PackedHistory.of(
@@ -112,10 +112,14 @@ class HistoryCache:
             ).facts
             self._cache.put(_FOLDERS, folder, facts)
             self.digests[folder] = digest_of(facts)
-        self._cache.replace_json(_SUMMARY, key, [state.head, index.last_day.isoformat(), self.digests])
+        summary = [state.head, index.last_day.isoformat(), index.count, self.digests]
+        self._cache.replace_json(_SUMMARY, key, summary)
 
-    def _read(self, state: HeadState, length: int, since: str, day: date) -> HistoryIndex:
-        """Index the commits after the commit ``since``, dated ``day``; all commits if ``since`` is ""."""
+    def _read(self, state: HeadState, length: int, since: str, day: date, count: int) -> HistoryIndex:
+        """Index the commits after the commit ``since``; all commits if ``since`` is "".
+
+        ``count`` is the number of commits up to ``since``, and ``day`` is their latest date.
+        """
         from generator.compare.versions.history_index import HistoryIndex
         from generator.core.git.git_log import stream_commits
 
@@ -127,6 +131,7 @@ class HistoryCache:
             length=length,
             earlier=self._cached if since else None,
             first_day=day,
+            earlier_count=count,
         )
 
     def _cached(self, folder: str) -> Gathered:
@@ -193,9 +198,12 @@ def _commit_to_json(commit: Commit) -> list[Any]:
     return [
         *(list(commit.parents), commit.author, commit.committer, commit.day.isoformat()),
         [trailers.reason, trailers.reviewed, trailers.prepared, trailers.withdrawn, trailers.also_prepared],
+        commit.position,
     ]
 
 
 def _commit(name: str, fields: list[Any]) -> Commit:
-    parents, author, committer, day, trailers = fields
-    return Commit(name, tuple(parents), author, committer, date.fromisoformat(day), Trailers(*trailers), ())
+    parents, author, committer, day, trailers, position = fields
+    return Commit(
+        name, tuple(parents), author, committer, date.fromisoformat(day), Trailers(*trailers), (), position
+    )

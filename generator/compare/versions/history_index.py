@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 from itertools import groupby
 from operator import itemgetter
@@ -50,8 +51,8 @@ class HistoryIndex:
     Changes stay packed, since only one of thousands of villages is needed at a time. Folders between which
     files were moved are assembled together. A folder is two levels deep unless ``folders`` names a shorter
     one. Paths are returned below ``display_path``, commit ids with ``length`` digits. Where the log holds
-    only new commits, ``earlier`` returns a folder's versions before them and ``first_day`` is their
-    ``last_day``.
+    only new commits, ``earlier`` returns a folder's versions before them, and ``first_day`` and
+    ``earlier_count`` are the ``last_day`` and the ``count`` of the earlier commits.
     """
 
     def __init__(
@@ -64,6 +65,7 @@ class HistoryIndex:
         length: int,
         earlier: Callable[[str], Gathered] | None = None,
         first_day: date = date.min,
+        earlier_count: int = 0,
     ) -> None:
         self._earlier, self._first_day = earlier, first_day
         self._folders = frozenset(folders)
@@ -74,6 +76,8 @@ class HistoryIndex:
         self._entries: dict[str, bytearray] = {}
         self._joined: dict[str, frozenset[str]] = {}
         self._pack(log)
+        self.count = earlier_count + len(self._commits)
+        self._number_commits()
         self._since, self._merged_by = self._main_line_days()
         self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
 
@@ -126,6 +130,11 @@ class HistoryIndex:
             index = len(self._commits) - 1
             head = _HEAD.pack(number, index, entry.similarity, len(blob), len(path), len(former))
             self._entries.setdefault(folder, bytearray()).extend(head + blob + path + former)
+
+    def _number_commits(self) -> None:
+        """Give each commit its position. The log lists children before their parents."""
+        for index, commit in enumerate(self._commits):
+            self._commits[index] = replace(commit, position=self.count - index)
 
     def _folder(self, path: str) -> str:
         if not path.startswith(self._prefix):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from pathlib import Path
 
@@ -32,7 +32,8 @@ class FileChange:
 class Commit:
     """One commit: its day in China, and the names (never the addresses) behind it.
 
-    ``changes`` are against its first parent: for a merge, all that it merged in.
+    ``changes`` are against its first parent: for a merge, all that it merged in. In a file's history,
+    ``position`` is higher than that of every ancestor, and so orders the commits of one day.
     """
 
     id: str
@@ -42,6 +43,7 @@ class Commit:
     day: date
     trailers: Trailers
     changes: tuple[FileChange, ...]
+    position: int = field(default=0, compare=False)
 
     @property
     def short(self) -> str:

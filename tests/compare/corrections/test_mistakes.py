@@ -19,6 +19,7 @@ from tests.support.pages.public_corrections import Public
 pytestmark = pytest.mark.slow
 
 SECOND_PART = "finance/2026-09--2.csv"
+GROUP = "finance/2026-09--3.csv"
 OCTOBER = "finance/2026-10.csv"
 STATEMENT = "finance_summary/2026-09.csv"
 
@@ -29,6 +30,15 @@ def second_part(spent: int) -> str:
 
 def october(opening: int) -> str:
     return ledger(f"1,上月结转,村集体,银行,上月结转,,,{opening}.00").replace("2026-09", "2026-10")
+
+
+def group_book(spent: int) -> str:
+    return ledger("1,上月结转,一组,银行,上月结转,,,500.00", f"25,路灯,一组,银行,维修养护,,{spent}.00,")
+
+
+def october_with_group(opening: int) -> str:
+    rows = ("1,上月结转,村集体,银行,上月结转,,,300.00", f"1,上月结转,一组,银行,上月结转,,,{opening}.00")
+    return ledger(*rows).replace("2026-09", "2026-10")
 
 
 def statement(repairs: int, other: int = 380) -> str:
@@ -97,6 +107,16 @@ def test_an_opening_and_a_statement_that_follow_a_second_part_on_later_days_add_
     county.change("2026-10-13", {STATEMENT: statement(230)})
 
     assert county.mistakes() == [(SECOND_PART, 90)]
+
+
+def test_a_restated_idle_balance_adds_nothing_if_its_book_is_corrected_later_that_day(county: County):
+    county.register(*POSTINGS, posting("财务收支", "2026-09--3"))
+    county.change("2026-10-09", {GROUP: group_book(spent=40)})
+
+    county.change("2026-10-11", {OCTOBER: october_with_group(460)})
+    county.change("2026-10-11", {GROUP: group_book(spent=70), OCTOBER: october_with_group(430)})
+
+    assert county.mistakes() == [(GROUP, 30)]
 
 
 def test_an_opening_that_the_book_does_not_give_is_a_mistake_of_its_own(county: County):

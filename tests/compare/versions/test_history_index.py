@@ -127,6 +127,16 @@ def test_the_part_of_a_village_is_the_same_whether_git_or_the_memory_tells_it(
     assert [version.since for version in chain] == [date(2026, 2, 1), date(2026, 2, 4), date(2026, 2, 5)]
 
 
+def test_the_commits_of_one_day_keep_their_order_across_cached_builds(records: Records, tmp_path: Path):
+    paths = [f"content/dong/xi/finance/2026-0{month}.csv" for month in (3, 1, 2)]
+    for path in paths:
+        records.write(path, path)
+        records.commit("2026-04-01")
+        _commits, chains = CachedHistory(records.root, "content", tmp_path / "cache").of("dong/xi")
+
+    assert [chains[path][0].commit.position for path in paths] == [1, 2, 3]
+
+
 def test_a_village_has_its_own_versions_wherever_the_records_lie(records: Records, tmp_path: Path):
     for place in ("content", "records/of/2026"):
         records.write(f"{place}/dong/xi/finance/2026-01.csv", ROWS)
