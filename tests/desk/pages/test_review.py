@@ -217,6 +217,7 @@ def test_a_returned_paper_comes_back_with_the_reason_and_the_clause_that_changed
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     text = """青石村村规民约
 （2026年10月18日村民会议表决通过）
+取代: 2021
 第一条 各家门前自己扫。
 第二条 红白事从简，酒席不超过十五桌。
 第三条 本约自2026年11月1日起施行。
@@ -231,7 +232,7 @@ def test_a_returned_paper_comes_back_with_the_reason_and_the_clause_that_changed
 
     change = "第 2 条 内容：红白事从简， 酒席不超过十五桌。 → 酒席不超过二十桌。"
     assert f"上次退回的原因：会上定的是二十桌 和退回的那一份比 改了 1 处 改 {change}" in page.text
-    assert "填的和原文不一样：第 4 段" in page.text
+    assert "填的和原文不一样：第 5 段" in page.text
 
 
 @pytest.mark.soak
