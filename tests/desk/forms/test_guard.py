@@ -70,6 +70,17 @@ def test_reloading_a_reset_shows_the_same_invitation_and_signs_nobody_out(desk: 
     assert clerk.is_signed_in()
 
 
+def test_an_invitation_that_can_be_reopened_does_not_promise_to_be_shown_once(desk: Desk):
+    administrator, form = reset_form(desk)
+    invited = administrator.post("/accounts/1", form)
+    administrator.get("/accounts")
+
+    reopened = administrator.get(invited.headers["Content-Location"])
+
+    assert INVITATION.search(invited.html)[0] in reopened.html
+    assert "以前有效。丢了，再重设一次。" in reopened.text
+
+
 def test_a_reset_is_not_repeated_after_a_restart(desk: Desk):
     administrator, form = reset_form(desk)
     link = INVITATION.search(administrator.post("/accounts/1", form).html)[0]

@@ -126,7 +126,7 @@ def _page(problem: str = "") -> str:
 
 @administration.post("/accounts")
 def invite() -> AnyResponse:
-    """Create an account, and show its invitation this once."""
+    """Create an account, and show its invitation."""
     context = current_context()
     try:
         role = next((role for role in AccountRole if role == request.form.get("role")), None)
