@@ -40,6 +40,7 @@ from generator.importer.documents.reading.yaml_record import (
     YamlRecord,
     is_yaml,
     is_yaml_document,
+    likely_items,
     read_record,
 )
 from generator.importer.documents.recognise_document import (
@@ -264,7 +265,10 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
     village = requested.village or named_village
     record = None
     if is_yaml(file):
-        items = [index.items[name][-1]] if requested.item else run.config.catalogue.latest()
+        if requested.item:
+            items = [index.items[name][-1]]
+        else:
+            items = likely_items(content, run.config.catalogue.latest(), name)
         record = read_record(file, content, items, name, village)
         if record is None:
             raise _refusal("document-item-unknown", file)

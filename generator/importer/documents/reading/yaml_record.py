@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
+from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
 from generator.read.documents.document_file import read_document
-from generator.read.documents.document_keys import has_checked_titles, names_list
+from generator.read.documents.document_keys import field_for, has_checked_titles, names_list
 from generator.read.documents.document_yaml import fields_of
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.csv_text import format_csv
@@ -76,6 +77,33 @@ def read_record(
     findings = _findings(item, content, file, village)
     # --set may yet fill an empty field, and the draft is checked again.
     return YamlRecord(item, fields, [finding for finding in findings if finding.code != "cell-required"])
+
+
+def likely_items(content: bytes, items: Iterable[DisclosureItem], named: str) -> list[DisclosureItem]:
+    """Return the items whose keys a YAML file has; ``named`` is the item that its words suggest, or "".
+
+    The number of fields that can be read proves nothing, because any list can be read as articles of rules.
+    """
+    document = read_yaml((decode_or_none(content) or "").removeprefix("\ufeff")).value
+    if not isinstance(document, dict):
+        return [item for item in items if item.name == named]
+    return [item for item in items if item.is_document and _may_be(item, document, named)]
+
+
+def _may_be(item: DisclosureItem, document: Mapping[str, object], named: str) -> bool:
+    if any(names_list(key, part, item.schema) for key in document for part in item.parts):
+        return True
+    unknown = [value for key, value in document.items() if not field_for(key, item.schema)]
+    if any(map(_holds_entries, unknown)):
+        return False
+    return item.name == named or len(unknown) < len(document) / 2
+
+
+def _holds_entries(value: object) -> bool:
+    """Return whether a value has a list of mappings at any depth, as a table does."""
+    if isinstance(value, dict):
+        return any(map(_holds_entries, value.values()))
+    return isinstance(value, list) and any(isinstance(entry, dict) for entry in value)
 
 
 def read_tally(item: DisclosureItem, blocks: Sequence[Block], village: Village | None) -> YamlRecord | None:
