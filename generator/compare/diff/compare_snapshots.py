@@ -3,20 +3,26 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 
 from generator.compare.changes.compare_village import compare_village
 from generator.compare.changes.computed_periods import computed_periods
-from generator.compare.changes.record_change import Cause, ChangeKind, RecordChange
+from generator.compare.changes.record_change import Cause, ChangeKind, ListedRow, RecordChange
 from generator.compare.changes.rows.file_diff import (
     FileChanges,
     TableChange,
     wrong_total,
 )
-from generator.compare.changes.rows.manual_changes import AmountChange, largest_of, weight_of
+from generator.compare.changes.rows.manual_changes import (
+    AmountChange,
+    ManualChanges,
+    amount_changes,
+    largest_of,
+    weight_of,
+)
 from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.changes.rows.text_table import ZERO, CompareProblem
 from generator.compare.changes.snapshot_states import SnapshotStates
@@ -129,15 +135,23 @@ class SnapshotDiff:
             for move in file.moves:
                 net, moved = sums.get((move.column, move.unit), (ZERO, ZERO))
                 sums[move.column, move.unit] = (net + move.net, moved + move.moved)
+        for _key, table, row in self._arrivals():
+            for move in amount_changes(ManualChanges((row,), (), ()), table.difference, table.schema):
+                net, moved = sums[move.column, move.unit]
+                sums[move.column, move.unit] = (net, moved - move.moved)
         return sums
 
     @property
     def largest(self) -> list[LargestChange]:
         """Return up to five rows with the largest changes in amount across all files, largest first."""
+        arrivals = {(arrival.key, arrival.row.line) for arrival in self._arrivals()}
         changes = []
         for file in self.files:
+            key = file.change.key if file.change else ""
             for table in file.changes.tables:
                 counted = table.entered.counted(table.difference)
+                added = tuple(row for row in counted.added if (key, row.line) not in arrivals)
+                counted = replace(counted, added=added)
                 for index, row in enumerate(largest_of(counted, table.difference, table.schema)):
                     weight = weight_of(row, table.difference, table.schema)
                     if not weight or index >= _LARGEST:
@@ -145,6 +159,14 @@ class SnapshotDiff:
                     place = row if isinstance(row, RowAt) else row.after
                     changes.append(LargestChange(file, table, place, weight))
         return sorted(changes, key=lambda change: -change.weight)[:_LARGEST]
+
+    def _arrivals(self) -> Iterator[ListedRow]:
+        """Yield the added entries that are counted already, in the file of the period that they left."""
+        changes = {file.change.key: file.change for file in self.files if file.change}
+        for change in changes.values():
+            for entry in change.moved_in:
+                if entry.old.key in changes:
+                    yield entry.new
 
 
 def compare_states(
