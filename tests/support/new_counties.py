@@ -14,7 +14,6 @@ from pathlib import Path
 from generator.admin.county.engine_lock import read_lock
 from generator.admin.migrations.upgrade_files import apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import LOCK, engine_version
-from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver
 from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo, left_alone
@@ -52,8 +51,7 @@ def _copied(folder: Path, root: Path) -> Path:
     made = sorted(folder.iterdir())
     for repository in made:
         copy_whole(repository, root.parent / repository.name)
-    # The diff driver holds the county's absolute path, and each index the stats of the original files.
-    install_driver(root, *driver_commands(root))
+    # Each index holds the stats of the original files.
     for repository in made:
         command = ["git", "-C", root.parent / repository.name, "update-index", "-q", "--refresh"]
         subprocess.run(command, env=left_alone(), check=True)

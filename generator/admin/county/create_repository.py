@@ -186,30 +186,30 @@ def write_repository_files(root: Path, files: Mapping[str, bytes]) -> None:
             path.chmod(0o755)
 
 
-def create_repository(root: Path, files: Mapping[str, bytes], message: str, driver: tuple[str, str]) -> str:
+def create_repository(root: Path, files: Mapping[str, bytes], message: str) -> str:
     """Write the files, guard the repository by hooks, commit, and return the commit's id.
 
-    ``driver`` are the commands of git's diff driver for tables. Raises SetupError where git fails. After any
-    failure the new files are removed, so that the next try finds an empty folder.
+    Raises SetupError where git fails. After any failure the new files are removed, so that the next try finds
+    an empty folder.
     """
-    with _guarded_repository(root, files, driver):
+    with _guarded_repository(root, files):
         return init_repository(root, tuple(files), message)
 
 
-def create_sample_repository(root: Path, files: Mapping[str, bytes], driver: tuple[str, str]) -> str:
+def create_sample_repository(root: Path, files: Mapping[str, bytes]) -> str:
     """Do as ``create_repository`` does, with the sample's history in the place of one commit."""
-    with _guarded_repository(root, files, driver):
+    with _guarded_repository(root, files):
         return replay_sample(root, files)
 
 
 @contextmanager
-def _guarded_repository(root: Path, files: Mapping[str, bytes], driver: tuple[str, str]) -> Iterator[None]:
+def _guarded_repository(root: Path, files: Mapping[str, bytes]) -> Iterator[None]:
     with _undone_on_failure(root):
         write_repository_files(root, files)
         init_repository(root)
         if not has_shared_hooks(root):
             install_hooks(root, is_server=False, force=False)
-        install_driver(root, *driver)
+        install_driver(root, root)
         yield
 
 

@@ -59,7 +59,7 @@ from generator.core.config.settings import load_settings
 from generator.core.config.staff_language import staff_language
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.git_log import is_shallow
-from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver, remove_driver
+from generator.core.git.hooks.install_diff_driver import install_driver, remove_driver
 from generator.core.git.run_git import git_output
 from generator.core.language import N_, _, in_user_language
 from generator.core.language.json_wording import worded_json
@@ -304,7 +304,7 @@ def _set_driver(root: Path, action: str) -> None:
         was_there = remove_driver(content)
         say(_("Uninstalled; git diff works as before") if was_there else _("Not set up; nothing to remove"))
         return
-    if install_driver(content, *driver_commands(root)):
+    if install_driver(content, root):
         say(
             _(
                 "Installed: in this clone, "

@@ -42,7 +42,6 @@ from generator.core.config.people import is_name, with_administrator
 from generator.core.config.site_address import NO_ADDRESS, is_address
 from generator.core.config.staff_language import language_in
 from generator.core.config.strict_yaml.yaml_edit import with_values
-from generator.core.git.hooks.install_diff_driver import driver_commands
 from generator.core.git.hooks.install_hooks import missing_hooks_warning
 from generator.core.git.init_repository import require_recent_git
 from generator.core.language import N_, _, for_user, join_texts, ngettext, translate_message
@@ -171,11 +170,11 @@ def init(
     if administrator:
         files[PEOPLE] = with_administrator(files[PEOPLE], administrator)
     if answers is None:
-        commit = create_sample_repository(folder, files, driver_commands(folder))
+        commit = create_sample_repository(folder, files)
     else:
         with county_language(folder, language_in(files[SETTINGS])):
             message = _("Create the public repository of {county}").format(county=answers.name)
-        commit = create_repository(folder, files, message, driver_commands(folder))
+        commit = create_repository(folder, files, message)
     config = load_config(folder)
     county = walk_county(config)
     log_step(f"git {commit}, cunwu {installed}")

@@ -8,7 +8,7 @@ import click
 
 from generator.commands.terminal import say
 from generator.core.config.staff_language import county_around
-from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver
+from generator.core.git.hooks.install_diff_driver import install_driver
 from generator.core.git.hooks.install_hooks import InstalledHook, install_hooks
 from generator.core.language import N_, _
 
@@ -36,7 +36,7 @@ def install_hook(path: Path, server: bool, force: bool) -> None:
     for hook in install_hooks(path, is_server=server, force=force):
         say(hook_line(hook))
     if not server and (root := county_around(path.resolve())) is not None:
-        install_driver(path, *driver_commands(root))
+        install_driver(path, root)
 
 
 def hook_line(hook: InstalledHook) -> str:

@@ -24,7 +24,6 @@ from generator.core.config.engine_version import engine_version
 from generator.core.config.people import EVERYWHERE
 from generator.core.config.settings import Settings, load_settings
 from generator.core.config.strict_yaml.yaml_edit import with_values
-from generator.core.git.hooks.install_diff_driver import driver_commands
 from generator.core.git.init_repository import commit_new_files, init_repository
 from generator.core.git.run_git import git_output, git_text
 from generator.core.language import _
@@ -181,7 +180,7 @@ def _make_county(folder: Path, site_url: str) -> None:
     shutil.copytree(shipped_folder() / "site_config/demo_receipts", folder / "county/receipts")
     write_repository_files(folder / "county-private", lists)
     init_repository(folder / "county-private", tuple(lists), _("Create the repository of the private lists"))
-    create_sample_repository(folder / "county", files, driver_commands(folder / "county"))
+    create_sample_repository(folder / "county", files)
 
 
 def _run(*words: str | int | Path) -> None:

@@ -8,7 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from generator.core.config.settings import load_settings
-from generator.core.git.hooks.install_diff_driver import driver_commands, install_driver
+from generator.core.git.hooks.install_diff_driver import install_driver
 from generator.core.git.hooks.install_hooks import install_hooks, missing_hooks_warning
 from generator.core.git.queries import commit_of
 from generator.core.git.remote.carried_note import forget_carried
@@ -74,7 +74,7 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
         install_hooks(repo_root, is_server=False, force=False)
     elif warning := missing_hooks_warning(repo_root):
         console.warn(warning)
-    install_driver(repo_root, *driver_commands(root))
+    install_driver(repo_root, root)
     _pull(repo_root, remote, tracked, prompts)
     has_new_commits = commit_of(repo_root, "HEAD") != commit_of(repo_root, tracked)
     settings = load_settings(root)

@@ -200,6 +200,21 @@ def test_the_driver_makes_git_diff_speak_of_rows_and_goes_without_a_trace(record
     assert (records.root / ".git/config").read_text(encoding="utf-8") == before
 
 
+@pytest.mark.parametrize("county", [".", "counties/east"], ids=["at the top", "in a subfolder"])
+def test_the_driver_works_after_the_clone_is_moved(tmp_path: Path, county: str):
+    root = county_at(tmp_path / "clone" / county)
+    records = Records(tmp_path / "clone")
+    records.commit("2026-01-31")
+    cunwu("diff", "--install", "--root", root, cwd=root)
+    (root / NEXT).unlink()
+    moved = records.root.rename(tmp_path / "moved")
+
+    command = ["git", "-C", moved / county / VILLAGE, "diff"]
+    output = subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
+
+    assert "已删去的文件" in output
+
+
 @pytest.mark.soak
 def test_the_driver_tells_files_that_came_went_or_cannot_be_compared(records: Records):
     run(records, "--install")

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 import sys
 from pathlib import Path
 
+from generator.core.git.remote.remotes import repository_root
 from generator.core.git.run_git import git_output, outside_git, run_git
 
 # Documents are only decoded, and compared by line.
@@ -13,14 +15,15 @@ _LINES = ("*.csv diff=cunwu", "*.CSV diff=cunwu", "[0-9]*.yaml diff=cunwu-text")
 _SECTIONS = ("diff.cunwu", "diff.cunwu-text")
 
 
-def install_driver(folder: Path, command: str, textconv: str) -> bool:
-    """Set the driver in the clone around ``folder``; return whether anything had to be written.
+def install_driver(folder: Path, root: Path) -> bool:
+    """Set the driver of the county ``root`` in the clone around ``folder``; return whether it was written.
 
     The driver goes into the clone's local settings, which are never pushed. Raises SetupError
     outside a repository.
     """
     attributes = _attributes(folder)
     lines = _lines(attributes)
+    command, textconv = driver_commands(_from_top(folder, root))
     wanted = {"diff.cunwu.command": command} | {f"{section}.textconv": textconv for section in _SECTIONS}
     is_set = all(
         git_output(folder, "config", "--local", "--get", key) == value for key, value in wanted.items()
@@ -44,6 +47,20 @@ def remove_driver(folder: Path) -> bool:
     if others != lines:
         _write(attributes, others)
     return any(answer is not None for answer in removed) or others != lines
+
+
+def _from_top(folder: Path, root: Path) -> Path:
+    """Return ``root`` relative to the top of the clone around ``folder``, where git runs the driver.
+
+    A relative path stays valid when the county's folder is moved or copied.
+    """
+    top = repository_root(folder)
+    if top is None:
+        raise outside_git(folder)
+    root = root.resolve()
+    if root.drive != top.drive:
+        return root
+    return Path(os.path.relpath(root, top))
 
 
 def _attributes(folder: Path) -> Path:
