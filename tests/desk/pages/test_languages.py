@@ -25,7 +25,7 @@ from generator.desk.pages.views.template_wording import add_wording
 from generator.importer.staging.table_csv import difference
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
-from tests.support.desk.clerks import OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
+from tests.support.desk.clerks import INCOME, OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
 from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
@@ -366,3 +366,13 @@ def test_the_questions_name_villages_in_latin_letters_for_an_english_reader(cler
 
     assert "Qingshi Qingxi" in text
     assert "青石村" not in text
+
+
+def test_a_proposed_category_is_shown_in_the_reader_s_language_and_sent_as_it_is_stored(clerk):
+    clerk.get("/language/en")
+    rent = INCOME.replace("发包收入", "").replace("收鱼塘承包费", "Hall hire")
+
+    page = clerk.put_in("ledger.csv", ledger(OPENING, rent))
+
+    assert "Take “Rental income”" in page.text
+    assert page.field("word.0") == "租赁收入"
