@@ -14,7 +14,7 @@ WORKDIR /engine
 COPY requirements/run.lock requirements/run.lock
 RUN python -m venv /opt/cunwu \
     && /opt/cunwu/bin/pip install --no-cache-dir --require-hashes --no-deps -r requirements/run.lock
-COPY pyproject.toml setup.py README.md LICENSE mkdocs.yml ./
+COPY pyproject.toml setup.py README.md LICENSE mkdocs.yml mkdocs.docs.yml ./
 COPY requirements/installer.lock requirements/installer.lock
 COPY requirements/bucket.lock requirements/bucket.lock
 COPY cunwu cunwu

@@ -23,6 +23,7 @@ SHIPPED = (
     "docs",
     "schemas",
     "site_config",
+    "mkdocs.docs.yml",
     "mkdocs.yml",
     "requirements/installer.lock",
     "requirements/bucket.lock",

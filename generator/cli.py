@@ -66,7 +66,7 @@ _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
             N_("Preview the site locally, rebuilding and reloading it when files change"),
         ),
         "items": ("county.items", N_("List all disclosure items with their legal basis and checks")),
-        "docs": ("county.docs", N_("Build the manual as HTML: run cunwu docs DIR, then open DIR/index.html")),
+        "docs": ("county.docs", N_("Build the manual as HTML in an empty folder")),
     },
     N_("For clerks and reviewers"): {
         "desk": (

@@ -1,4 +1,4 @@
-"""Follow the operators' page on a bare Debian 12 with systemd, each command as the user it is meant for.
+"""Follow the Chinese server guide on a bare Debian 12 with systemd, each command as the user it is meant for.
 
     python scripts/debian_trial.py /var/tmp/cunwu-trial
 
@@ -93,9 +93,9 @@ page = web.Request("http://127.0.0.1/" + sys.argv[1], headers={"Host": "cunwu.ex
 print(web.urlopen(page).read().decode("utf-8", "replace"))'"""
 
 
-def block(words: str, page: str = "operators") -> str:
-    """Return the one block of commands on a page of the manual that holds ``words``."""
-    text = (ROOT / f"docs/guides/{page}.md").read_text("utf-8")
+def block(words: str) -> str:
+    """Return the one block of commands in the server guide that holds ``words``."""
+    text = (ROOT / "docs/zh/guides/server.md").read_text("utf-8")
     blocks = re.findall(r"^```sh\n(.*?)^```$", text, re.MULTILINE | re.DOTALL)
     (found,) = (str(one) for one in blocks if words in one)
     return found.replace("@服务器/", "@localhost/").replace("[服务器]", "[localhost]")
@@ -130,9 +130,9 @@ class Machine:
             raise SystemExit(f"exit code {done.returncode}")
         return done.stdout + done.stderr
 
-    def follow(self, words: str, page: str = "operators") -> str:
+    def follow(self, words: str) -> str:
         """Do what the page shows in the block that holds ``words``, where its first line says."""
-        text = block(words, page)
+        text = block(words)
         is_own = text.startswith("# 自己的电脑")
         folder = "~/county" if "county 里" in text.splitlines()[0] else "~"
         return self.run(text, "admin" if is_own else "root", folder)
@@ -213,7 +213,7 @@ def restore(machine: Machine, kept: dict[str, bytes], home: Path) -> None:
     for name, content in kept.items():
         (home / name).write_bytes(content)
     machine.run(re.sub(r"cunwu (init|sync) .*|--county county", "", block("cunwu init county")))
-    assert "已恢复" in machine.follow("cunwu restore", "backup")
+    assert "已恢复" in machine.follow("cunwu restore")
     require_records(machine)
     machine.run(ALLOW)
     machine.run("git clone --quiet ssh://git@localhost/srv/git/county.git", "admin")
@@ -267,7 +267,7 @@ def try_servers(folder: Path) -> None:
         }
     with new_machine(folder) as machine:
         restore(machine, kept, server / "root")
-        machine.follow("cunwu doctor", "backup")
+        machine.follow("cunwu doctor")
         go_on(machine)
         by_pipeline(machine)
     print("The trial has passed.")

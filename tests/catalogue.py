@@ -25,7 +25,7 @@ LOCALE = ROOT / "generator/locale"
 POT = LOCALE / "cunwu.pot"
 TERMS_POT = LOCALE / "schemas.pot"
 TRADITIONAL = LOCALE / "zh_Hant"
-READING = ROOT / "docs/guides/villagers.md"
+READING = ROOT / "generator/render/portal/villagers_guide/zh-Hans.md"
 CHINESE = LOCALE / "zh_Hans/cunwu.po"
 RELEASED = LOCALE / "released.po"
 # The functions that take English messages, with their arguments in Babel's notation.
@@ -189,7 +189,7 @@ def _drawn(source: Catalog) -> bytes:
 
 
 def draw_reading() -> bytes:
-    """Return the villagers' chapter of the manual in traditional characters."""
+    """Return the villagers' guide in traditional characters."""
     return traditional(READING.read_text(encoding="utf-8")).encode()
 
 
@@ -241,7 +241,7 @@ if __name__ == "__main__":
     TERMS_POT.write_bytes(extract_terms())
     for name, content in draw_traditional(_messages(), _terms()).items():
         (TRADITIONAL / name).write_bytes(content)
-    READING.with_name("villagers.zh-Hant.md").write_bytes(draw_reading())
+    READING.with_name("zh-Hant.md").write_bytes(draw_reading())
     for path, content in ((POT, extract_catalogue()), (TERMS_POT, extract_terms())):
         print(f"{path.relative_to(ROOT)}: {content.count(b'msgid ')} messages")
     for entry in source_messages():

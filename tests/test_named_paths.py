@@ -20,7 +20,7 @@ from generator.core.system import loaded_program
 from generator.core.system.program_files import file_names
 from generator.privacy import allowlist
 from generator.publish.builder.build_paths import BuildPaths
-from generator.publish.builder.digests import config_digest, site_chapters
+from generator.publish.builder.digests import config_digest
 from generator.render.templating import template_compiler
 from generator.render.templating.built_in_templates import FOLDERS, built_in_file
 from tests.catalogue import POT
@@ -56,7 +56,9 @@ def test_a_change_to_the_scan_changes_the_digest_of_its_rules(tmp_path: Path, mo
     assert len(digests) == 2
 
 
-@pytest.mark.parametrize("name", [*SCAN_FILES, "render/templates/_frame.html.j2"])
+@pytest.mark.parametrize(
+    "name", [*SCAN_FILES, "render/templates/_frame.html.j2", "render/portal/villagers_guide/en.md"]
+)
 def test_a_change_to_the_reader_the_scan_or_a_template_changes_the_build_s_digest(
     tmp_path: Path, monkeypatch, name: str
 ):
@@ -68,10 +70,6 @@ def test_a_change_to_the_reader_the_scan_or_a_template_changes_the_build_s_diges
         digests.add(config_digest(tmp_path / "county"))
 
     assert len(digests) == 2
-
-
-def test_the_build_s_digest_finds_the_villagers_guide():
-    assert "villagers.md" in [path.name for path in site_chapters()]
 
 
 def test_the_catalogue_has_messages_from_every_place_that_is_named_for_it():

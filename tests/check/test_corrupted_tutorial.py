@@ -76,7 +76,7 @@ def county(tmp_path_factory) -> County:
 
 def tutorial_file(page: str, path: str) -> str:
     """Return the one file that a tutorial writes to a path that contains ``path``."""
-    manual = (ROOT / "docs/start" / page).read_text("utf-8")
+    manual = (ROOT / "docs" / page).read_text("utf-8")
     files = re.findall(r"(?ms)^cat > (\S+) <<'END'\n(.*?)^END$", manual)
     [text] = [text for name, text in files if path in name]
     return text
@@ -114,7 +114,7 @@ def disagreements(
 ) -> Iterator[str]:
     """Yield each corruption on which the program differs from the model, or from the other language."""
     first_codes: dict[str, set[str]] = {}
-    for page in ("tutorial.md", "tutorial.en.md"):
+    for page in ("zh/start/tutorial.md", "start/tutorial.md"):
         original = tutorial_file(page, path)
         usual = check(original)
         assert not list(model(original))

@@ -13,7 +13,16 @@ from tests.support.git.repositories import left_alone
 
 ROOT = Path(__file__).parents[2]
 _SOURCES = ("generator", "content", "content_private", "schemas", "site_config", "requirements", "mkdocs.yml")
-BUILT_FROM = (*_SOURCES, "cunwu", "docs", "setup.py", "pyproject.toml", "README.md", "LICENSE")
+BUILT_FROM = (
+    *_SOURCES,
+    "cunwu",
+    "docs",
+    "mkdocs.docs.yml",
+    "setup.py",
+    "pyproject.toml",
+    "README.md",
+    "LICENSE",
+)
 _PIP = (sys.executable, "-m", "pip")
 
 

@@ -60,7 +60,10 @@ def _check_public_repository(state: ServerState) -> HealthReading:
     if not _is_intact(store) or ((state.target / CURRENT).is_symlink() and not _has_commits(store)):
         message = _("The records repository {folder} is empty or damaged").format(folder=store)
         return HealthReading(
-            "repository", Health.BAD, message, _("Restore it as described in the manual's chapter on backups")
+            "repository",
+            Health.BAD,
+            message,
+            _("Restore it as described on the manual page “Run your own server”"),
         )
     if _has_commits(store) and not (state.work / "site_config/county.yaml").is_file():
         message = _(

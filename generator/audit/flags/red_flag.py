@@ -33,7 +33,7 @@ _Fact = TypeVar("_Fact")
 
 
 class RedFlag(ABC):
-    """One trace that misuse leaves in the records. Its page of the manual is made from what it states.
+    """One trace that misuse leaves in the records. Its entry in the manual is made from what it states.
 
     Its annotated attributes are its numbers, which ``rule`` names in braces. A number that is called
     like one of the county's ``thresholds`` takes that value. ``kind`` is the misuse, ``question`` what the

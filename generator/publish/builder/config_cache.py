@@ -38,7 +38,7 @@ from generator.core.system.loaded_program import ProgramState, engine_state, pro
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.core.values.village import Contact, Village
 from generator.publish.builder.build_paths import BuildPaths
-from generator.publish.builder.digests import config_digest, site_chapters
+from generator.publish.builder.digests import config_digest
 from generator.read.folders.find_files import County, sorted_entries, walk_county
 
 _CONFIG = "config"
@@ -208,7 +208,7 @@ def _config_key(root: Path, before: int, program: ProgramState) -> str:
     stats: list[object] = [str(root), program.stats]
     of_county = [root / name for name in SET_UP_PATHS]
     try:
-        for path in (*of_county, *built_in_folders(root), *site_chapters()):
+        for path in (*of_county, *built_in_folders(root)):
             if path.is_dir():
                 stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
             else:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from generator import MANUAL_FOLDER, SHIPPED_FOLDER
+from generator import SHIPPED_FOLDER
 from generator.core.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator.core.git.queries import LastCommits
 from generator.core.system.loaded_program import ProgramState, engine_state
@@ -43,8 +43,7 @@ def config_digest(root: Path, program: ProgramState | None = None) -> str:
     the ``engine_state`` already passes it as ``program``.
     """
     engine = (program or engine_state()).content_digest().encode()
-    chapters = [path.relative_to(MANUAL_FOLDER).as_posix() for path in site_chapters()]
-    parts = engine + files_digest(MANUAL_FOLDER, chapters) + files_digest(root, SET_UP_PATHS, _REVIEWER_LISTS)
+    parts = engine + files_digest(root, SET_UP_PATHS, _REVIEWER_LISTS)
     parts += built_in_digest(root)
     return hashlib.blake2b(parts, digest_size=16).hexdigest()
 
@@ -52,11 +51,6 @@ def config_digest(root: Path, program: ProgramState | None = None) -> str:
 def built_in_digest(root: Path) -> bytes:
     """Return the hash of the program's schemas and profiles; empty if the county does not use them."""
     return files_digest(SHIPPED_FOLDER, RULE_FOLDERS) if uses_built_in(root) else b""
-
-
-def site_chapters() -> list[Path]:
-    """Return the villagers' guide in each language: the part of the manual that every site includes."""
-    return sorted(MANUAL_FOLDER.glob("guides/villagers*.md"))
 
 
 def village_digest(

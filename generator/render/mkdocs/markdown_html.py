@@ -1,8 +1,8 @@
-"""Converts the manual's chapters and a county's own pages from Markdown to HTML."""
+"""Converts the villagers' guide and a county's own pages from Markdown to HTML."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection
 from xml.etree.ElementTree import Element
 
 from markdown import Markdown
@@ -32,17 +32,6 @@ _KIND_TITLES = {
 }
 
 
-def chapter_html(text: str, url: str, chapter_urls: Mapping[str, str]) -> str:
-    """Return ``text`` as HTML for the page at ``url``; ``chapter_urls`` are all addresses by chapter."""
-    base = "../" * url.count("/")
-
-    def address(link: str) -> str:
-        name, suffix, fragment = link.partition(".md")
-        return (base + chapter_urls[name] or "./") + fragment if suffix and name in chapter_urls else link
-
-    return page_html(text, address, lambda link: base + link.rpartition("/")[2])
-
-
 def page_html(
     text: str, address: Callable[[str], str], picture: Callable[[str], str], extensions: Collection[str] = ()
 ) -> str:
@@ -63,8 +52,8 @@ def page_html(
         output_format="html",
     )
     add_extensions(converter, extensions)
-    converter.treeprocessors.register(_Links(converter, address, picture), "manual-links", 1)
-    converter.treeprocessors.register(_Tables(converter), "manual-tables", 0)
+    converter.treeprocessors.register(_Links(converter, address, picture), "links", 1)
+    converter.treeprocessors.register(_Tables(converter), "table-labels", 0)
     converter.treeprocessors.register(_Admonitions(converter), "admonition-titles", 0)
     # A long command scrolls sideways; the keyboard can scroll only what takes the focus.
     return converter.convert(text).replace("<pre>", '<pre tabindex="0">')

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 CODE_SCRIPT = "assets/qr.js"
 # The mark in the header and footer. It is also the default icon, so browsers load it only once.
 MARK = "assets/cunwu.svg"
-# The rules for the header of the audit site and the manual.
+# The rules for the header of the audit site.
 _AUDIT_STYLE = "assets/audit.css"
 NOTHING: Mapping[str, object] = MappingProxyType({})
 

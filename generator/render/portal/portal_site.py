@@ -116,7 +116,7 @@ def portal_plan(
     ``summaries`` cover all villages and offices, in order of folder. ``titles`` returns a village's list of
     titles (``titles_file``). ``main`` is given outside the main language and returns the main language's
     list; the plan then has only the files with translated text. ``downloads`` are the county-wide files, if
-    any. ``readings`` hold the villagers' chapter of the manual by language, and are looked up only when a
+    any. ``readings`` hold the villagers' guide by language, and are looked up only when a
     page needs them. ``unbuilt`` are the villages that failed or were withheld in this build. The data
     dictionary covers the items ``also_described`` even if no village uses them.
     """

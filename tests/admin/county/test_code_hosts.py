@@ -14,10 +14,10 @@ import pytest
 import yaml
 
 from generator.core.values.publication_log import NAME as LOG
-from generator.render.mkdocs.manual import source_of
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
+from tests.support.manual.pages import CHINESE, MANUAL, text_of
 from tests.support.publish.hooked_server import COUNTY, HookedServer
 from tests.support.publish.shown_county import AUGUST
 from tests.support.web_answers import answering
@@ -162,8 +162,9 @@ def test_the_checkout_takes_the_tip_with_a_credential_that_a_protection_can_let_
 
 
 @pytest.mark.parametrize("name", ["github", "gitea"])
-def test_the_guide_names_every_secret_that_the_pipeline_reads(name: str):
-    guide, body = source_of("hosting").read_text("utf-8"), (FILES / f"{name}.yml").read_text("utf-8")
+def test_the_manual_names_every_secret_that_the_pipeline_reads(name: str):
+    guide = "".join(text_of(page) for page in MANUAL if not page.startswith(CHINESE))
+    body = (FILES / f"{name}.yml").read_text("utf-8")
 
     assert all(part.split()[0] in guide for part in body.split("secrets.")[1:])
 

@@ -69,7 +69,7 @@ def keys_in(schema: dict[str, Any]) -> Iterator[str]:
 
 @pytest.mark.parametrize("name", ["county", "township", "village", "people", "privacy_allow"])
 def test_the_editor_knows_the_settings_of_the_manual(name: str):
-    told = named_below("settings", f"{name}.yaml")
+    told = named_below("reference/settings", f"{name}.yaml")
     keys = {key.split(".")[0] if key.startswith(("categories.", "thresholds.")) else key for key in told}
 
     assert set(keys_in(json.loads(shipped()[f"{FOLDER}/settings/{name}.json"]))) == keys

@@ -15,7 +15,7 @@ from generator.audit.flags.find_flags import county_flags, village_flags
 from generator.audit.flags.registry import RED_FLAGS
 from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
-from generator.commands.county.docs import red_flag_pages
+from generator.commands.county.manual_parts import red_flag_section
 from generator.core.values.item import Field
 from generator.core.values.table import Table
 from tests.support.counties import sample_packages
@@ -38,10 +38,8 @@ ODD: dict[str, tuple[object, ...]] = {
 }
 
 
-def test_every_red_flag_has_a_page_with_all_that_it_states():
-    pages = red_flag_pages()
-
-    assert len(pages) == len(RED_FLAGS) == len({kind.title for kind in RED_FLAGS})
+def test_every_red_flag_has_a_section_in_the_manual_with_all_that_it_states():
+    assert len(RED_FLAGS) == len({kind.title for kind in RED_FLAGS})
     for kind in RED_FLAGS:
         texts = (
             kind.kind,
@@ -52,7 +50,7 @@ def test_every_red_flag_has_a_page_with_all_that_it_states():
             kind.innocent,
             kind.look_at,
         )
-        page = pages[f"red-flags/{kind.name}"].replace("\\", "")
+        page = red_flag_section(kind).replace("\\", "")
         assert re.fullmatch("[a-z]+(-[a-z]+)*", kind.name)
         assert [text for text in texts if not text or "{" in text or text not in page] == [], kind.name
         assert set(kind.needs) <= set(sample_packages()[0].catalogue.versions), kind.name

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from generator.cli import verbs
-from generator.commands.county.docs import commands_of
+from generator.commands.county.manual_parts import commands_of
 from tests.catalogue import POT, TERMS_POT, read_translation
 from tests.support.cli import chinese_in, cunwu
 from tests.support.sample import lean_sample, since_august

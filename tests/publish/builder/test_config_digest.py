@@ -34,7 +34,6 @@ def test_a_new_reviewer_rebuilds_no_village_and_any_other_setting_does(
 def test_a_process_whose_code_has_changed_on_disk_builds_no_more(tmp_path: Path):
     county, program = lean_sample(tmp_path / "county", "finance"), tmp_path / "program"
     shutil.copytree(ROOT / "generator", program / "generator")
-    shutil.copytree(ROOT / "docs", program / "docs")
     code = f"""
 import datetime, generator.api as api
 county, day = api.open_county({str(county)!r}), datetime.date(2026, 10, 20)

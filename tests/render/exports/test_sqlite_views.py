@@ -85,7 +85,7 @@ def queries_of(page: str) -> list[str]:
 
 
 def test_the_guide_s_queries_give_the_right_rows_in_datasette(exports: Path):
-    addresses = [f"/county.json?{urlencode({'sql': query})}" for query in queries_of("auditors.en")]
+    addresses = [f"/county.json?{urlencode({'sql': query})}" for query in queries_of("guides/auditors")]
 
     assert [from_datasette(exports / "third", address) for address in addresses] == [
         [["qingshi", "2026-09-05", "修路砂石", 13400]],
@@ -95,7 +95,7 @@ def test_the_guide_s_queries_give_the_right_rows_in_datasette(exports: Path):
 
 
 def test_both_guides_have_the_same_queries():
-    assert queries_of("auditors") == queries_of("auditors.en")
+    assert queries_of("zh/guides/auditors") == queries_of("guides/auditors")
 
 
 @pytest.mark.parametrize("name", ["late_corrections", "round_sums", "shared_payees", "split_spending"])

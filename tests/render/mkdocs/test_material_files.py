@@ -10,14 +10,14 @@ from pathlib import Path
 
 import pytest
 
-from generator.render.mkdocs.manual import source_of
 from tests.support.counties import county_at, lean, written
+from tests.support.manual.pages import text_of
 
 pytestmark = pytest.mark.slow
 
 MATERIAL = distribution("mkdocs-material")
 TEMPLATES = Path(str(MATERIAL.locate_file("material/templates"))).resolve()
-GUIDE = source_of("developers").read_text("utf-8")
+GUIDE = text_of("internals/developers")
 SECTION = GUIDE.partition("\n## MkDocs and Material\n")[2].partition("\n## ")[0]
 WITHOUT_PLUGIN = {"assets/stylesheets/palette.*.min.css", "assets/images/favicon.png"}
 SETTINGS = """site_name: Example

@@ -10,7 +10,7 @@ import pytest
 
 from generator.core.language import use_language
 from generator.core.language.languages import Language
-from generator.render.mkdocs.manual import reading_pages
+from generator.render.mkdocs.reading_pages import reading_pages
 from generator.render.portal.dictionary_pages import CADENCE_TITLES, READING
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
@@ -38,7 +38,7 @@ def test_villages_are_listed_with_their_townships_and_offices_are_not(portal):
     assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/"} <= set(found.values("href"))
 
 
-def test_the_villagers_chapter_of_the_manual_is_a_page_of_the_portal(config):
+def test_the_villagers_guide_is_a_page_of_the_portal(config):
     readings = reading_pages()
     made = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
     found = Parsed(page_at(made, READING).content)
@@ -48,7 +48,7 @@ def test_the_villagers_chapter_of_the_manual_is_a_page_of_the_portal(config):
 
 
 @pytest.mark.soak
-def test_the_villagers_chapter_is_read_in_the_portal_s_language_or_in_the_source_s(config):
+def test_the_villagers_guide_is_read_in_the_portal_s_language_or_in_the_source_s(config):
     readings = reading_pages()
     for code, title in (("en", "How to read"), ("zh-Hant", "村民怎樣看"), ("bo", "村民怎样看")):
         with use_language(Language(code, code, {}, {})):
@@ -132,9 +132,9 @@ def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_dis
 
 
 @pytest.mark.soak
-def test_markdown_is_loaded_only_when_the_villagers_chapter_is_looked_up():
+def test_markdown_is_loaded_only_when_the_villagers_guide_is_looked_up():
     code = (
-        "import sys; from generator.render.mkdocs.manual import reading_pages; "
+        "import sys; from generator.render.mkdocs.reading_pages import reading_pages; "
         "pages = reading_pages();"
         "print('markdown' in sys.modules); pages['en']; print('markdown' in sys.modules)"
     )

@@ -9,18 +9,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator.render.mkdocs.manual import CHAPTERS, source_of
 from tests.support.browser.web_servers import free_port
 from tests.support.git.repositories import left_alone
+from tests.support.manual.pages import PAGES, text_of
 from tests.support.previews import wait_for
 from tests.support.wheel import without_source
 
-ROOT = Path(__file__).parents[3]
-README = ROOT / "README.md"
-PAGES: Mapping[str, Path] = {"README": README, "README.zh": ROOT / "README.zh.md"} | {
-    name: source_of(name) for name in CHAPTERS
-}
-_FENCE = re.compile(r"^```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+_FENCE = re.compile(r"^(<!-- not run: [^\n]+ -->\n)?```(\w*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 _FILE = re.compile(r"# ((?:schemas|site_config|content)/\S+)\n")
 _SERVE = "cunwu serve\n"
 # Behind a block, where it came to stand, for the next one to start from.
@@ -29,11 +24,15 @@ _WHERE = '\nprintf "%s" "$PWD" >"$BLOCK_ENDED_IN"\n'
 
 @dataclass(frozen=True)
 class Block:
-    """One fenced block: the page it is on, its language and its text."""
+    """One fenced block: the page it is on, its language and its text.
+
+    A block ``is_excused`` if the line before it is ``<!-- not run: REASON -->``.
+    """
 
     page: str
     language: str
     text: str
+    is_excused: bool = False
 
     @property
     def first(self) -> str:
@@ -43,8 +42,8 @@ class Block:
 
 def blocks_of(page: str) -> list[Block]:
     """Return the fenced blocks of a page, in order."""
-    text = PAGES[page].read_text(encoding="utf-8")
-    return [Block(page, found[1], found[2]) for found in _FENCE.finditer(text)]
+    fences = _FENCE.findall(text_of(page))
+    return [Block(page, language, text, bool(excuse)) for excuse, language, text in fences]
 
 
 def every_block() -> Iterator[Block]:
@@ -93,7 +92,7 @@ class Reader:
 
     def _preview(self, page: str) -> str:
         """Serve, keep what the first address that ``page`` quotes shows, and return what was said."""
-        path = re.findall(r"`http://127.0.0.1:8000(/\S*)`", PAGES[page].read_text("utf-8"))[0]
+        path = re.findall(r"`http://127.0.0.1:8000(/\S*)`", text_of(page))[0]
         port = free_port()
         with subprocess.Popen(
             ["sh", "-c", f"exec cunwu serve --port {port} 2>&1"],

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 
-from generator.render.mkdocs.manual import source_of
+from tests.support.manual.pages import text_of
 
 _CODE = re.compile(r"`([^`]+)`")
 
 
 def rows_below(page: str, heading: str) -> list[list[str]]:
     """Return the cells of each row of the table below a heading."""
-    text = source_of(page).read_text(encoding="utf-8")
+    text = text_of(page)
     _before, found, after = text.partition(f"## {heading}\n")
     assert found, heading
     lines = [line for line in after.partition("\n## ")[0].splitlines() if line.startswith("|")]

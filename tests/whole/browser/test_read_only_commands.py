@@ -82,7 +82,7 @@ def make_sample(folder: Path) -> None:
 
 def follow_tutorial(folder: Path) -> None:
     reader = Reader(folder)
-    for block in blocks_of("tutorial"):
+    for block in blocks_of("zh/start/tutorial"):
         if block.language == "sh":
             reader.follow(block)
 

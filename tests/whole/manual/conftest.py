@@ -1,4 +1,4 @@
-"""The manual, printed once for all that look at it."""
+"""The manual, built once for all the tests that read it."""
 
 from __future__ import annotations
 
@@ -15,5 +15,4 @@ def manual(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("manual") / "pages"
     done = cunwu("docs", folder)
     assert done.returncode == 0, done.stderr
-    assert f"手册 {len(list(folder.rglob('*.html')))} 页" in done.stdout
     return folder

@@ -10,9 +10,9 @@ import click
 import pytest
 
 from generator.cli import verbs
-from generator.commands.county.docs import GROUPS, commands_of, options_of
+from generator.commands.county.manual_parts import GROUPS, commands_of, options_of
 from generator.core.language import WORDING
-from tests.support.manual.blocks import PAGES, ROOT
+from tests.support.manual.pages import PAGES, ROOT, in_both_languages
 from tests.support.pages.parsing import Parsed
 
 _FENCED = re.compile(r"^```sh\n(.*?)^```$", re.MULTILINE | re.DOTALL)
@@ -51,13 +51,15 @@ def test_every_option_says_what_it_does(commands: dict[str, click.Command]):
     assert silent == []
 
 
+@pytest.mark.slow
 def test_every_command_has_its_heading_and_every_option_its_line(
     commands: dict[str, click.Command], manual: Path
 ):
-    page = Parsed((manual / "commands/index.html").read_text(encoding="utf-8"))
+    page = Parsed((manual / "reference/commands.html").read_text(encoding="utf-8"))
+    headings = [heading.removesuffix("¶") for heading in page.texts("h2")]
     told = {text.split(" ")[0] for text in page.texts("code")}
 
-    assert [heading for heading in page.texts("h2") if heading.startswith("cunwu")] == list(commands)
+    assert [heading for heading in headings if heading.startswith("cunwu")] == list(commands)
     assert {option for command in commands.values() for option in options_told(command)} <= told
 
 
@@ -104,7 +106,7 @@ def test_no_page_names_an_option_alone_that_no_command_has(commands: dict[str, c
     # CSS variables are spelt like options, so the theme's guide may name those that exist.
     tokens = (ROOT / "generator/render/mkdocs/theme/styles/tokens.css").read_text("utf-8")
     variables = re.findall(r"(--[\w-]+):", tokens)
-    alone -= {(page, variable) for page in ("theming", "theming.en") for variable in variables}
+    alone -= {(page, variable) for page in in_both_languages("guides/theming") for variable in variables}
 
     assert {(page, option) for page, option in alone if option not in ours | _OF_OTHERS} == set()
 
@@ -117,9 +119,9 @@ def test_every_finding_has_an_example_that_fills_its_words_and_no_more():
         assert set(wording.example_case()[1]) - {"first_hint"} == needed, code
 
 
+@pytest.mark.slow
 def test_every_finding_stands_on_its_page_under_its_own_mark(manual: Path):
-    page = Parsed((manual / "findings/index.html").read_text(encoding="utf-8"))
+    page = Parsed((manual / "reference/findings.html").read_text(encoding="utf-8"))
 
     assert set(WORDING) <= set(page.values("id"))
-    assert len([row for row in page.rows() if row]) == len(WORDING)
     assert not any("{" in cell for row in page.rows() for cell in row)

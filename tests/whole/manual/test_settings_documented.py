@@ -22,6 +22,7 @@ from generator.privacy.allowlist import load_allowances
 from generator.read.folders.village_file import read_township, read_village
 from tests.support.chinese_sample import chinese_sample
 from tests.support.manual.asked import noted
+from tests.support.manual.pages import CHINESE, text_of
 from tests.support.manual.tables import named, named_below, rows_below
 from tests.support.sample import ROOT
 
@@ -138,7 +139,7 @@ def test_every_setting_of_the_county_is_documented(root: Path):
     own = {f"thresholds.{name}" for path in (ROOT / "schemas").glob("*.yaml") for name in thresholds(path)}
 
     assert own
-    assert sorted(told("settings", "county.yaml")) == sorted(asked - {"thresholds.*"} | own)
+    assert sorted(told("reference/settings", "county.yaml")) == sorted(asked - {"thresholds.*"} | own)
 
 
 def thresholds(path: Path) -> list[str]:
@@ -152,8 +153,8 @@ def test_every_key_of_a_village_and_a_township_is_documented(root: Path):
     with noted() as of_township:
         read_township(root / "content/dong", config)
 
-    assert sorted(told("settings", "village.yaml")) == sorted(of_village)
-    assert sorted(told("settings", "township.yaml")) == sorted(of_township)
+    assert sorted(told("reference/settings", "village.yaml")) == sorted(of_village)
+    assert sorted(told("reference/settings", "township.yaml")) == sorted(of_township)
 
 
 def test_every_key_of_people_allowances_and_profiles_is_documented(root: Path):
@@ -164,22 +165,24 @@ def test_every_key_of_people_allowances_and_profiles_is_documented(root: Path):
     with noted() as profile:
         load_profile(root, "somewhere", 15)
 
-    assert sorted(told("settings", "people.yaml")) == sorted(people)
-    assert sorted(told("settings", "privacy_allow.yaml")) == sorted(allowed)
-    assert sorted(told("settings", "profiles")) == sorted(profile)
+    assert sorted(told("reference/settings", "people.yaml")) == sorted(people)
+    assert sorted(told("reference/settings", "privacy_allow.yaml")) == sorted(allowed)
+    assert sorted(told("reference/settings", "profiles")) == sorted(profile)
 
 
 def test_every_key_of_the_base_configuration_is_documented():
     # The file offers further keys as comments.
     text = re.sub(r"^( *)# (?=[a-z_]+:)", r"\1", template_text("mkdocs.yml"), flags=re.MULTILINE)
 
-    assert set(leaves(yaml.safe_load(text))) <= set(told("theming", "设置"))
-    assert told("theming", "设置") == told("theming.en", "Settings")
+    assert set(leaves(yaml.safe_load(text))) <= set(told("guides/theming", "Settings"))
+    assert told("zh/guides/theming", "设置") == told("guides/theming", "Settings")
 
 
 @pytest.mark.parametrize("verdict", ["yes", "no"])
 def test_the_table_of_mkdocs_settings_agrees_with_the_warnings(root: Path, verdict: str):
-    keys = [key for row in rows_below("theming.en", "Settings") if row[1] == verdict for key in named(row[0])]
+    keys = [
+        key for row in rows_below("guides/theming", "Settings") if row[1] == verdict for key in named(row[0])
+    ]
 
     assert keys
     for key in keys:
@@ -201,7 +204,7 @@ def test_every_variable_of_the_environment_is_documented():
     texts = [path for path in (ROOT / "generator").rglob("*") if path.suffix in (".py", ".sh", ".yml", ".j2")]
     used = {name for path in texts for name in _VARIABLE.findall(path.read_text(encoding="utf-8"))}
 
-    assert sorted(told("settings", "环境变量")) == sorted(used - _INWARD)
+    assert sorted(told("reference/settings", "Environment variables")) == sorted(used - _INWARD)
 
 
 def test_every_property_of_a_schema_is_documented(root: Path):
@@ -224,22 +227,35 @@ def test_every_property_of_a_schema_is_documented(root: Path):
         else:
             item.add(key)
 
-    assert sorted(told("schemas", "项目")) == sorted(item | {"fields", "parts", "disclosure"})
-    assert sorted(told("schemas", "文书里的清单")) == sorted(part)
-    assert sorted(told("schemas", "一行说什么")) == sorted(row)
-    assert sorted(told("schemas", "列")) == sorted((column - bounds) | {"constraints"})
-    assert sorted(told("schemas", "约束")) == sorted(bounds)
-    assert sorted(told("schemas", "公开")) == sorted(disclosure)
+    assert sorted(told("reference/schemas", "Top level")) == sorted(item | {"fields", "parts", "disclosure"})
+    assert sorted(told("reference/schemas", "Parts")) == sorted(part)
+    assert sorted(told("reference/schemas", "Collapsed rows")) == sorted(row)
+    assert sorted(told("reference/schemas", "Fields")) == sorted((column - bounds) | {"constraints"})
+    assert sorted(told("reference/schemas", "Constraints")) == sorted(bounds)
+    assert sorted(told("reference/schemas", "Disclosure")) == sorted(disclosure)
 
 
 def test_every_property_of_an_act_is_documented(root: Path):
     with noted() as asked:
         load_statutes(root)
 
-    assert sorted(told("schemas", "条文")) == sorted(asked)
+    assert sorted(told("reference/schemas", "Statutes")) == sorted(asked)
 
 
 def test_every_role_is_documented():
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "schemas").glob("*.yaml")]
 
-    assert sorted(told("schemas", "角色")) == sorted({role for text in texts for role in _ROLE.findall(text)})
+    assert sorted(told("reference/schemas", "Roles")) == sorted(
+        {role for text in texts for role in _ROLE.findall(text)}
+    )
+
+
+def documented_keys(page: str) -> list[str]:
+    """Return the keys in the first column of a page's tables, without the placeholders of answers."""
+    cells = re.findall(r"(?m)^\| (.*?) \|", text_of(page))
+    return sorted(key for cell in cells for key in named(cell) if not key.startswith("{"))
+
+
+@pytest.mark.parametrize("page", ["reference/settings", "reference/schemas"])
+def test_a_translated_reference_documents_the_same_keys(page: str):
+    assert documented_keys(CHINESE + page) == documented_keys(page)

@@ -7,14 +7,15 @@ from pathlib import Path
 
 import pytest
 
-from generator.render.mkdocs.manual import SECTIONS
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, written
-from tests.support.manual.blocks import PAGES, Block, Reader, blocks_of
+from tests.support.manual.blocks import Block, Reader, blocks_of
+from tests.support.manual.pages import CHINESE, MANUAL, in_both_languages, text_of
 from tests.support.pages.amendments import TODAY, page_articles, rules_findings
 from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.parsing import Parsed
 
+SUBJECTS = [page for page in MANUAL if "subjects/" in page]
 PUBLISH = "sh ci/publish.sh ../www"
 # The positions of two sections on every subject's page.
 WHAT_VILLAGERS_SEE = 3
@@ -22,7 +23,7 @@ HOW_TO_CORRECT = 4
 
 
 def section(page: str, position: int) -> str:
-    return PAGES[page].read_text("utf-8").split("\n## ")[position]
+    return text_of(page).split("\n## ")[position]
 
 
 def missing_quotations(prose: str, folder: Path) -> list[str]:
@@ -45,19 +46,19 @@ def publish_step(reader: Reader, pages: list[str], step: int) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.parametrize("page", SECTIONS["subjects"])
+@pytest.mark.parametrize("page", SUBJECTS)
 def test_a_subject_has_no_commands_that_are_not_run(page: str):
     assert [block.language for block in commands_of(page)] == ["sh", "sh"]
-    assert f"`{PUBLISH}`" in PAGES[page].read_text("utf-8")
+    assert f"`{PUBLISH}`" in text_of(page)
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize(("suffix", "village"), [("", "qingshi"), (".en", "en/qingshi")], ids=["zh", "en"])
-def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, suffix: str, village: str):
-    pages = [page for page in SECTIONS["subjects"] if Path(page).suffix == suffix]
+@pytest.mark.parametrize(("folder", "village"), [(CHINESE, "qingshi"), ("", "en/qingshi")], ids=["zh", "en"])
+def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, folder: str, village: str):
+    pages = [page for page in SUBJECTS if page.startswith(f"{folder}subjects/")]
     site = tmp_path / "www/current"
     reader = Reader(tmp_path)
-    reader.follow(blocks_of(f"tutorial{suffix}")[0])
+    reader.follow(blocks_of(f"{folder}start/tutorial")[0])
 
     publish_step(reader, pages, 0)
     for page in pages:
@@ -70,7 +71,7 @@ def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, suf
         assert missing_quotations(section(page, HOW_TO_CORRECT), site / village / "corrections") == [], page
 
 
-@pytest.mark.parametrize("page", ["elections", "elections.en"])
+@pytest.mark.parametrize("page", in_both_languages("subjects/elections"))
 def test_the_example_of_a_tally_is_valid_and_only_its_voters_limit_the_votes(tmp_path: Path, page: str):
     (tally,) = (block.text for block in blocks_of(page) if block.language == "text")
     county = county_at(tmp_path / "county")
@@ -85,7 +86,8 @@ def test_the_example_of_a_tally_is_valid_and_only_its_voters_limit_the_votes(tmp
 
 
 @pytest.mark.parametrize(
-    ("page", "kept", "added"), [("rules.en", "15 tables", "dogs"), ("rules", "15桌", "遛狗")]
+    ("page", "kept", "added"),
+    [("subjects/rules", "15 tables", "dogs"), ("zh/subjects/rules", "15桌", "遛狗")],
 )
 def test_the_example_of_an_amendment_changes_the_example_of_rules(tmp_path: Path, page, kept, added):
     edition = commands_of(page)[0].text.split("END")[1].removeprefix("'\n")

@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -24,6 +25,9 @@ INSTEAD = {
     "pip wheel": "tests/test_installing.py builds the wheel, twice",
     "apt-get install": "tests/test_installing.py installs the wheel; nothing is installed on this machine",
     "--desk ": "tests/desk/hosting/test_install_desk.py installs a desk, but no service and no file of nginx",
+    "cunwu backup": "scripts/debian_trial.py backs up a real server",
+    "cunwu restore": "scripts/debian_trial.py restores it on a second one",
+    "cunwu doctor": "scripts/debian_trial.py checks the restored server",
 }
 EMERGENCY = "cunwu rollback"
 
@@ -33,7 +37,7 @@ class Walk:
 
     def __init__(self, reader: Reader, home: Path) -> None:
         self.reader, self.home = reader, home
-        self._left = [block for block in blocks_of("operators") if block.language == "sh"]
+        self._left = [block for block in blocks_of("zh/guides/server") if block.language == "sh"]
 
     def step(self, holds: str) -> str:
         """Do the next block, which must hold these words, and return all that was said."""
@@ -162,13 +166,24 @@ def seen(server: Server, path: str) -> str:
 
 
 def test_everything_done_in_another_way_is_on_the_page():
-    text = "".join(block.text for block in blocks_of("operators"))
+    text = "".join(block.text for block in blocks_of("zh/guides/server"))
 
     assert all(words in text for words in (*INSTEAD, EMERGENCY))
 
 
 def test_every_command_of_the_page_says_where_it_is_typed():
-    firsts = [block.first for block in blocks_of("operators") if block.language == "sh"]
+    firsts = [block.first for block in blocks_of("zh/guides/server") if block.language == "sh"]
     places = (SERVER, OWN, "# 任何一台有源代码的电脑")
 
     assert [first for first in firsts if not first.startswith(places)] == []
+
+
+def commands_and_options(page: str) -> list[list[str]]:
+    """Return the subcommands of cunwu and git, and the long options, in each block of a page."""
+    scripts = [re.sub("#.*", "", block.text) for block in blocks_of(page) if block.language == "sh"]
+    # Only the English guide creates an English county.
+    return [re.findall(r"(?:cunwu|git) [a-z-]+|--(?!english)[a-z-]+", script) for script in scripts]
+
+
+def test_the_english_guide_has_the_commands_that_are_walked_in_chinese():
+    assert commands_and_options("guides/server") == commands_and_options("zh/guides/server")

@@ -12,15 +12,15 @@ from urllib.parse import urlsplit
 import pytest
 from PIL import Image
 
-from generator.render.mkdocs.manual import source_of
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.github.computer import at_terminal
 from tests.support.github.host import PERSONAL_TOKEN, READING_TOKEN, GitHub, running_github
 from tests.support.github.runner import WorkflowRun
+from tests.support.manual.pages import text_of
 
 # The sections from "Size" on are for looking up, and their lists are not steps.
-GUIDE = source_of("hosting.en").read_text("utf-8").partition("\n## Size\n")[0]
+GUIDE = text_of("guides/hosting").partition("\n## Size\n")[0]
 
 
 class Reader:

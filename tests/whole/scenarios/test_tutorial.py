@@ -32,9 +32,9 @@ def follow(reader: Reader, page: str) -> str:
 @pytest.mark.soak
 def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_path: Path, installed: Path):
     reader = Reader(tmp_path, program=installed)
-    said = follow(reader, "tutorial")
+    said = follow(reader, "zh/start/tutorial")
 
-    reading, shown = texts("tutorial", "text")
+    reading, shown = texts("zh/start/tutorial", "text")
     assert reading in said
     assert shown in said and "3 | 2026-10-08,收鱼塘承包费,8OOO," in said
     assert "56,800" in reader.previewed
@@ -47,14 +47,16 @@ def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_p
     }.items():
         assert words in (tmp_path / "www/current/qingshi" / address / "index.html").read_text("utf-8")
 
-    audited = follow(reader, "auditors")
+    audited = follow(reader, "zh/guides/auditors")
 
-    excerpts = [part.strip() for text in texts("auditors", "text") for part in text.split("……")]
+    excerpts = [part.strip() for text in texts("zh/guides/auditors", "text") for part in text.split("……")]
     assert [part for part in (*excerpts, "全部相符", "一个字节都不差") if part not in audited] == []
     assert (tmp_path / "分析/county.sqlite").is_file()
 
 
-@pytest.mark.parametrize(("readme", "tutorial"), [("README", "tutorial.en"), ("README.zh", "tutorial")])
+@pytest.mark.parametrize(
+    ("readme", "tutorial"), [("README", "start/tutorial"), ("README.zh", "zh/start/tutorial")]
+)
 def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_slip(readme: str, tutorial: str):
     county, ledger, publication, _slip, correction, *_rest = texts(tutorial, "sh")
 
@@ -102,7 +104,7 @@ def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_c
 ):
     reader = Reader(tmp_path, program=request.getfixturevalue(program))
 
-    steps = [reader.follow(block) for block in blocks_of("tutorial.en") if block.language == "sh"]
+    steps = [reader.follow(block) for block in blocks_of("start/tutorial") if block.language == "sh"]
 
     said = "".join(step.stdout + step.stderr for step in steps)
     assert "56,800" in reader.previewed and "3 | 2026-10-08,Fish pond rent,8OOO," in said
@@ -117,27 +119,27 @@ def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_c
         assert words in page.read_text("utf-8")
     assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in said
     assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", said) == []
-    assert [text for text in texts("tutorial.en", "text") if text not in said] == []
+    assert [text for text in texts("start/tutorial", "text") if text not in said] == []
     if program == "installed":
-        audited = follow(reader, "auditors.en")
+        audited = follow(reader, "guides/auditors")
         assert "Digits were swapped" in audited and "[split-spending]" in audited
 
 
 @pytest.mark.soak
 def test_a_clerk_follows_her_guide_in_a_new_county(tmp_path: Path):
     reader = Reader(tmp_path, {"cunwu sync": "sh ci/publish.sh ../www"})
-    reader.follow(blocks_of("tutorial")[0])
+    reader.follow(blocks_of("zh/start/tutorial")[0])
     village = tmp_path / "county/content/qingxi/qingshi"
-    (error,) = texts("clerks", "text")
-    reader.follow(blocks_of("finances")[0])
-    reader.follow(blocks_of("subsidies")[0])
+    (error,) = texts("zh/guides/clerks", "text")
+    reader.follow(blocks_of("zh/subjects/finances")[0])
+    reader.follow(blocks_of("zh/subjects/subsidies")[0])
     ledger = (village / "finance/2026-10.csv").read_text("utf-8")
     (village / "finance/2026-10.csv").write_text(ledger.replace("3200", "三千二"), "gb18030")
     assert error in reader.run("cunwu check").stdout
     (village / "finance/2026-10.csv").write_text(ledger, "gb18030")
     (tmp_path / "收据.png").write_bytes(photograph())
 
-    said = follow(reader, "clerks")
+    said = follow(reader, "zh/guides/clerks")
 
     assert "没有发现问题" in said and "已发布" in said
     assert "66,800" in (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text("utf-8")

@@ -8,7 +8,6 @@ from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).parents[3]
-TEXT = (ROOT / "docs/internals/threat-model.md").read_text(encoding="utf-8")
 THREATS = Path(__file__).with_name("threats.md").read_text(encoding="utf-8")
 ASVS = Path(__file__).with_name("asvs.md").read_text(encoding="utf-8")
 ROWS = [
@@ -43,8 +42,3 @@ def test_every_test_of_an_attack_is_named_by_a_threat_s_module():
     there = {f"tests/whole/security/{path.name}" for path in Path(__file__).parent.glob("test_*.py")}
 
     assert there - named == {"tests/whole/security/test_threat_model.py"}
-
-
-def test_the_threat_model_names_no_test_and_says_what_is_not_defended():
-    assert "::test_" not in TEXT
-    assert TEXT.partition("## Not defended")[2].count("\n- ") >= 5

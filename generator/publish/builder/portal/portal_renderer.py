@@ -21,9 +21,9 @@ from generator.render.audit_editions import AuditEdition, audit_editions
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember
 from generator.render.localised_sites import UNTRANSLATED_PAGES, prefixed_group
 from generator.render.mkdocs.assets import language_files, linked_files, public_files, theme_files
-from generator.render.mkdocs.manual import reading_pages
 from generator.render.mkdocs.own_pages import NOTES_STYLE, own_pages
 from generator.render.mkdocs.page_renderer import PageRenderer
+from generator.render.mkdocs.reading_pages import reading_pages
 from generator.render.moved_pages import MOVED_SCRIPT, has_moved_pages, moved_page
 from generator.render.parts.file_links import with_file_links
 from generator.render.portal.county_spending import spending_of

@@ -1,0 +1,101 @@
+"""`cunwu docs` builds the manual: strictly, with search, and without requests to other sites."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+
+from tests.support.browser.browsing import DESK, PHONE
+from tests.support.cli import cunwu
+from tests.support.manual.pages import CHINESE, MANUAL, ROOT
+from tests.support.pages.parsing import Parsed
+from tests.support.web import served
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(scope="module")
+def pages(manual: Path) -> dict[str, Parsed]:
+    return {name: Parsed((manual / f"{name}.html").read_text("utf-8")) for name in MANUAL}
+
+
+def test_every_page_has_one_title_and_states_its_language(pages: dict[str, Parsed]):
+    for name, page in pages.items():
+        assert len(page.texts("h1")) == 1, name
+        assert page.values("lang")[-1] == ("zh-Hans" if name.startswith(CHINESE) else "en"), name
+
+
+def test_no_page_loads_a_file_from_another_site(pages: dict[str, Parsed]):
+    addresses = {
+        attributes.get("src") or attributes.get("href") or ""
+        for page in pages.values()
+        for tag, attributes in page.tags
+        if tag != "a"
+    }
+
+    assert any(address.endswith(".css") for address in addresses)
+    assert [address for address in addresses if urlsplit(address).netloc] == []
+
+
+def test_the_search_index_has_every_page(manual: Path):
+    index = json.loads((manual / "search/search_index.json").read_bytes())
+
+    assert {entry["location"] for entry in index["docs"]} >= {f"{name}.html" for name in MANUAL}
+
+
+def test_the_built_in_schemas_are_written_with_the_manual(manual: Path):
+    copy = manual / "built-in/schemas/meeting.yaml"
+
+    assert copy.read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
+
+
+@pytest.mark.parametrize(("language", "home"), [("en", "index.html"), ("zh", "zh/index.html")])
+def test_the_command_names_the_page_in_the_reader_s_language(tmp_path: Path, language: str, home: str):
+    done = cunwu("docs", "manual", "--lang", language, cwd=tmp_path)
+
+    assert f"manual/{home}" in done.stdout.split()
+    assert (tmp_path / "manual" / home).is_file()
+
+
+def test_a_folder_that_is_not_empty_is_refused_and_kept(tmp_path: Path):
+    (tmp_path / "notes.txt").write_text("mine", "utf-8")
+
+    done = cunwu("docs", tmp_path)
+
+    assert done.returncode != 0
+    assert [path.name for path in tmp_path.iterdir()] == ["notes.txt"]
+
+
+def test_search_finds_a_command_and_asks_no_other_site(manual: Path, browser):
+    requests: list[str] = []
+    with served(manual) as address, browser.new_context(viewport=DESK, service_workers="block") as context:
+        context.on("request", lambda request: requests.append(request.url))
+        page = context.new_page()
+        page.goto(f"{address}index.html")
+        page.get_by_role("textbox", name="Search").press_sequentially("rollback")
+        page.locator(".md-search-result a[href*='reference/commands.html']").first.wait_for(state="attached")
+
+    assert [url for url in requests if not url.startswith(address)] == []
+
+
+@pytest.mark.soak
+def test_the_manual_is_read_from_disk(manual: Path, browser):
+    with browser.new_context(viewport=DESK) as context:
+        page = context.new_page()
+        page.goto((manual / "index.html").as_uri())
+        page.click(".md-tabs a[href^='zh/']")
+
+        page.wait_for_url((manual / "zh/index.html").as_uri())
+        assert page.locator("h1").is_visible()
+
+
+@pytest.mark.soak
+def test_no_page_is_wider_than_a_phone(manual: Path, browser):
+    with served(manual) as address, browser.new_context(viewport=PHONE) as context:
+        page = context.new_page()
+        for name in MANUAL:
+            page.goto(f"{address}{name}.html")
+            assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), name
