@@ -83,9 +83,9 @@ def test_the_key_above_the_list_is_read_as_a_title(root: Path):
 @pytest.mark.parametrize(
     ("keys", "code"),
     [
-        ("month: 3\nyear: 2026\nopening_balance: 150\nclosing_balance: 250\nversion: 2\n", None),
-        ("村: 西村\n月份: 3月\n期初余额: 150\n期末余额: 250\n", None),
-        ("balances: {opening: 150, closing: 250}\nnotes: [Posted on the board]\n", None),
+        ("month: 3\nyear: 2026\nopening_balance: 11479.5\nclosing_balance: 11579.5\nversion: 2\n", None),
+        ("村: 西村\n月份: 3月\n期初余额: 11479.5\n期末余额: 11579.5\n", None),
+        ("balances: {opening: 11479.5, closing: 11579.5}\nnotes: [Posted on the board]\n", None),
         ("closing_balance: 251\nopening_balance: 150\n", "total-wrong"),
         ("month: April\n", "title-period"),
         ("月份: 4\n", "title-period"),
@@ -99,6 +99,13 @@ def test_keys_beside_the_list_are_checked_as_lines_of_the_title(root: Path, keys
     written(root, MARCH, f"{keys}entries:\n{BANK_ENTRY}")
 
     assert errors(root) == ([("2026-03.yaml", 1, code)] if code else [])
+
+
+@pytest.mark.parametrize("title", ["Opening balance:,2025.5", "期初余额：2025.5", "收入合计,2025.5"])
+def test_an_amount_in_the_title_is_not_taken_for_a_month(root: Path, title: str):
+    written(root, f"{FINANCE}/2026-03.csv", f"{title}\ndate,description,income\n2026-03-05,Rent,2025.5\n")
+
+    assert "title-period" not in [code for _file, _line, code in errors(root)]
 
 
 @pytest.mark.parametrize("head", ["unit: 10,000 yuan\nentries:\n", '"Unit: 10,000 yuan":\n'])

@@ -6,10 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
+from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.name_dates import period_in_name
-from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.normalise_label import normalise_label, readable_label
+from generator.read.formats.cells.row_words import proposed_role
 from generator.read.formats.cells.title_dates import find_dates, written_time
 from generator.read.grids.heading.split_tables import SheetTable, row_texts
 from generator.read.grids.titles.sheet_texts import Where, texts_in
@@ -27,8 +29,20 @@ def title_texts(grid: Grid, tables: Sequence[SheetTable]) -> list[tuple[int, str
         for table in tables
         for row in table.title_rows
         if row == table.title_rows[0] or not _is_remark(grid, row)
-        for text in row_texts(grid, row)
+        for text in _without_amounts(row_texts(grid, row))
     ]
+
+
+def _without_amounts(texts: Sequence[str]) -> Iterator[str]:
+    """Yield a row's texts without the amounts of balances and totals, because 2025.5 looks like a month."""
+    label = ""
+    for text in texts:
+        own_label, colon, value = readable_label(text).rpartition(":")
+        if read_amount(value) is None or not proposed_role(own_label or label):
+            yield text
+        elif colon:
+            yield own_label + colon
+        label = value or own_label
 
 
 def _is_remark(grid: Grid, row: int) -> bool:
