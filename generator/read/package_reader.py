@@ -30,7 +30,7 @@ from generator.core.values.resource import (
 )
 from generator.core.values.table import Table
 from generator.core.values.village import Village
-from generator.read.books.stated_books import was_published_without_titles, with_stated_books
+from generator.read.books.stated_books import earlier_title_reader, with_stated_books
 from generator.read.books.unnamed_books import with_books
 from generator.read.documents.document_file import read_document, read_published_document
 from generator.read.documents.document_keys import has_checked_titles
@@ -293,8 +293,7 @@ class PackageReader:
             if _format_errors(content, file):
                 continue
             reader = self._table_reader(one.item, file)
-            if was_published_without_titles(one, self._shown):
-                reader = _without_titled_books(reader)
+            reader = earlier_title_reader(one, self._shown, reader) or reader
             if has_earlier_units:
                 reader = reader.with_earlier_units()
             found = read_as_shown(content, one.path, reader, one.village)
@@ -455,9 +454,11 @@ class PackageReader:
             from generator.read.tables.stated_schemes import with_stated_scheme
 
             return with_stated_scheme(resource, file.name, content, self._config.settings.county_name)
-        if not (table.titles.book and was_published_without_titles(resource, self._shown)):
+        if not (table.titles.book or table.titles.has_other_subjects):
             return resource
-        reader = _without_titled_books(self._table_reader(item, file))
+        reader = earlier_title_reader(resource, self._shown, self._table_reader(item, file))
+        if reader is None:
+            return resource
         table, findings = read_csv(content, file.display_path, reader, village)
         return replace(resource, table=table, findings=tuple(findings))
 
@@ -534,13 +535,6 @@ def _without_personal_slugs(resources: Iterable[Resource], findings: list[Findin
             findings.append(Finding.of("scheme-names-person", Place(resource.path)))
         else:
             yield resource
-
-
-def _without_titled_books(reader: TableReader) -> TableReader:
-    hides_values = reader.hides_values
-    return TableReader(
-        reader.schema, hides_values=hides_values, mappings=reader.mappings, reads_titled_books=False
-    )
 
 
 def _content(file: SourceFile) -> bytes:

@@ -64,6 +64,8 @@ class TableTitles:
     book: Mapping[str, str] = field(default_factory=dict)
     # The owner in ``book``, if the earlier ledgers may overrule that owner.
     likely_owner: str = ""
+    # Whether the titles of a ledger have words that cannot name its owner, such as who signed it.
+    has_other_subjects: bool = False
 
 
 NO_TITLES = TableTitles()

@@ -86,6 +86,7 @@ from generator.read.grids.read_table import read_table
 from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import Record, TableRows
 from generator.read.grids.rows.stated_figures import opening_in
+from generator.read.grids.titles.owner_titles import owner_titles
 from generator.read.grids.titles.table_texts import table_texts
 from generator.read.grids.titles.title_conflicts import period_findings, title_texts
 from generator.read.tables.saved_table import period_of
@@ -158,7 +159,8 @@ def draft_table(
     answers = answers_of(context, item, village, time, titles, given)
     row_answers = replace(answers.rows, proved_entries=part.proved_entries)
     answers = replace(answers, names=labels, closings=closings_for, rows=row_answers)
-    answers = replace(answers, book_titles=titles, layout_account=part.layout_account)
+    answers = replace(answers, book_titles=titles, owner_titles=owner_titles(titles))
+    answers = replace(answers, layout_account=part.layout_account)
     vocabulary = Vocabulary(item.schema, answers.confirmed.columns, of_persons=item.is_private)
     reporter = FindingFactory(sheet.file, grid.name, context.hides, hides_all=item.is_private)
     parties: dict[int, int] = {}

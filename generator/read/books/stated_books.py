@@ -11,15 +11,26 @@ from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.stored_files import book_in_name, with_short_group
 from generator.read.stored.reading_options import reading_options
+from generator.read.tables.table_reader import TableReader
 
 
-def was_published_without_titles(ledger: Resource, shown: ShownFiles) -> bool:
-    """Return whether a ledger was published by a version that took no owner or account from its titles.
+def earlier_title_reader(ledger: Resource, shown: ShownFiles, reader: TableReader) -> TableReader | None:
+    """Return a reader that finds a book in the titles as the version that published ``ledger`` did.
 
-    Such a file keeps the book that it was published with, until it is edited.
+    Such a file keeps the book that it was published with, until it is edited. Returns None if ``reader``
+    finds the same book.
     """
-    edition = shown.first_reader(ledger.unique_path, ledger.sha256)
-    return not reading_options(edition).reads_books_in_titles
+    options = reading_options(shown.first_reader(ledger.unique_path, ledger.sha256))
+    reads_any_title = options.reads_owner_in_any_title and ledger.table.titles.has_other_subjects
+    if options.reads_books_in_titles and not reads_any_title:
+        return None
+    return TableReader(
+        reader.schema,
+        hides_values=reader.hides_values,
+        mappings=reader.mappings,
+        reads_titled_books=options.reads_books_in_titles,
+        reads_owner_in_any_title=reads_any_title,
+    )
 
 
 def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:

@@ -52,8 +52,8 @@ class Answers:
     - ``is_record`` is set for a committed file, which has no answers. Nobody reviews how such a file was
       read, so the reader guesses nothing and leaves valid cells unchanged.
     - ``titles`` are the titles that apply to the table. ``names`` are the sheet, file and folder names.
-    - ``book_titles`` are the titles that may name the owner or the account of the rows. ``village_name``
-      is not a part of such a name.
+    - ``book_titles`` are the titles that may name the account of the rows, and ``owner_titles`` those that
+      may name their owner. ``village_name`` is not a part of such a name.
     - ``layout_account`` is the account of a table that was split from a sheet of several accounts. It is ""
       if the accounts were added up, and None if the layout says nothing.
     - ``confirmed`` is the clerk's mapping of headings and values. ``just_mapped`` are the headings that
@@ -70,6 +70,7 @@ class Answers:
     titles: Sequence[str] = ()
     names: Sequence[str] = ()
     book_titles: Sequence[str] = ()
+    owner_titles: Sequence[str] = ()
     village_name: str = ""
     layout_account: str | None = None
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)

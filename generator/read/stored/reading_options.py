@@ -15,6 +15,8 @@ class ReadingOptions:
     has_standard_books: bool = False
     # A ledger's titles could name its owner or account.
     reads_books_in_titles: bool = True
+    # Any body in a ledger's titles could be taken for its owner, even one that only signed the ledger.
+    reads_owner_in_any_title: bool = False
     # 东三组 in a file's name was read as 三组.
     shortens_groups: bool = False
     # The log has the aspect ``NAMED``, which records what a file's name says about its book.
@@ -29,7 +31,9 @@ class ReadingOptions:
     counts_copied_assets: bool = False
 
 
-_OF_0_7 = ReadingOptions(has_earlier_units=True, has_books_by_slug=True, counts_copied_assets=True)
+_OF_0_7 = ReadingOptions(
+    reads_owner_in_any_title=True, has_earlier_units=True, has_books_by_slug=True, counts_copied_assets=True
+)
 _OF_0_6 = replace(_OF_0_7, reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
 _UP_TO_0_5 = replace(
     _OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False, counts_copied_templates=True

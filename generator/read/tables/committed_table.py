@@ -44,6 +44,7 @@ from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.schema_roles import is_ledger, ledger_sides, reports_accounts
 from generator.read.grids.sums.ledger_claims import LedgerClaims
 from generator.read.grids.table_reading import TableReading
+from generator.read.grids.titles.owner_titles import owner_titles
 from generator.read.grids.titles.sheet_book import SheetBook
 from generator.read.grids.titles.table_texts import table_texts
 from generator.read.grids.titles.title_conflicts import labelled_period_findings, period_findings, title_texts
@@ -86,7 +87,7 @@ def read_committed(
     reporter = FindingFactory(file, "", is_long_number, reader.hides_values)
     has_markers = any(marker in text for marker in MARKERS)
     unmerged = unmerged_rows(grid) if has_markers else []
-    book_titles = _book_titles(tables) if is_ledger(schema) and reader.reads_titled_books else ()
+    book_titles, of_owner = _book_titles(tables, reader)
     readings = [
         read_table(
             sheet.grid,
@@ -98,6 +99,7 @@ def read_committed(
                 confirmed=mapping,
                 rows=RowAnswers(given, proved_entries=sheet.proved_entries),
                 book_titles=book_titles,
+                owner_titles=of_owner,
                 has_earlier_units=reader.has_earlier_units,
                 layout_account=sheet.layout_account,
             ),
@@ -182,16 +184,24 @@ def _undated_openings(reading: TableReading, records: Sequence[Record]) -> int:
     return sum(reading.grid.rows[record.row][column.index].is_blank for record in openings)
 
 
-def _book_titles(tables: Sequence[SheetTable]) -> Sequence[str]:
-    """Return the titles that may name a file's book. A table of income and one of expenses share one book."""
+def _book_titles(tables: Sequence[SheetTable], reader: TableReader) -> tuple[list[str], list[str]]:
+    """Return the titles that may name a ledger's account, and those that may name its owner."""
+    if not is_ledger(reader.schema) or not reader.reads_titled_books:
+        return [], []
+    titles = [title for table in tables for title in table.titles]
+    of_owner = titles if reader.reads_owner_in_any_title else owner_titles(titles)
     if len(tables) == 1:
-        return tables[0].titles
-    return [" ".join(title for table in tables for title in table.titles)]
+        return titles, of_owner
+    # A table of income and one of expenses share one book.
+    return [" ".join(titles)], [" ".join(of_owner)]
 
 
 def _table_titles(grid: Grid, tables: Sequence[SheetTable], readings: Sequence[TableReading]) -> TableTitles:
     """Return what the titles and notes of a file say."""
     entries = {record.row for reading in readings for record in reading.records}
+    has_other_subjects = is_ledger(readings[0].schema) and any(
+        owner_titles(table.titles) != list(table.titles) for table in tables
+    )
     book = readings[0].book if reports_accounts(readings[0].schema) else SheetBook()
     names = dict(book.by_titles)
     if book.likely_owner:
@@ -200,6 +210,7 @@ def _table_titles(grid: Grid, tables: Sequence[SheetTable], readings: Sequence[T
         texts=tuple(text for table in tables for text in table_texts(grid, table, entries)),
         book=names,
         likely_owner=book.likely_owner,
+        has_other_subjects=has_other_subjects,
     )
 
 

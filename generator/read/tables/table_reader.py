@@ -60,6 +60,7 @@ class TableReader:
         hides_values: bool = False,
         mappings: Sequence[ColumnMapping] = (),
         reads_titled_books: bool = True,
+        reads_owner_in_any_title: bool = False,
         allows_partial_matches: bool = False,
         has_earlier_units: bool = False,
     ) -> None:
@@ -70,6 +71,8 @@ class TableReader:
         self.hides_values = hides_values
         # False only for a ledger that an earlier version published; see ``stated_books.py``.
         self.reads_titled_books = reads_titled_books
+        # True only for a ledger that an earlier version published.
+        self.reads_owner_in_any_title = reads_owner_in_any_title
         # True only for a published table. Earlier versions accepted a cell that matched a pattern in part.
         self.allows_partial_matches = allows_partial_matches
         # True only for a table that an earlier version published; see ``earlier_units.py``.
@@ -99,6 +102,7 @@ class TableReader:
             hides_values=self.hides_values,
             mappings=self.mappings,
             reads_titled_books=self.reads_titled_books,
+            reads_owner_in_any_title=self.reads_owner_in_any_title,
             allows_partial_matches=True,
             has_earlier_units=self.has_earlier_units,
         )

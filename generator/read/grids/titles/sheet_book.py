@@ -60,24 +60,25 @@ def _stated_name(column: Field, answers: Answers) -> str:
     """Return the account, or the villagers' group, that the titles name."""
     name = ""
     if column.names_books:
-        name = own_name(name_in_titles(column.role, _naming_texts(answers), answers.village_name), column)
+        texts = _naming_texts(column, answers)
+        name = own_name(name_in_titles(column.role, texts, answers.village_name), column)
     if column.role == "account":
         return name or value_from_titles(column, (*answers.book_titles, *answers.names), answers.spellings)
     return name if owner_kind(name) is OwnerKind.GROUP else ""
 
 
 def _likely_owner(column: Field, answers: Answers) -> str:
-    texts = (*answers.book_titles, *answers.names)
+    texts = (*answers.owner_titles, *answers.names)
     owner = titled_name(column, texts, answers.spellings, answers.village_name)
     if owner_kind(owner) is OwnerKind.GROUP:
         # A note below the title may mention a group whose ledger this is not.
-        return titled_name(column, _naming_texts(answers), answers.spellings, answers.village_name)
+        return titled_name(column, _naming_texts(column, answers), answers.spellings, answers.village_name)
     return owner
 
 
-def _naming_texts(answers: Answers) -> Sequence[str]:
+def _naming_texts(column: Field, answers: Answers) -> Sequence[str]:
     """Return the main title, the lines that are labelled as naming a book, and the sheet's names."""
-    titles = answers.book_titles
+    titles = answers.owner_titles if column.role == "entity" else answers.book_titles
     labelled = [title for title in titles[1:] if _NAMES_A_BOOK.search(normalise_label(title))]
     return [*titles[:1], *labelled, *answers.names]
 
