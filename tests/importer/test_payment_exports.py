@@ -232,6 +232,19 @@ def test_only_a_harmless_latin_name_gets_a_plain_address(county: NewCounty, name
     assert list(totals(county)) == [f"2026Q3--{slug_of(name, {})}"]
 
 
+def test_a_payment_date_does_not_replace_the_given_period(county: NewCounty):
+    take(county, elderly("", "姓名,发放日期,金额;田某甲,2026-09-15,150"), *QUARTER)
+
+    assert totals(county) == {"2026Q3--elderly": 150}
+
+
+@pytest.mark.parametrize(("stated", "is_reported"), [("7月", True), ("第三季度", False)])
+def test_a_given_period_that_the_sheet_narrows_is_reported(county: NewCounty, stated: str, is_reported: bool):
+    codes = take(county, elderly(stated), *QUARTER)
+
+    assert ("sheet-option-unused" in codes) == is_reported
+
+
 def test_a_summary_by_group_is_imported_with_the_scheme_in_its_title(county: NewCounty):
     sheet = "柳树村2026年第三季度稻谷补贴分组汇总表\n组别,户数,金额\n一组,10,500\n二组,12,700\n"
 

@@ -63,6 +63,11 @@ class GivenIdentity:
     usual_village: Village | None = None
     is_reviewed: bool = False
 
+    @property
+    def typed_period(self) -> Period | None:
+        """Return the period if the user typed it. One from a path or a desk's form is only a default."""
+        return None if self.is_proposed or self.is_reviewed else self.period
+
     def may_overrule_titles(self, item: DisclosureItem) -> bool:
         """Return whether the given period may replace a title's, provided that the entries' dates agree."""
         return self.is_reviewed and self.period is not None and item.is_ledger

@@ -6,8 +6,10 @@ from collections.abc import Iterator, Sequence
 
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
+from generator.core.values.period import Period
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
+from generator.importer.recognise.columns.rate_columns import MONTHLY_ROLL
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import normalise_label
@@ -59,7 +61,11 @@ class UnusedOptions:
                 yield f"--map {heading}={name}", _why_heading(heading, name, draft, texts)
             for name, spelling in mapping.values:
                 yield f"--map {name}:{spelling}", _why_spelling(name, spelling, draft, texts)
+        period = self._options.asked.typed_period
         for table in report.placed:
+            # One table that keeps the period does not excuse another that was filed elsewhere.
+            if period and (reason := _why_period(period, table.draft)):
+                yield f"--period {period.text}", reason
             for name in mapping.constants:
                 yield f"--set {name}", _why_constant(name, table.draft)
         for file, sheet, cell in self._options.rows:
@@ -103,6 +109,14 @@ def _why_spelling(name: str, spelling: str, draft: ParsedTable, texts: set[str])
     if any(wording in wording_of(text) for text in (*texts, *draft.names)):
         return ""
     return _("no cell has this text")
+
+
+def _why_period(period: Period, draft: ParsedTable) -> str:
+    is_explained = any(note.finding.code == MONTHLY_ROLL for note in draft.findings)
+    if draft.period == period or is_explained:
+        return ""
+    reason = _("the sheet states {period}, so its rows are filed under that period")
+    return reason.format(period=draft.period.title)
 
 
 def _why_constant(name: str, draft: ParsedTable) -> str:

@@ -170,7 +170,9 @@ def _stays_whole(draft: ParsedTable, batches: RowBatches, sheet: SheetContext) -
         return True
     if not batches.are_paydays or _repeats_persons(draft):
         return False
-    # The date of a payment does not say which months it is for, but a title does.
+    # The date of a payment does not say which months it is for, but a title or --period does.
+    if sheet.asked.typed_period == draft.period:
+        return True
     titles = (read_part(name, sheet.context.directory) for name in draft.names)
     is_titled = any(part.months_in(draft.period.start.year) == draft.period.months for part in titles)
     return is_titled or _is_yearly(draft)
