@@ -45,13 +45,14 @@ from generator.importer.reports.source_notes import (
     is_worth_reporting,
     is_worth_verifying,
     skipped_lines,
+    without_reported_columns,
 )
 from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
 from generator.read.documents.document_yaml import named_field
 from generator.read.formats.decode_text import NAMES
-from generator.read.grids.cell_findings import HIDDEN, CellFinding, without_answered
+from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells, without_answered
 
 _MAX_ROWS_LISTED = 10
 _FORMS = {"picture": N_("picture"), **NAMES}
@@ -196,7 +197,7 @@ def _file_lines(
     report: ImportReport, findings: Sequence[tuple[str, CellFinding]], *, is_brief: bool
 ) -> Iterator[str]:
     """Yield the findings of each file and, unless ``is_brief``, what became of all its cells."""
-    skipped = [] if is_brief else report.skipped
+    skipped = [] if is_brief else _unreported_cells(report)
     notes = [] if is_brief else report.read_back()
     given_hints: set[str] = set()
     for file in dict.fromkeys(file for file, _entry in (*findings, *notes, *skipped)):
@@ -217,10 +218,15 @@ def _file_lines(
             yield from account_lines(report, file)
 
 
+def _unreported_cells(report: ImportReport) -> list[tuple[str, SkippedCells]]:
+    """Return the skipped cells that no printed finding or note mentions."""
+    return without_reported_columns(report.skipped, [*findings_to_print(report), *report.read_back()])
+
+
 def _brief_notes(report: ImportReport) -> Iterator[str]:
     """Yield the data that was left out of any file, and the automatic steps that the clerk should verify."""
     names_files = len(report.forms) > 1
-    skipped = [(file, cells) for file, cells in report.skipped if is_worth_reporting(cells)]
+    skipped = [(file, cells) for file, cells in _unreported_cells(report) if is_worth_reporting(cells)]
     summed = {file for table in report.placed if table.verdict.guessed for file, _sheet in table.sheets}
     notes = [
         (file, note)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from pathlib import PurePath
-from string import ascii_uppercase
+from string import ascii_uppercase, digits
 
 from generator.core.language import N_, _, join_texts, ngettext
 from generator.read.grids.cell_findings import CellFinding, SkippedCells
@@ -30,6 +30,22 @@ def is_worth_verifying(note: CellFinding, *, has_guessed_sums: bool) -> bool:
     if note.finding.code in _GUESSES:
         return not has_guessed_sums
     return note.finding.code not in _BOOKKEEPING
+
+
+def without_reported_columns(
+    skipped: Sequence[tuple[str, SkippedCells]], findings: Sequence[tuple[str, CellFinding]]
+) -> list[tuple[str, SkippedCells]]:
+    """Return ``skipped`` without the columns of which a finding already says that they were not imported."""
+    reported = {
+        (file, finding.sheet, finding.cell.rstrip(digits))
+        for file, finding in findings
+        if finding.finding.code == "sheet-heading-left"
+    }
+    return [
+        (file, cells)
+        for file, cells in skipped
+        if cells.row is not None or (file, cells.sheet, cells.column) not in reported
+    ]
 
 
 def skipped_lines(skipped: Sequence[tuple[str, SkippedCells]], *, names_files: bool) -> Iterator[str]:
