@@ -14,6 +14,7 @@ from generator.check.arithmetic.continuity import Continuity, left_behind
 from generator.core.language import N_, _, translate_again, translate_message, translate_term
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.book_names import book_name
+from generator.core.values.finding import Finding
 from generator.core.values.per_village import per_village
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, only_held_back, publishable
@@ -264,10 +265,17 @@ def _disagreements(resource: Resource) -> Iterator[str]:
         yield wording.format(series=series, difference=finding.facts["difference"], unit=translate_term(unit))
 
 
+def conflicting_sum(resource: Resource) -> Finding | None:
+    """Return the first finding that a table's total or balance contradicts another item's table."""
+    for finding in resource.findings:
+        if finding.code in ("cross-total", "closing-differs"):
+            return finding
+    return None
+
+
 def conflict_remarks(resource: Resource) -> Iterator[str]:
     """Yield a remark if a table's total or balance differs from that of another item's table."""
-    wrong_sums = (one for one in resource.findings if one.code in ("cross-total", "closing-differs"))
-    if wrong_sum := next(wrong_sums, None):
+    if wrong_sum := conflicting_sum(resource):
         yield Doubt(_("Two tables disagree: {problem}.").format(problem=wrong_sum.translated()[0]))
     elif wider := next((one for one in resource.findings if one.code == "closing-includes"), None):
         yield wider.translated()[0] + _(". ")

@@ -10,6 +10,7 @@ from generator.compare.corrections.correction_kinds import CorrectionKind
 from generator.core.language import _, translate_term
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Resource
+from generator.render.answers.remarks.caveats import conflicting_sum
 from generator.render.data.village_data import VillageData
 from generator.render.parts.links import ListLink
 from generator.render.parts.number_text import day
@@ -61,7 +62,10 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
 def followed_link(village_data: VillageData, resource: Resource) -> ListLink | None:
     """Return the line that leads from a balance to the correction which moved it."""
     causes = village_data.followed.get(resource.path)
-    if not causes or resource.is_held_back or left_behind(resource):
+    if not causes or resource.is_held_back:
+        return None
+    # Figures that no longer agree with the other tables have not followed every correction.
+    if left_behind(resource) or conflicting_sum(resource):
         return None
     corrected = [cause.record for cause in causes if cause.record]
     withdrawn = [cause.period for cause in causes if not cause.record]
