@@ -303,6 +303,17 @@ class FlagLog:
         asked = {(row.file, row.line, flag.amount) for flag in flags for row in flag.rows}
         return flags, [gap for gap in gaps if (gap.rows[0].file, gap.rows[0].line, gap.amount) not in asked]
 
+    def repeats_question(self, step: Step) -> bool:
+        """Return whether ``step`` asks what was already asked about the same rows, and has had no reply."""
+        if step.kind is not StepKind.ASK:
+            return False
+        for earlier in reversed(self.steps.get(step.id, ())):
+            if earlier.kind in _REPLIES:
+                return False
+            if (earlier.kind, earlier.text, earlier.digest) == (step.kind, step.text, step.digest):
+                return True
+        return False
+
     def _digests(self, flag: Flag) -> list[str]:
         """Return the digests that stand for ``flag`` as it is now."""
         own = flag.digests

@@ -122,6 +122,18 @@ def test_a_clerk_rereads_a_closed_question_without_the_reason_for_closing(desk: 
     assert "请拿出台班单" not in desk.person("supervisor").get("/").text
 
 
+def test_the_same_question_is_asked_again_only_after_an_answer(clerk: Clerk):
+    row = "/records/qingshi/finance/2026-09/002"
+    flag = send(clerk, row, text="发票呢").onward
+
+    repeated = send(clerk, row, text="发票呢")
+
+    assert (repeated.status, "已经问过了" in repeated.text) == (422, True)
+    assert send(clerk, row, text="合同呢").status == 302
+    send(clerk, flag, step="ANSWER", text="合同在镇里")
+    assert send(clerk, row, text="发票呢").status == 302
+
+
 def test_a_question_names_its_row_by_the_number_on_its_page(clerk: Clerk):
     page = clerk.follow(send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢"))
 

@@ -19,6 +19,7 @@ from generator.audit.flags.flag_log import (
     StepKind,
     file_store,
     log_path,
+    read_flag_log,
 )
 from generator.audit.flags.lot_seed import lot_seed
 from generator.audit.pages.worklist import Question, Worklist, with_latin_names
@@ -388,6 +389,8 @@ def note_step(context: AppContext, village: Village, flag: Flag | str, kind: Ste
     by = context.role_in(request.form) or usual_role
     line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
     step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
+    if read_flag_log(village, snapshot.config, step.day).repeats_question(step):
+        raise BadFormError(_("This question has already been asked, and is waiting for an answer."))
     files = answer_files(context, village)
     named = {stored_name(sha256, suffix): content for sha256, (suffix, content) in files.items()}
     context.office.add_flag_step(path, replace(step, files=tuple(files)), context.clock(), named)
