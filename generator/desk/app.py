@@ -20,7 +20,7 @@ from generator.core.values.finding import SetupError
 from generator.desk.accounts.account import AccountError
 from generator.desk.accounts.rights import Action
 from generator.desk.forms.answer_pages import show_answer_page
-from generator.desk.forms.guard import answer_if_repeated, guard_forms
+from generator.desk.forms.guard import answer_if_draft_gone, answer_if_repeated, guard_forms
 from generator.desk.forwarding.busy_pages import interrupted_page
 from generator.desk.forwarding.forward import Forwarder
 from generator.desk.pages.administrator.administration_routes import administration
@@ -205,7 +205,7 @@ def _register_error_handlers(app: Flask) -> None:
 
     def upload_gone(_error: Exception) -> AnyResponse:
         # The first request of a double click may have submitted or discarded the draft.
-        return answer_if_repeated() or problem_page(404)
+        return answer_if_repeated() or answer_if_draft_gone() or problem_page(404)
 
     def bad_form(error: Exception) -> Response:
         return problem_page(422, _("Please change this before you submit"), str(error))

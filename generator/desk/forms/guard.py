@@ -10,12 +10,12 @@ import hashlib
 import secrets
 from http import HTTPStatus
 
-from flask import Flask, Response, g, redirect, render_template, request, session, template_rendered
+from flask import Flask, Response, g, redirect, render_template, request, session, template_rendered, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.desk.forms.answer_pages import answer_address, keep_answer_page, note_template
 from generator.desk.forms.stamps import note_shown_state, requested_subject, stamped
-from generator.desk.forms.subjects import MERGING_ROUTES, Draft, FormSubject
+from generator.desk.forms.subjects import GONE, MERGING_ROUTES, Draft, FormSubject
 from generator.desk.stores.sent_forms import Autosave, FormOutcome
 from generator.desk.web.app_context import current_context
 from generator.desk.web.form_stamp import Stamp
@@ -77,8 +77,19 @@ def answer_if_repeated() -> AnyResponse | None:
     return redirect(outcome.address)
 
 
+def answer_if_draft_gone() -> Response | None:
+    """Return the answer to a form whose draft has been submitted or discarded; None for other requests."""
+    subject = requested_subject()
+    if request.method != "POST" or not isinstance(subject, Draft):
+        return None
+    if subject.state(current_context()) != GONE:
+        return None
+    return _outdated_page(subject, GONE)
+
+
 def _outdated_page(subject: FormSubject, state: str) -> Response:
-    page = render_template("outdated.html.j2", change=subject.change(state), address=subject.address())
+    address = url_for("home.show") if state == GONE else subject.address()
+    page = render_template("outdated.html.j2", change=subject.change(state), address=address)
     return Response(page, HTTPStatus.CONFLICT, mimetype="text/html")
 
 

@@ -24,14 +24,14 @@ from generator.desk.submissions.submission import EVERY_KIND
 from generator.desk.web.app_context import AppContext
 from generator.read.folders.find_files import LINKS
 
-_GONE = "gone"
+GONE = "gone"
 _SUBMISSION_CHANGES: Mapping[str, str] = {
     SubmissionStatus.WAITING: N_("This submission is now waiting for review again."),
     SubmissionStatus.STALE: N_("The table on which this submission is based has changed."),
     SubmissionStatus.LANDED: N_("This submission has been approved."),
     SubmissionStatus.RETURNED: N_("This submission has been sent back."),
     SubmissionStatus.UNDONE: N_("This submission has been withdrawn."),
-    _GONE: N_("This submission can no longer be found."),
+    GONE: N_("This submission can no longer be found."),
 }
 _ACCOUNT_CHANGES: Mapping[str, str] = {
     AccountState.INVITED: N_("A new invitation has been made for this account."),
@@ -67,12 +67,12 @@ class Draft(FormSubject):
         try:
             upload = context.uploads.load(self.name)
         except UploadNotFoundError:
-            return _GONE
+            return GONE
         return f"{upload.version}-{_digest(upload.receipts)}"
 
     def change(self, state: str) -> str:
         """Return that the draft was edited, or is gone."""
-        if state == _GONE:
+        if state == GONE:
             return _("This one has been submitted or discarded.")
         return _("This draft or its receipts were changed in another window.")
 
@@ -101,7 +101,7 @@ class SubmittedWork(FormSubject):
                 return (
                     f"{submission.state}-{_digest(sorted(requests))}" if requests else submission.state.value
                 )
-        return _GONE
+        return GONE
 
     def change(self, state: str) -> str:
         """Return what has been decided."""
@@ -124,7 +124,7 @@ class ManagedAccount(FormSubject):
         """Return whether the account can sign in, and how often its passphrase has been set or voided."""
         accounts = context.require_county_desk().accounts
         account = accounts.numbered(int(self.name))
-        return f"{account.state}-{accounts.revision(account)}" if account else _GONE
+        return f"{account.state}-{accounts.revision(account)}" if account else GONE
 
     def change(self, state: str) -> str:
         """Return what last happened to the account."""
@@ -142,7 +142,7 @@ class BankStatement(FormSubject):
         """Return a digest of the answers about the statement."""
         statement = context.require_county_desk().packets.numbered(int(self.name))
         if statement is None:
-            return _GONE
+            return GONE
         return _digest((statement.village, statement.book, statement.overrides))
 
     def change(self, state: str) -> str:
@@ -158,7 +158,7 @@ class RowOfPacket(FormSubject):
         snapshot = context.counties.last()
         village = snapshot.county.village_named(self.name)
         if village is None:
-            return _GONE
+            return GONE
         drafts = []
         for upload in context.uploads.listed(context.clock()):
             paths = [path for path in upload.found.paths if f"/{village.folder}/" in path]
@@ -181,7 +181,7 @@ class _PrivateFiles(FormSubject):
         village = snapshot.county.village_named(self.name)
         private = snapshot.config.settings.private_content
         if village is None or private is None:
-            return _GONE
+            return GONE
         paths = sorted((private / village.folder).glob(self.pattern))
         return _digest([(path.name, path.read_bytes()) for path in paths if path.is_file()])
 

@@ -58,6 +58,19 @@ def test_take_back_on_a_page_left_open_past_the_approval_asks_for_no_revert(desk
     assert "/review/" not in clerk.get("/review").html
 
 
+def test_submit_in_a_second_tab_says_that_the_draft_was_submitted(desk: Desk):
+    clerk = desk.person("clerk")
+    draft = clerk.put_in("账.csv", ledger())
+    action = f"{work_of(draft)}/submit"
+    second_tab = hidden_fields(clerk.get(action), action)
+    hand_in(clerk, draft)
+
+    page = clerk.post(action, second_tab)
+
+    assert (page.status, "这一份已经交了" in page.text) == (409, True)
+    assert work_of(draft) not in page.html
+
+
 def test_reloading_a_reset_shows_the_same_invitation_and_signs_nobody_out(desk: Desk):
     administrator, form = reset_form(desk)
     link = INVITATION.search(administrator.post("/accounts/1", form).html)[0]

@@ -59,7 +59,6 @@ from generator.desk.stores.uploads import (
     EditConflictError,
     TableHints,
     Upload,
-    UploadNotFoundError,
 )
 from generator.desk.submission_service import (
     GitRefusedError,
@@ -148,12 +147,7 @@ def _continued_form(context: AppContext, imported: ImportedUpload) -> dict[str, 
 def hand_in(key: str) -> AnyResponse:
     """Submit an upload; conflicts are shown row by row, and nothing is lost."""
     context = current_context()
-    try:
-        imported = context.read(context.uploads.load(key))
-    except UploadNotFoundError:
-        # The second request of a double click: the first has submitted the upload.
-        flash(_("This one has been submitted or discarded."))
-        return redirect(url_for("home.show"))
+    imported = context.read(context.uploads.load(key))
     form = parse_submission_form(request.form) | {"role": context.role_in(request.form)}
     attached = _attached(imported.upload)
     if (
