@@ -343,6 +343,13 @@ def _with_committed(incoming: list[_IncomingTable]) -> list[_IncomingTable]:
     return sorted(by_path.values(), key=lambda new: new.entry.path)
 
 
+def _field_label(column: str) -> str:
+    """Return what the form for submitting calls a column of the register."""
+    if column == "说明":
+        return _("Reason")
+    return _("“{label}”").format(label=translate_term(column))
+
+
 def _register_line(
     record_roots: RecordRoots, table: SubmittedTable, location: TableLocation, role: str
 ) -> str:
@@ -353,9 +360,7 @@ def _register_line(
         raise GitRefusedError(_("The disclosure register has no column “{name}”").format(name=unknown[0]))
     cells: dict[str, str] = {"项目": location.item.title, "期间": location.stem, "编制": role}
     cells |= {
-        name: validate_cell(text, _("“{label}”").format(label=translate_term(name)))
-        for name, text in table.register.items()
-        if text.strip()
+        name: validate_cell(text, _field_label(name)) for name, text in table.register.items() if text.strip()
     }
     cells |= dict.fromkeys(_FILLED_AT_APPROVAL, "")
     if record_roots.open().settings.language == ENGLISH:

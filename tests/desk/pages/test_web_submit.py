@@ -144,6 +144,26 @@ def test_a_correction_asks_why_and_shows_what_changes(clerk: Clerk, county: Path
     assert "摘要： 9 月垃圾清运费 → 九月垃圾清运费" in told
 
 
+def test_a_refused_reason_is_named_as_on_the_form_and_not_as_in_the_register(clerk: Clerk):
+    enrolled(clerk)
+    reviewed(clerk, hand_in(clerk, clerk.put_in("账.csv", ledger())).onward)
+    cheaper = EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18")
+    draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, cheaper))
+    clerk.get("/language/en")
+
+    page = hand_in(clerk, draft, reason="Call 13812345678")
+
+    assert "Reason contains what looks like a name, phone number" in page.text
+
+
+def test_the_form_for_sending_back_forbids_personal_numbers_and_takes_amounts(clerk: Clerk):
+    enrolled(clerk)
+    address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
+
+    assert "请不要写姓名、身份证号、卡号和电话" in clerk.get(f"{address}/return").text
+    assert reviewed(clerk, address, act="return", reason="发票上是 1,110.00 元").status == 302
+
+
 def test_a_sheet_that_changes_nothing_is_not_handed_in(clerk: Clerk, county: Path):
     content = (county / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes()
     page = clerk.put_in("青石村2026年9月财务收支.csv", content)
