@@ -162,20 +162,22 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
         (village,) = plan_additions([row], county, settings).villages
     except ListError as error:
         raise AnswerError(error.problems[0]) from None
-    if other := _township_by_code(code, above, county):
-        text = _("The code {code} belongs to {other}, not to {township}. Check the code and the township")
-        raise AnswerError(text.format(code=code, other=other.name, township=above.name))
+    if not _fits_township(code, above, county):
+        text = _(
+            "The code {code} does not belong to {township}, whose codes begin with {prefix}. "
+            "Check the code and the township; if both are right, ask the county's technician"
+        )
+        raise AnswerError(text.format(code=code, township=above.name, prefix=_prefix(above.code)))
     return village
 
 
-def _township_by_code(code: str, chosen: Township, county: County) -> Township | None:
-    """Return the other township that a village's code points to; None if the code fits ``chosen``."""
+def _fits_township(code: str, township: Township, county: County) -> bool:
+    """Return whether a village's code begins like that of ``township``, or like those of its villages."""
+    if _lies_in(code, township.code):
+        return True
     # Villages often keep their codes when townships merge.
-    own_codes = [chosen.code, *(v.code for v in county.villages if v.township == chosen.folder)]
-    for township in county.townships:
-        if _lies_in(code, township.code) and not any(_lies_in(own, township.code) for own in own_codes):
-            return township
-    return None
+    neighbours = (village for village in county.villages if village.township == township.folder)
+    return any(_parent(village.code) == _parent(code) for village in neighbours)
 
 
 def name_problem(name: str, township: str, county: County, own_slug: str = "") -> str:
@@ -190,7 +192,7 @@ def _namesake_problem(name: str, township: str, neighbours: Iterable[Village | V
     for neighbour in neighbours:
         if plain(neighbour.name) == plain(name):
             text = _(
-                "{township} already has a {name}, with the code {code}. "
+                "{name} already exists in {township}, with the code {code}. "
                 "If they are two villages, give them different names"
             )
             return text.format(township=township, name=neighbour.name, code=neighbour.code)

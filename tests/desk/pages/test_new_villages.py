@@ -82,7 +82,8 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
         ({"code": "999901000000"}, "已经是清溪镇的"),
         ({"code": "999901210000"}, "清溪镇已经有一个杨柳村"),
         ({"name": "槐树村", "code": "888801210000"}, "不是本县的：本县的代码以 9999"),
-        ({"name": "槐树村", "code": "999902210000"}, "999902210000 是白云镇的，不是清溪镇的"),
+        ({"name": "槐树村", "code": "999902210000"}, "999902210000 不是清溪镇的"),
+        ({"name": "槐树村", "code": "999977210000"}, "999977210000 不是清溪镇的：它的代码以 999901 开头"),
         ({"name": "河西镇", "code": "999903000000"}, "河西镇不是村或社区"),
         ({"code": "99990121"}, "12 位数字"),
         ({"name": "=槐树村"}, "请写村名"),
@@ -94,6 +95,28 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
         assert page.status == 422 and said in refusal
         assert page.field("name") == (YANGLIU | wrong)["name"]
     assert (git(county, "rev-parse", "main"), git(county, "status", "--porcelain")) == (before, "")
+
+
+def test_a_code_from_before_a_merger_is_accepted_if_a_neighbour_has_one_like_it(desk, county):
+    neighbour = county / "content/qingxi/qingshi/village.yaml"
+    neighbour.write_text(neighbour.read_text("utf-8").replace("999901", "999977"), "utf-8")
+    git(county, "commit", "--quiet", "--all", "--message=旧代码")
+
+    page = desk.person("administrator").post("/villages", YANGLIU | {"code": "999977210000"})
+
+    assert page.status == 302
+
+
+def test_the_english_form_names_its_action_and_puts_no_article_before_a_name(desk):
+    administrator = desk.person("administrator")
+    administrator.get("/language/en")
+    upper_mill = YANGLIU | {"name": "Upper Mill Village"}
+    administrator.post("/villages", upper_mill)
+
+    page = administrator.post("/villages", upper_mill | {"code": "999901210000"})
+
+    assert '<button class="main">Add a village</button>' in page.html
+    assert "Nothing was added: Upper Mill Village already exists in" in page.text
 
 
 def test_where_every_change_needs_a_reviewer_the_desk_adds_no_village_and_says_who_does(desk, county):
