@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 
+from generator.commands.clerk.import_sources import village_holding
 from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
@@ -57,11 +58,11 @@ def parse_currency(text: str) -> str:
 def stored_record(path: Path, config: CountyConfig, county: County) -> Resource | None:
     """Return the public record that is stored at ``path``; None for any other file."""
     path = path.resolve()
-    for village in county.villages:
-        if path.is_relative_to(config.settings.content.resolve() / village.folder):
-            records = PackageReader(config, reads_tables=False).read_package(village).resources
-            return next((one for one in records if (config.root / one.path).resolve() == path), None)
-    return None
+    village = village_holding(path, config, county)
+    if village is None:
+        return None
+    records = PackageReader(config, reads_tables=False).read_package(village).resources
+    return next((one for one in records if (config.root / one.path).resolve() == path), None)
 
 
 def stored_proposals(

@@ -37,6 +37,7 @@ from generator.commands.clerk.import_sources import (
     files_in,
     folder_files,
     unread_in,
+    village_holding,
 )
 from generator.commands.clerk.private_commit import commit_payees
 from generator.commands.clerk.row_option import given_rows
@@ -356,6 +357,11 @@ def import_sheets(
     is_by_folder = any(path.is_dir() for path in named_paths) and not figures and not displays
     reported = {one.path: one.name for one in folder_files(named_paths, files)} if is_by_folder else names
     options = replace(options, rows=given_rows(rows, reported))
+    identities = {
+        printable(names[path]): replace(identity, usual_village=village_holding(path, config, county))
+        for path in files
+    }
+    options = replace(options, files=identities)
     if mark is not None:
         require_outside(mark, config)
     sources = ((names[path], read_bytes(str(path), names[path])) for path in files)

@@ -10,9 +10,11 @@ from pathlib import Path
 import click
 
 from generator.commands.terminal import warn
-from generator.core.config.county_config import mask_digits, printable
+from generator.core.config.county_config import CountyConfig, mask_digits, printable
 from generator.core.language import _, ngettext
+from generator.core.values.village import Village
 from generator.importer.folders.sort_files import FolderFile
+from generator.read.folders.find_files import County
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 
 _VOID = MeaningWords("void")
@@ -135,3 +137,11 @@ def distinct_names(files: Sequence[Path]) -> dict[Path, str]:
             if path not in names and counts[whole[-depth:]] == 1:
                 names[path] = Path(*whole[-depth:]).as_posix()
     return names
+
+
+def village_holding(path: Path, config: CountyConfig, county: County) -> Village | None:
+    """Return the village in whose public folder a file is; None for a file that is anywhere else."""
+    folders = path.resolve().parents
+    content = config.settings.content.resolve()
+    holders = [village for village in county.villages if content / village.folder in folders]
+    return max(holders, key=lambda village: len(village.folder), default=None)

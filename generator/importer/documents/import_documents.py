@@ -262,7 +262,7 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
     index = run.county_index
     name, named_village = identify_document(file, blocks, index)
     name = item_for_period(requested.item or name, requested.period or period_named(file, blocks), index)
-    village = requested.village or named_village
+    village = requested.village or named_village or requested.usual_village
     record = None
     if is_yaml(file):
         if requested.item:

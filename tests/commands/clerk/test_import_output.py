@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.git.first_records import NewCounty
+from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
@@ -72,3 +72,13 @@ def test_the_advice_to_compare_unchecked_tables_is_given_once(county: NewCounty)
     report = county.run("import", first, second, *LEDGER)
 
     assert (report.count("未核对："), report.count("--against")) == (2, 1)
+
+
+@pytest.mark.parametrize(("folder", "code"), [(VILLAGE, 0), ("content", 1)])
+def test_a_file_in_a_village_s_folder_needs_no_village_option(county: NewCounty, folder: str, code: int):
+    text = "日期,摘要,收入,支出\n2026-08-01,上月结转,52000,\n2026-08-05,电费,,300\n"
+
+    report = county.run("import", county.write(f"{folder}/账.csv", text), code=code)
+
+    assert ("[sheet-village-absent]" in report) == bool(code)
+    assert (county.root / VILLAGE / "finance/2026-08.csv").exists() == (not code)
