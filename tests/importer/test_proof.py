@@ -531,3 +531,18 @@ def test_a_closing_balance_for_a_ledger_without_an_opening_asks_for_the_opening(
     )
 
     assert errors(report) == [":sheet-opening-unknown"]
+
+
+@pytest.mark.parametrize(("last_balance", "status"), [("4500", "未核对完：除第一笔外"), ("", "未核对：")])
+def test_running_balances_without_an_opening_confirm_every_entry_but_the_first(last_balance, status):
+    report = sheet(
+        "石桥村村集体2026年1月银行存款收支公开表",
+        "日期|摘要|收入|支出|余额",
+        "2026-01-09|收堰塘承包费|6000||7000",
+        "2026-01-12|付水泥款||1500|5500",
+        f"2026-01-20|付保洁工资||1000|{last_balance}",
+    )
+
+    (table,) = report.placed
+    assert table.verdict.status().startswith(status)
+    assert not table.is_proved

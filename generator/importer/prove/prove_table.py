@@ -163,6 +163,7 @@ class _LedgerProof(LedgerClaims):
                 () if has_unconfirmed_opening else witnesses,
                 transfers=self._transfers(records),
                 has_lone_opening=has_unconfirmed_opening,
+                has_lone_first_entry=self._has_lone_first_entry(series),
                 defaults=self._draft.item.schema.unnamed_book,
             )
 
@@ -176,6 +177,13 @@ class _LedgerProof(LedgerClaims):
         """Return whether a second balance confirms the opening's sign and size; no total can."""
         is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
         return is_followed or series in self._continued | self._closed or not self._opening_balance(series)
+
+    def _has_lone_first_entry(self, series: Series) -> bool:
+        """Return whether the stated balances enclose all of an account's entries except the first."""
+        first, *later = self._accounts[series]
+        if series in self._opened or first.is_opening or not first.has_balance or not later:
+            return False
+        return series in self._closed or later[-1].has_balance
 
     def _witnesses(self, series: Series) -> tuple[Witness, ...]:
         records = self._accounts[series]

@@ -111,7 +111,7 @@ def _has_verdict(table: ImportedTable) -> bool:
 
 def _needs_comparing(table: ImportedTable) -> bool:
     verdict = table.verdict
-    is_compared = any(sums.witnesses or sums.given for sums in verdict.tallies)
+    is_compared = any(sums.witnesses or sums.given or sums.has_lone_first_entry for sums in verdict.tallies)
     return _has_verdict(table) and verdict.wants_figure and not is_compared
 
 

@@ -48,7 +48,8 @@ class TableSums:
 
     A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
     expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
-    totals, but nothing confirms the opening, and so the closing.
+    totals, but nothing confirms the opening, and so the closing. With ``has_lone_first_entry`` the running
+    balances confirm all the other entries, but no balance comes before the first.
     """
 
     names: tuple[str, ...]
@@ -63,6 +64,7 @@ class TableSums:
     counts: str = ""
     transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
     has_lone_opening: bool = False
+    has_lone_first_entry: bool = False
     defaults: tuple[str, ...] = ()
 
     @property
@@ -153,6 +155,11 @@ class TableVerdict:
             return _(
                 "Not verified: the entries equal the sheet's totals, "
                 "but no other figure confirms the opening balance"
+            )
+        if self.tallies and all(sums.witnesses or sums.has_lone_first_entry for sums in self.tallies):
+            return _(
+                "Partly checked: the sheet's balances confirm every entry but the first. "
+                "To check that one too, add a row with the opening balance"
             )
         return (
             _("Not checked: the sheet has no total or balance that covers every entry")
