@@ -86,6 +86,7 @@ def test_the_key_above_the_list_is_read_as_a_title(root: Path):
         ("month: 3\nyear: 2026\nopening_balance: 11479.5\nclosing_balance: 11579.5\nversion: 2\n", None),
         ("村: 西村\n月份: 3月\n期初余额: 11479.5\n期末余额: 11579.5\n", None),
         ("balances: {opening: 11479.5, closing: 11579.5}\nnotes: [Posted on the board]\n", None),
+        ("balance: {opening: 11479.5, closing: 11579.5}\n", None),
         ("closing_balance: 251\nopening_balance: 150\n", "total-wrong"),
         ("month: April\n", "title-period"),
         ("月份: 4\n", "title-period"),

@@ -79,15 +79,16 @@ class Glossary:
             colon = ""
             figure = ""
         phrase = _CIRCUMSTANCE.sub(" ", name.lower())
-        word = self._first_of(folded(phrase)) or self._known_balance(phrase)
+        key = folded(phrase)
+        word = self._words.get(key) or self._known_balance(phrase) or self._first_of(key)
         # "Bank payment" is an entry, though "payment" alone is a side.
         return word + colon + figure if proposed_role(word) and word not in ("收入", "支出") else text
 
     def _first_of(self, phrase: str) -> str:
-        """Return the word for a phrase, or for the first of two balances: opening balance, carried over."""
+        """Return the word for the first of two balances, as in: opening balance, carried over."""
         pairs = ((phrase[:at], phrase[at:]) for at in range(len(phrase)) if phrase[:at] in self._words)
         firsts = (first for first, second in pairs if balance_role(self._word(second)))
-        return self._words.get(phrase) or next(filter(balance_role, map(self._word, firsts)), "")
+        return next(filter(balance_role, map(self._word, firsts)), "")
 
     def _known_balance(self, phrase: str) -> str:
         """Return the word for a balance in other words than the glossary's, if the table has balances."""
