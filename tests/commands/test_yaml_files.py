@@ -170,3 +170,32 @@ def test_fixing_leaves_yaml_as_it_is(root: Path):
     before = changed(root, FEBRUARY, ("2026-02-12", "2026/2/12")).joinpath(FEBRUARY).read_text("utf-8")
 
     assert run(root, "check", "--fix") == before
+
+
+SIDES = """month: 2026-02
+income:
+  - {date: 2026-02-05, account: 现金, description: Rent, amount: 40.00}
+expenses:
+  - {date: 2026-02-12, account: 现金, description: Lamps, amount: 100.00}
+"""
+
+
+@pytest.mark.parametrize("root", [False], indirect=True)
+def test_an_entry_is_corrected_in_the_list_of_its_side(root: Path):
+    written(root, FEBRUARY, SIDES)
+    corrected = SIDES.replace("100.00", "90.00")
+    written(root.parent, "new.yaml", corrected)
+
+    assert run(root, "import", root.parent / "new.yaml", "--village", "xi", "--replace") == corrected
+
+
+@pytest.mark.parametrize("root", [False], indirect=True)
+def test_a_file_with_a_list_for_each_side_is_left_alone_if_an_entry_would_be_added(root: Path):
+    written(root, FEBRUARY, SIDES)
+    entry = "  - {date: 2026-02-13, account: 现金, description: Salt, amount: 5.00}\n"
+    written(root.parent, "new.yaml", SIDES + entry)
+
+    refused = cunwu("import", root.parent / "new.yaml", *WHERE, "--replace", "--root", root)
+
+    assert "[file-not-edited]" in refused.stdout
+    assert (root / FEBRUARY).read_text("utf-8") == SIDES

@@ -17,6 +17,12 @@ MARCH = f"{FINANCE}/2026-03.yaml"
 ENTRY = "- {date: 2026-03-05, description: Rent, income: 100}\n"
 BANK_ENTRY = ENTRY.replace("}", ", account: 银行}")
 BLOCK = "# March\n- date: 2026-03-05\n  description: Rent\n  income: 100\n\n- date: 2026-03-06\n"
+SIDES = """income:
+- {date: 2026-03-09, account: 银行, description: Rent, amount: 100}
+- {date: 2026-03-12, account: 银行, description: Stall, amount: 50}
+expenses:
+- {date: 2026-03-06, account: 银行, description: Pump, amount: 30}
+"""
 LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 60))
 
 
@@ -119,6 +125,35 @@ def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Pa
     assert "line-unread" not in [finding.code for finding in march.findings]
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        SIDES,
+        SIDES.replace("income:", "收入明细:").replace("expenses:", "支出明细:"),
+        SIDES.replace("amount: 30", "expense: 30").replace("amount:", "income:"),
+        f"opening_balance: 11479.50\n{SIDES}total_income: 150\nclosing_balance: 11599.50\n",
+    ],
+    ids=["English", "Chinese", "sides as keys", "balances"],
+)
+def test_a_list_of_income_and_a_list_of_expenses_are_one_ledger(root: Path, text: str):
+    written(root, MARCH, text)
+
+    table = ledgers(root)["2026-03.yaml"].table
+
+    assert errors(root) == []
+    assert set(zip(table.texts["摘要"], table.column("收入"), table.column("支出"), strict=True)) == {
+        ("Rent", 100, None),
+        ("Stall", 50, None),
+        ("Pump", None, 30),
+    }
+
+
+def test_an_error_in_the_second_list_cites_its_line(root: Path):
+    written(root, MARCH, SIDES.replace("2026-03-06", "soon"))
+
+    assert {line for _file, line, _code in errors(root) if line} == {5}
+
+
 def test_a_remark_in_square_brackets_needs_no_quotation_marks(root: Path):
     written(root, MARCH, BANK_ENTRY.replace("}", ", note: [separate entry]}"))
 
@@ -147,7 +182,9 @@ def test_a_row_has_the_line_of_its_entry_and_a_wrong_cell_that_of_its_key(root: 
         (f"{ENTRY}---\n{ENTRY}", 2, "yaml-documents"),
         (BLOCK + "  expense: {cash: 1, bank: 2}\n", 7, "yaml-table"),
         (ENTRY + "- Rent\n", 2, "yaml-table"),
-        (f"income:\n{ENTRY}expense:\n{ENTRY}", 3, "yaml-table"),
+        (f"cash:\n{ENTRY}bank:\n{ENTRY}", 3, "yaml-table"),
+        (f"income:\n{ENTRY}expense:\n{ENTRY}", 4, "yaml-table"),
+        (SIDES.replace("30", "-30"), 5, "yaml-table"),
         (f"[{ENTRY[2:-1]}, {ENTRY[2:]}]", 1, "yaml-table"),
         ("date,description,income\n2026-03-05,Rent,100\n", 1, "yaml-table"),
         ("", 1, "yaml-table"),

@@ -6,7 +6,6 @@ import re
 from collections.abc import Iterator, Mapping
 from itertools import chain
 
-from generator.core.config.strict_yaml.yaml_edit import with_entries
 from generator.core.values.item import FORMATS
 from generator.privacy.detectors.masking import NO_OFFICES, IsAllowed, masked_cells
 from generator.privacy.detectors.named_facts import TITLE
@@ -91,7 +90,7 @@ def _masked_yaml_table(
         cells = dict(zip(table.keys, row, strict=True))
         if changed := {key: cells[key] for key, cell in entry.items() if cells[key] != cell}:
             edits[index] = table.as_written(index, changed)
-    edited = with_entries(text, table.list_key, edits)
+    edited = table.with_edits(text, edits)
     for title, cells_of_title in zip(table.titles, rows, strict=False):
         if title.value and cells_of_title != title.cells:
             edited = with_title_cells(edited, title, cells_of_title)

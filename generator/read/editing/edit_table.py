@@ -37,6 +37,9 @@ def edited_table(
         raise EditError(file, _("its rows cannot be read"))
     before = sheet.text()
     result = TableEditor(sheet, layout, version, file, reader).edit()
+    misfit = _("the new rows do not fit the layout of its titles and columns")
+    if not sheet.can_be_written():
+        raise EditError(file, misfit)
     text = sheet.text()
     if text == before:
         return stored
@@ -46,7 +49,7 @@ def edited_table(
     names = [field.name for field in reader.schema.fields]
     errors = {finding.code for finding in findings if finding.is_error}
     if table.keys(names) != result.table.keys(names) or errors - {error.code for error in result.errors}:
-        raise EditError(file, _("the new rows do not fit the layout of its titles and columns"))
+        raise EditError(file, misfit)
     return content
 
 

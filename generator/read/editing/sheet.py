@@ -60,6 +60,10 @@ class Sheet(ABC):
     def _is_unchanged(self, row: EditedRow) -> bool:
         return row.origin is not None and row.cells == dict(enumerate(self._stored[row.origin]))
 
+    def can_be_written(self) -> bool:
+        """Return whether the file's layout can hold the rows as they are now."""
+        return True
+
     @abstractmethod
     def csv_text(self) -> str:
         """Return the CSV text that the reader sees, which has a line for each row."""

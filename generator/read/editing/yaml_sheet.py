@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from generator.core.config.strict_yaml.yaml_edit import entry_text, with_entries
+from generator.core.config.strict_yaml.yaml_edit import entry_text
 from generator.core.config.strict_yaml.yaml_reader import read_spans
 from generator.core.config.strict_yaml.yaml_result import Span
 from generator.read.editing.sheet import EditedRow, Sheet
@@ -40,14 +40,27 @@ class YamlSheet(Sheet):
         for row in rows:
             if row.origin is not None and not self._is_unchanged(row):
                 edits[row.origin - self._first] = self._changed_cells(row, row.origin)
-        text = with_entries(self._text, self._table.list_key, edits)
-        if [row.origin for row in rows] != list(range(self._first, len(self._stored))):
+        text = self._table.with_edits(self._text, edits)
+        if self._is_rearranged():
             text = self._rearranged(text, rows)
         for title, row in zip(self._table.titles, self.rows, strict=False):
             cells = list(filter(None, row.cells.values()))
             if cells != title.cells:
                 text = self._with_title(text, title, cells)
         return text
+
+    def can_be_written(self) -> bool:
+        """Return False if entries came, went or changed their side in a file with a list for each side."""
+        if self._table.second_key is None:
+            return True
+        if self._is_rearranged():
+            return False
+        sides = [row.cell(0) for row in self.rows[self._first :]]
+        return sides == [cells[0] for cells in self._stored[self._first :]]
+
+    def _is_rearranged(self) -> bool:
+        origins = [row.origin for row in self.rows[self._first :]]
+        return origins != list(range(self._first, len(self._stored)))
 
     def _with_title(self, text: str, title: TitleLine, cells: Sequence[str]) -> str:
         """Return ``text`` with other ``cells`` in a line of the title, such as a new closing balance."""

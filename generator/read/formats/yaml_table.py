@@ -13,12 +13,14 @@ from functools import lru_cache
 from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.config.strict_yaml.yaml_edit import with_entries
 from generator.core.config.strict_yaml.yaml_result import YamlPath, YamlProblem, YamlText
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.normalise_label import folded, plain_heading
 from generator.read.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
 from generator.read.formats.csv_text import format_csv
+from generator.read.formats.yaml_sides import are_sides, is_unclear, side_heading, with_side
 from generator.read.formats.yaml_titles import TitleLine, title_lines
 
 # Any blank lines, comments and markers of a document, then perhaps one key, then the beginning of a list.
@@ -38,6 +40,8 @@ class YamlTable(NamedTuple):
     """A list of entries. Its keys are the headings, and ``list_key`` is the key above the list, if any.
 
     A key that the file spells in several ways has its first spelling in ``keys`` and in all ``entries``.
+    A ledger may have a list of income and one of expenses. ``list_key`` is then the first of their keys, and
+    the first of ``keys`` is a column of sides, which the file does not have.
     """
 
     document: YamlText
@@ -46,13 +50,16 @@ class YamlTable(NamedTuple):
     entries: tuple[Mapping[str, str], ...]
     # The rows of the CSV text above its headings.
     titles: tuple[TitleLine, ...] = ()
+    # The key of the second list, if income and expenses each have one.
+    second_key: str | None = None
 
     @property
     def other_keys(self) -> dict[str, object]:
         """Return the keys beside the list, with their values. Documents and settings have such keys too."""
         if self.list_key is None:
             return {}
-        return {key: value for key, value in self.document.value.items() if key != self.list_key}
+        lists = (self.list_key, self.second_key)
+        return {key: value for key, value in self.document.value.items() if key not in lists}
 
     @property
     def header_row(self) -> int:
@@ -69,7 +76,13 @@ class YamlTable(NamedTuple):
 
     def entry_path(self, index: int) -> YamlPath:
         """Return the path of an entry in the document."""
-        return (index,) if self.list_key is None else (self.list_key, index)
+        if self.list_key is None:
+            return (index,)
+        if self.second_key is not None:
+            first_length = len(self.document.value[self.list_key])
+            if index >= first_length:
+                return (self.second_key, index - first_length)
+        return (self.list_key, index)
 
     def entry_line(self, index: int) -> int:
         """Return the line on which an entry begins."""
@@ -77,8 +90,9 @@ class YamlTable(NamedTuple):
 
     def written_key(self, index: int, key: str) -> str:
         """Return ``key`` as an entry spells it in the file; unchanged if the entry lacks that key."""
-        entries = self.document.value if self.list_key is None else self.document.value[self.list_key]
-        entry: Mapping[str, str] = entries[index]
+        entry = self.document.value
+        for step in self.entry_path(index):
+            entry = entry[step]
         if key in entry:
             return key
         return next((own for own in entry if folded_key(own) == folded_key(key)), key)
@@ -86,6 +100,15 @@ class YamlTable(NamedTuple):
     def as_written(self, index: int, cells: Mapping[str, str]) -> dict[str, str]:
         """Return new ``cells`` for an entry, with the keys as that entry spells them."""
         return {self.written_key(index, key): cell for key, cell in cells.items()}
+
+    def with_edits(self, text: str, edits: Mapping[int, Mapping[str, str]]) -> str:
+        """Return the file's ``text`` with other cells in the entries at the indexes of ``edits``."""
+        if self.list_key is None or self.second_key is None:
+            return with_entries(text, self.list_key, edits)
+        first_length = len(self.document.value[self.list_key])
+        in_first = {index: cells for index, cells in edits.items() if index < first_length}
+        in_second = {index - first_length: cells for index, cells in edits.items() if index >= first_length}
+        return with_entries(with_entries(text, self.list_key, in_first), self.second_key, in_second)
 
     def line_of(self, row: int, key: str = "") -> int:
         """Return the YAML line for a ``row`` of the CSV text: that of ``key``, or else of the entry.
@@ -149,15 +172,20 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
     if document.problems:
         return list(document.problems)
     list_key = None
+    second_key = None
     entries = document.value
-    if list_keys := _list_keys(entries):
-        if len(list_keys) > 1:
-            return [_shape_problem(document.line_of(list_keys[1]), _("a second list of entries begins here"))]
+    list_keys = _list_keys(entries)
+    if are_sides(list_keys):
+        list_key, second_key = list_keys
+        entries = entries[list_key] + entries[second_key]
+    elif len(list_keys) > 1:
+        return [_shape_problem(document.line_of(list_keys[1]), _("a second list of entries begins here"))]
+    elif list_keys:
         list_key = list_keys[0]
         entries = entries[list_key]
     if not isinstance(entries, list) or not may_be_yaml_table(text):
         return [_shape_problem(document.line_of(list_key or ""), _("the file is not one list of entries"))]
-    titles = () if list_key is None else tuple(title_lines(document, list_key))
+    titles = tuple(title_lines(document, list_keys)) if list_keys else ()
     if len(titles) > _MOST_TITLE_LINES:
         line = document.line_of(*titles[_MOST_TITLE_LINES].path)
         return [_shape_problem(line, _("there are too many keys beside the list"))]
@@ -166,15 +194,33 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
     # Count the columns first, because the search for problems reads a line once for each of its keys.
     if len({key for entry in entries if isinstance(entry, dict) for key in entry}) > COLUMN_LIMIT:
         return [YamlProblem("columns-too-many", 1, {"limit": str(COLUMN_LIMIT)})]
-    table = YamlTable(document, list_key, (), ())
+    table = YamlTable(document, list_key, (), (), titles, second_key)
     lines = re.split("\r\n?|\n", text)
     entries = [_with_bracketed_texts(entry, table, index, lines) for index, entry in enumerate(entries)]
     problems = list(_entry_problems(table, entries, lines))
     if problems:
         return problems
     entries = [_without_nulls(entry, table, index) for index, entry in enumerate(entries)]
+    if second_key is not None:
+        if problem := _side_problem(table, entries):
+            return [problem]
+        heading = side_heading(second_key)
+        entries = [with_side(entry, _key_above(table, index), heading) for index, entry in enumerate(entries)]
     entries = with_one_spelling(entries)
-    return YamlTable(document, list_key, _ordered_keys(entries), tuple(entries), titles)
+    return table._replace(keys=_ordered_keys(entries), entries=tuple(entries))
+
+
+def _side_problem(table: YamlTable, entries: Sequence[Mapping[str, str]]) -> YamlProblem | None:
+    """Return a problem for the first entry that may not be on the side of its list."""
+    for index, entry in enumerate(entries):
+        if is_unclear(entry, _key_above(table, index)):
+            what = _("this entry may be income or an expense; write its amount after “income:” or “expense:”")
+            return _shape_problem(table.entry_line(index), what)
+    return None
+
+
+def _key_above(table: YamlTable, index: int) -> str:
+    return str(table.entry_path(index)[0])
 
 
 def _list_keys(value: object) -> list[str]:

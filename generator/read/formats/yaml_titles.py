@@ -39,12 +39,12 @@ class TitleLine(NamedTuple):
         return [f"{self.label}:", self.value] if self.is_amount else [self.text]
 
 
-def title_lines(document: YamlText, list_key: str) -> Iterator[TitleLine]:
-    """Yield a line for the key of the list, and for each value beside the list, in the file's order."""
+def title_lines(document: YamlText, list_keys: Sequence[str]) -> Iterator[TitleLine]:
+    """Yield a line for the key of a single list, and for each value beside the lists, in the file's order."""
     for key, value in document.value.items():
-        if key != list_key:
+        if key not in list_keys:
             yield from _lines_of(document, (key,), value)
-        elif key:
+        elif key and len(list_keys) == 1:
             yield TitleLine((key,), key)
 
 

@@ -45,7 +45,7 @@ def at_yaml_lines(
 
 def _title_texts(table: Table, source: YamlTable) -> tuple[RecordText, ...]:
     """Return the titles and notes of a table that is under a key, with the lines of the YAML file."""
-    if source.other_keys:
+    if source.other_keys or source.second_key:
         return tuple(text._replace(line=source.line_of(text.line or 0)) for text in table.titles.texts)
     key = source.list_key or ""
     return (RecordText(readable_label(key), TextRole.TITLE, source.document.line_of(key)),)

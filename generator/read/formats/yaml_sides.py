@@ -1,0 +1,47 @@
+"""Joins a YAML ledger's list of income and its list of expenses into one list with a column for the side."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.meanings.matcher import MeaningWords
+
+_SIDES = MeaningWords("side_list")
+_EXPENSE = "支出"
+
+
+def are_sides(list_keys: Sequence[str]) -> bool:
+    """Return whether the keys are those of one list of income and one list of expenses."""
+    sides = set(map(_side_of, list_keys))
+    return len(list_keys) == len(sides) == 2 and None not in sides
+
+
+def side_heading(list_key: str) -> str:
+    """Return the heading of the column of sides, in the language of a list's key."""
+    return "income/expense" if list_key.isascii() else "收支"
+
+
+def with_side(entry: Mapping[str, str], list_key: str, heading: str) -> dict[str, str]:
+    """Return an entry of the list ``list_key`` with its side in the column ``heading``."""
+    side = _side_of(list_key) or ""
+    if heading.isascii():
+        side = "expense" if side == _EXPENSE else "income"
+    return {heading: side, **entry}
+
+
+def is_unclear(entry: Mapping[str, str], list_key: str) -> bool:
+    """Return whether an entry may not be on the side of its list.
+
+    A negative expense may be a payment or a refund, and a key or a cell may name the other side.
+    """
+    side = _side_of(list_key)
+    if any(_side_of(text) not in (None, side) for text in (*entry, *entry.values())):
+        return True
+    amounts = map(read_amount, entry.values())
+    return side == _EXPENSE and any(amount is not None and amount.number < 0 for amount in amounts)
+
+
+def _side_of(text: str) -> str | None:
+    words = text.replace("_", " ")
+    return _SIDES.value_of(_SIDES.find(words)) if _SIDES.is_all_of(words) else None
