@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import subprocess
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -12,7 +13,9 @@ from tests.support.browser.browsing import DESK, PHONE
 from tests.support.cli import cunwu
 from tests.support.manual.pages import CHINESE, MANUAL, ROOT
 from tests.support.pages.parsing import Parsed
+from tests.support.sample import tree
 from tests.support.web import served
+from tests.support.wheel import without_source
 
 pytestmark = pytest.mark.slow
 
@@ -58,6 +61,13 @@ def test_the_command_names_the_page_in_the_reader_s_language(tmp_path: Path, lan
 
     assert f"manual/{home}" in done.stdout.split()
     assert (tmp_path / "manual" / home).is_file()
+
+
+def test_an_installed_wheel_writes_the_same_pages(tmp_path: Path, manual: Path, installed: Path):
+    subprocess.run([installed, "docs", "manual"], cwd=tmp_path, env=without_source(), check=True)
+
+    assert tree(tmp_path / "manual").keys() == tree(manual).keys()
+    assert (tmp_path / "manual/zh/index.html").read_bytes() == (manual / "zh/index.html").read_bytes()
 
 
 def test_a_folder_that_is_not_empty_is_refused_and_kept(tmp_path: Path):
