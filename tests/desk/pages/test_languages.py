@@ -25,7 +25,17 @@ from generator.desk.pages.views.template_wording import add_wording
 from generator.importer.staging.table_csv import difference
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
-from tests.support.desk.clerks import INCOME, OPENING, Page, git, hand_in, ledger, one_village, waiting, work_of
+from tests.support.desk.clerks import (
+    INCOME,
+    OPENING,
+    Page,
+    git,
+    hand_in,
+    ledger,
+    one_village,
+    waiting,
+    work_of,
+)
 from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
@@ -278,6 +288,15 @@ def test_a_column_is_named_as_a_term_although_a_message_has_the_same_chinese():
         names = [for_user(translate_term(name)) for name in ("日期", "收入")]
 
     assert names == ["Date", "Income"]
+
+
+def test_a_sheet_s_headings_are_translated_as_columns(clerk):
+    page = in_english(clerk).put_in("账.csv", ledger())
+
+    assert (
+        "Number Date Voucher number Description Entity Account Category Income Expense Balance"
+        in (page.text.partition("Read as A B")[2][:200])
+    )
 
 
 @pytest.mark.parametrize(("cells", "words"), [(1, "has 1 cell,"), (12, "has 12 cells,")])

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, translate_message, translate_term
 from generator.core.values.item import Field
 from generator.core.values.names import names_in
 from generator.core.values.receipt import receipts_in
@@ -212,7 +212,11 @@ class _SheetCells:
 def _text(cell: Cell) -> str:
     # A digest means nothing to a reader, and its digits look like a personal number.
     captions = _("; ").join(receipt.caption for receipt in receipts_in(cell.text))
-    return captions or translate_message(_PLACEHOLDERS.get(cell.kind, cell.text))
+    if captions:
+        return captions
+    if cell.kind in _PLACEHOLDERS:
+        return translate_message(_PLACEHOLDERS[cell.kind])
+    return translate_term(cell.text)
 
 
 def _editable_text(cell: Cell) -> str:
