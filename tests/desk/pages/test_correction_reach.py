@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -139,6 +140,17 @@ def test_running_balances_follow_an_edited_amount_except_the_last(county: Path):
         "49600",
         "49550",
     ]
+
+
+@pytest.mark.parametrize(
+    ("text", "red_cells"), [(RUNNING, ["J5"]), (JULY + ",本月结余,48800,\n", [])], ids=["running", "closed"]
+)
+def test_only_the_last_running_balance_turns_red(county: Path, text: str, red_cells: list[str]):
+    clerk = desk_with(county, {"finance/2026-07": text})
+
+    page = edited(clerk, july_of(clerk), I3="2300")
+
+    assert re.findall(r'<td id="(\w+)"[^>]* class="[^"]*\berror', page.html) == red_cells
 
 
 def test_fixing_a_mistyped_amount_leaves_the_balances_that_were_right(county: Path):
