@@ -11,7 +11,7 @@ import pytest
 from generator.desk.accounts.passwords import password_problem
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
-from tests.support.desk.clerks import Page, git, ledger, work_of
+from tests.support.desk.clerks import Page, git, hand_in, ledger, work_of
 
 OTHER_PASSWORD = "maodou-tiechan-yusan"
 
@@ -282,3 +282,15 @@ def test_the_command_invites_an_administrator(desk, county: Path, tmp_path: Path
 
     assert "全县的县管理员" in desk.browser().get(re.findall(r"/invitation/\S+", printed)[0]).text
     assert cunwu("desk", *options, "--address", "http://tianbao.example.invalid").returncode == 2
+
+
+def test_a_reviewer_is_asked_for_a_passphrase_and_never_for_a_password(desk):
+    clerk = desk.person("clerk")
+    review = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
+    supervisor = desk.person("supervisor")
+    supervisor.get("/language/en")
+
+    for address in (review, f"{review}/return", "/account"):
+        text = supervisor.get(address).text.lower()
+        assert "passphrase" in text
+        assert "password" not in text

@@ -134,6 +134,15 @@ def test_the_same_question_is_asked_again_only_after_an_answer(clerk: Clerk):
     assert send(clerk, row, text="发票呢").status == 302
 
 
+def test_remind_is_confirmed_as_a_reminder_and_not_as_a_warning(clerk: Clerk):
+    flag = send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢").onward
+    clerk.get("/language/en")
+
+    page = clerk.follow(send(clerk, flag, step="REMIND"))
+
+    assert "The reminder is noted." in page.text
+
+
 def test_a_question_names_its_row_by_the_number_on_its_page(clerk: Clerk):
     page = clerk.follow(send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢"))
 

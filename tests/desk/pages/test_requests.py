@@ -137,3 +137,12 @@ def test_without_a_register_published_is_done_and_a_village_without_tables_is_no
 
     assert re.search("1 个村这个月没有表.*办完了 ?1 个村.*青石村.*没有表 ?1 个村.*新田村", board)
     assert "可以不登记" in village.clerk.get(village.october).text
+
+
+def test_the_button_that_signs_a_posting_is_a_verb(village: Village):
+    asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
+    village.supervisor.get("/language/en")
+
+    button = re.findall(r'value="pass">(.*?)</button>', village.supervisor.get(asked).html)[0]
+
+    assert re.sub("<[^>]+>", "", button).strip() == "Sign"
