@@ -342,3 +342,65 @@ def test_a_row_is_answered_while_several_files_are_imported(root, place):
 
 def test_an_answer_that_names_no_sheet_of_several_files_asks_for_the_file(root):
     assert ":D3=part" in imported(root, "--row D3=part", a=PAID, b=REPAIRS)
+
+
+TYPED = "date,type,description,amount\n2025-01-03,Takings,Hall hire,800\n2025-01-09,Outlay,Road salt,600\n"
+TYPED += "2025-01-12,Outlay,New brooms,20\n"
+TYPED_LATER = "date,type,description,amount\n2025-02-04,Outlay,Wall paint,30\n"
+SIDES = "--map type:Takings=income --map type:Outlay=expense"
+
+
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        ("--accept 1", (800, 620)),
+        ("--accept 2", (620, 800)),
+        ("--accept 3", (0, 1420)),
+        (f"--item finance {SIDES}", (800, 620)),
+        ("--accept 1 --map type:Takings=expense --map type:Outlay=income", (620, 800)),
+    ],
+)
+def test_the_clerk_says_what_the_words_of_a_type_column_mean(root, options, expected):
+    imported(root, options, a=TYPED)
+
+    assert totals(root) == expected
+
+
+@pytest.mark.parametrize("options", ["--accept 1", f"--item finance {SIDES}"])
+def test_the_saved_words_of_a_type_column_serve_imports_and_commits(root, options):
+    imported(root, options, a=TYPED)
+
+    imported(root, b=TYPED_LATER)
+    (root / FOLDER / "2025-03.csv").write_text(TYPED.replace("-01-", "-03-"), "utf-8")
+
+    assert totals(root) == (1600, 1270)
+
+
+def test_the_words_of_a_type_column_are_answered_for_a_committed_ledger_too(root):
+    (root / FOLDER).mkdir()
+    file = root / FOLDER / "2025-01.csv"
+    file.write_text(TYPED, "utf-8")
+    answers = ["--map", "type:Takings=expense", "--map", "type:Outlay=income", "--accept", "1"]
+
+    CliRunner().invoke(import_sheets, [str(file), "--root", str(root), *answers], catch_exceptions=False)
+
+    assert totals(root) == (620, 800)
+
+
+def test_a_word_without_a_saved_side_is_not_given_one(root):
+    imported(root, "--accept 1", a=TYPED)
+
+    imported(root, b=f"{TYPED_LATER}2025-02-05,Sundry,Market stall,70\n")
+
+    assert totals(root) == (800, 620)
+
+
+def test_balances_prove_the_type_of_a_first_entry_that_has_no_balance_before_it(root):
+    ledger = (
+        "date,type,description,amount,balance\n2025-01-03,Outlay,Wall paint,30,970\n"
+        "2025-01-05,Takings,Hall hire,800,1770\n2025-01-09,Outlay,Road salt,620,1150\n"
+    )
+
+    imported(root, "--item finance", a=ledger)
+
+    assert totals(root) == (800, 650)

@@ -77,7 +77,9 @@ def _proposals(ledger: Resource, config: CountyConfig, options: ImportOptions) -
     """Return the proposals for a stored ledger, in the order in which they are both listed and accepted."""
     given = SavedMappings(config, options.confirmed).of(None, ledger.item.name)
     is_open = is_currency_open(_other_ledgers(ledger, config), ShownFiles(config.root / LOG))
-    return proposals_for(ledger, given.columns, currency=given.currency, may_set_currency=is_open)
+    return proposals_for(
+        ledger, given.columns, values=given.values, currency=given.currency, may_set_currency=is_open
+    )
 
 
 def accept_mapping(ledger: Resource, number: int, config: CountyConfig, options: ImportOptions) -> None:

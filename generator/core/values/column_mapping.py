@@ -19,7 +19,8 @@ class ColumnMapping:
 
     ``columns`` maps a heading to a column ("" leaves it out), ``values`` a column and a spelling to the
     word that the schema allows, ``constants`` a column that the sheet lacks to what appears in all its rows.
-    A mapping with ``headings`` serves only tables with exactly those. ``dates`` is day-first or month-first.
+    A mapping with ``headings`` serves only tables with exactly those. Its ``values`` map a heading and a word
+    below it to "income" or "expense". ``dates`` is day-first or month-first.
     ``decimals`` is "comma" for 1.234,50. ``payments`` is "negative" if money out has a minus or brackets.
     ``currency`` is an ISO 4217 code, and ``optional`` has keys of OPTIONAL_ROLES.
     """
@@ -45,7 +46,9 @@ class ColumnMapping:
     @property
     def digest(self) -> str:
         """Return a short identifier of a mapping with headings, which the publication log records."""
-        answers = [sorted(self.headings), sorted(self.columns.items()), self.notation]
+        answers: list[object] = [sorted(self.headings), sorted(self.columns.items()), self.notation]
+        if self.values:
+            answers.append(sorted(self.values.items()))
         return hashlib.sha256(json.dumps(answers).encode()).hexdigest()[:12]
 
 

@@ -20,6 +20,7 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.mapped_direction import direction_of
 from generator.read.grids.columns.mapped_headings import heads_people, mapping_for, top_rows
+from generator.read.grids.proposals.candidate_mappings import side_answers
 from generator.read.grids.proposals.column_kinds import ColumnKind, ledger_columns
 from generator.read.grids.proposals.proposal import Proposal
 from generator.read.grids.proposals.propose_mappings import (
@@ -60,11 +61,13 @@ def read_mapped(
     def propose(settled: ColumnMapping) -> list[Proposal]:
         if (stored := context.stored_proposals()) is not None:
             return stored
-        answers = merged(context.confirmed(village, item.name), ColumnMapping(settled.columns))
+        answers = merged(
+            context.confirmed(village, item.name), ColumnMapping(settled.columns, settled.values)
+        )
         proposals = propose_mappings(
             grid, schema, sheet.asked.period, answers, may_set_currency=is_currency_open()
         )
-        return [one for one in proposals if not any(map(context.hides, one.mapping.headings))]
+        return [one for one in proposals if not any(map(context.hides, _quoted_texts(one.mapping)))]
 
     def ask(proposals: Sequence[Proposal]) -> list[CellFinding]:
         attempts = [attempt(one.mapping) for one in proposals]
@@ -78,8 +81,9 @@ def read_mapped(
 
     given = context.confirmed(None, item.name).columns
     mapping = mapping_for(top_rows(grid) if saved else (), saved, Vocabulary(item.schema))
+    given_sides = _given_sides(grid, item, sheet)
     if mapping.headings:
-        mapping = merged(mapping, ColumnMapping(given))
+        mapping = merged(mapping, ColumnMapping(given, given_sides))
     found = attempt(mapping)
     to_save = None
     assumed = None
@@ -106,8 +110,9 @@ def read_mapped(
                 found.findings += (replace(one, answers=answered) for one in ask(proposals))
                 found.findings += _new_village_questions(remaining, found)
         else:
-            if given and found.drafts:
-                to_save = _answered(grid, found.drafts[0], mapping, sheet)
+            if (given or given_sides) and found.drafts:
+                answered_sides = replace(mapping, values={**mapping.values, **given_sides})
+                to_save = _answered(grid, found.drafts[0], answered_sides, sheet)
             side = direction_of(mapping, item.schema)
             if side and item.schema.name_of(side) not in given.values():
                 assumed = AssumedDirection(side, cache(lambda: ask(propose(ColumnMapping()))))
@@ -115,6 +120,19 @@ def read_mapped(
     result.findings += found.findings
     result.skipped += found.skipped
     result.dispositions += found.dispositions
+
+
+def _given_sides(grid: Grid, item: DisclosureItem, sheet: SheetContext) -> dict[tuple[str, str], str]:
+    """Return the sides that this import's options give to the words of a ledger's columns."""
+    given = sheet.context.confirmed(None, item.name)
+    if not (given.values and item.is_ledger):
+        return {}
+    return side_answers(ledger_columns(grid, item.schema), given, Vocabulary(item.schema))
+
+
+def _quoted_texts(mapping: ColumnMapping) -> list[str]:
+    """Return the texts of a sheet that its mapping repeats in the public mappings.yaml."""
+    return [*mapping.headings, *(word for _heading, word in mapping.values)]
 
 
 def _has_dates(grid: Grid, schema: TableSchema) -> bool:
@@ -185,7 +203,9 @@ def _answered(
     # "Debit" is a mark in the rows, and is answered like a heading.
     topics = (*headings, DEBIT)
     is_answered = heading_set(topics) & heading_set(sheet.context.confirmed(None, draft.item.name).columns)
-    if not is_answered or any(map(sheet.context.hides, headings)):
+    if not (is_answered or saved.values):
+        return None
+    if any(map(sheet.context.hides, _quoted_texts(replace(saved, headings=headings)))):
         return None
     plain = Vocabulary(schema)
     answers = Vocabulary(
@@ -199,7 +219,7 @@ def _answered(
         if name is not None and name in target_names([draft.item]) and not heads_people(heading, plain):
             columns[heading] = name
     # The files that the importer writes have only known headings, and no mapping may change their meaning.
-    if not columns or all(map(plain.field_called, headings)):
+    if not (columns or saved.values) or all(map(plain.field_called, headings)):
         return None
     return replace(saved, columns=columns, headings=headings)
 

@@ -180,6 +180,7 @@ def _read_headed(entry: Section, versions: Sequence[DisclosureItem]) -> ColumnMa
         entry.fail(_("Write a currency's three-letter code, such as USD"), "currency")
     optional = entry.choices("optional", tuple(OPTIONAL_ROLES)) if is_ledger else ()
     columns = entry.section("columns")
+    values = _read_side_words(entry.section("values"), headings)
     entry.close()
     if not headings:
         entry.fail(_("List all the table's headings under “headings”"))
@@ -201,6 +202,7 @@ def _read_headed(entry: Section, versions: Sequence[DisclosureItem]) -> ColumnMa
         targets[DEBIT] = side.name
     return ColumnMapping(
         targets,
+        values,
         headings=headings,
         dates=dates,
         decimals=decimals,
@@ -208,6 +210,17 @@ def _read_headed(entry: Section, versions: Sequence[DisclosureItem]) -> ColumnMa
         currency=currency,
         optional=tuple(sorted(optional)),
     )
+
+
+def _read_side_words(section: Section, headings: Sequence[str]) -> dict[tuple[str, str], str]:
+    """Return "income" or "expense" for each heading and word under a mapping's ``values``."""
+    sides = {}
+    for heading, words in section.entries():
+        if not heading_set([heading]) <= heading_set(headings):
+            section.fail(_("There is no column “{key}”").format(key=mask_digits(heading)), heading)
+        for word in words.names():
+            sides[heading, word] = words.choice(word, ("income", "expense"))
+    return sides
 
 
 def target_names(versions: Iterable[DisclosureItem]) -> set[str]:
@@ -249,6 +262,7 @@ def mappings_text(
                 named = names_in(ENGLISH if heading.isascii() else language).column(name)
                 is_read_back = schema_name(named, vocabulary) == name
                 lines.append(f"      {_quoted(heading)}: {_quoted(named if is_read_back else name)}")
+            lines += (f"  {line}" for line in _value_lines(mapping.values))
             lines += (f"    debit: {side}" for side, field in vocabulary.sides.items() if field.name == debit)
             lines += (f"    {key}: {answer}" for key, answer in mapping.notation.items())
     return "\n".join(lines) + "\n"
@@ -308,17 +322,17 @@ def _section_lines(confirmed: ColumnMapping) -> Iterator[str]:
         if entries:
             yield f"  {key}:"
             yield from (f"    {_quoted(name)}: {_quoted(entries[name])}" for name in sorted(entries))
-    if confirmed.values:
+    yield from _value_lines(confirmed.values)
+
+
+def _value_lines(values: Mapping[tuple[str, str], str]) -> Iterator[str]:
+    if values:
         yield "  values:"
-        for column in sorted({name for name, _spelling in confirmed.values}):
-            yield f"    {_quoted(column)}:"
-            replacements = {
-                spelling: word for (name, spelling), word in confirmed.values.items() if name == column
-            }
-            yield from (
-                f"      {_quoted(spelling)}: {_quoted(replacements[spelling])}"
-                for spelling in sorted(replacements)
-            )
+    for column in sorted({name for name, _spelling in values}):
+        yield f"    {_quoted(column)}:"
+        for (name, spelling), word in sorted(values.items()):
+            if name == column:
+                yield f"      {_quoted(spelling)}: {_quoted(word)}"
 
 
 def _quoted(text: str) -> str:

@@ -111,7 +111,12 @@ def _states_a_balance(table: Table) -> bool:
 
 
 def proposals_for(
-    ledger: Resource, given: Mapping[str, str], *, currency: str = "", may_set_currency: bool = True
+    ledger: Resource,
+    given: Mapping[str, str],
+    *,
+    values: Mapping[tuple[str, str], str] | None = None,
+    currency: str = "",
+    may_set_currency: bool = True,
 ) -> list[Proposal]:
     """Return the mappings that could read a committed ledger, and that agree with the ``given`` answers."""
     try:
@@ -119,7 +124,7 @@ def proposals_for(
     except TextProblem:
         return []
     schema = ledger.item.schema
-    answers = ColumnMapping(given, currency=currency)
+    answers = ColumnMapping(given, values or {}, currency=currency)
     return propose_mappings(
         grid, schema, ledger.period, answers, may_set_currency=may_set_currency and not schema.currency
     )

@@ -17,6 +17,7 @@ from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.header_names import DEBIT, Vocabulary, side_in
 from generator.read.grids.columns.bank_exports import is_bank_export
 from generator.read.grids.columns.column_plan import BlockDraft
+from generator.read.grids.columns.side_words import answered_sides, proved_sides
 from generator.read.grids.heading.header_rows import BY_CAPTION, BY_SIGN, HeadingLabel
 from generator.read.grids.heading.row_kinds import caption_side
 
@@ -85,6 +86,9 @@ def marks_in(draft: BlockDraft, amount: HeadingLabel) -> tuple[HeadingLabel, dic
                 mark = side_in(text)
             if mark:
                 marks[row] = mark
+        values = draft.answers.confirmed.values
+        if answered := answered_sides(label.written, draft.cells.texts(label), values, draft.vocabulary):
+            return label, marks | answered
         if label in named and _holds_categories(draft, label, amount):
             continue
         if marks and (label in named or 2 * len(marks) > len(rows)):
@@ -228,11 +232,18 @@ def _is_newest_first(draft: BlockDraft, rows: Sequence[int]) -> bool:
 
 
 def _by_balance(draft: BlockDraft, amount: HeadingLabel, changes: Mapping[int, Decimal]) -> None:
-    """Give each amount the sign of its balance change; report rows that have no balance before them."""
+    """Give each amount the sign of its balance change; report rows whose side nothing shows.
+
+    A row without a balance before it takes the side that the other rows prove for the word of its type.
+    """
     balance = draft.in_role("balance")
     balances = draft.cells.figures(balance) if balance else {}
     figures = draft.cells.figures(amount)
     ends = (min(figures), max(figures))
+    proved: dict[int, str] = {}
+    for label in draft.labels:
+        if draft.vocabulary.states_side(label.text):
+            proved |= proved_sides(draft.cells.texts(label), changes)
     for row, figure in figures.items():
         text = draft.cells.texts(amount)[row]
         if change := changes.get(row):
@@ -241,7 +252,10 @@ def _by_balance(draft: BlockDraft, amount: HeadingLabel, changes: Mapping[int, D
                     text[1:] if text[0] == "-" else f"-{text.lstrip('+')}"
                 )
         elif figure > 0 and text[0] != "+" and not (row in ends and balances.get(row) == figure):
-            draft.report("sheet-side-open", row, amount.column)
+            if row not in proved:
+                draft.report("sheet-side-open", row, amount.column)
+            elif proved[row] == "expense":
+                draft.plan.cells[row, amount.column] = text_cell(f"-{text}")
 
 
 def _by_marks(

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import product
+from dataclasses import replace
+from itertools import permutations, product
 
 from generator.core.values.column_mapping import DECIMAL_COMMA, NEGATIVE_PAYMENTS, ColumnMapping
 from generator.core.values.finding import Place
 from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
 from generator.read.formats.cells.entry_texts import is_bare_label
-from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary
+from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOUNT, Vocabulary, side_in
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.money.currencies import currency_code, means_unit
 from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.columns.mapped_headings import heads_people
+from generator.read.grids.columns.side_words import answers_below
 from generator.read.grids.columns.single_amount import mark_of
 from generator.read.grids.columns.suggested_balance import only_suggests_balance
 from generator.read.grids.layouts.short_days import possible_orders
@@ -40,7 +42,9 @@ def candidate_mappings(
     answers = {one.heading: name for one in public if (name := vocabulary.answer(one.heading)) is not None}
     unknown = [one for one in public if one.heading not in answers and not _is_known(one.heading, plain)]
     named = _named_columns([column for column in public if column not in unknown], vocabulary)
-    free = [column for column in unknown if not _qualifies_amounts(column, plain)]
+    marked = [column for column in unknown if answers_below(column.heading, given.values, plain)]
+    values = side_answers(marked, given, plain)
+    free = [column for column in unknown if column not in marked and not _qualifies_amounts(column, plain)]
     row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
     dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
     possible_texts = _descriptions(free) or _descriptions(_remarks(public, vocabulary))
@@ -71,6 +75,7 @@ def candidate_mappings(
         for order in possible_orders(day.texts.values(), span):
             mapping = ColumnMapping(
                 needed,
+                values,
                 headings=headings,
                 dates=order,
                 decimals=decimals,
@@ -78,8 +83,44 @@ def candidate_mappings(
                 currency=currency,
                 optional=optional,
             )
+            if not values and _lacks_direction(money):
+                yield from _with_side_words(mapping, free, plain)
             if needed or mapping.notation:
                 yield mapping
+
+
+def side_answers(
+    columns: Sequence[FilledColumn], given: ColumnMapping, vocabulary: Vocabulary
+) -> dict[tuple[str, str], str]:
+    """Return the side that ``given`` gives each word of ``columns``, by heading and word."""
+    values: dict[tuple[str, str], str] = {}
+    for column in columns:
+        if _role(column, vocabulary) is None:
+            values |= answers_below(column.heading, given.values, vocabulary)
+    return values
+
+
+def _lacks_direction(money: Roles) -> bool:
+    """Return whether the only amount has neither signs nor a balance to show its direction."""
+    return money.keys() == {"amount"} and min(money["amount"].figures.values(), default=0) >= 0
+
+
+def _with_side_words(
+    mapping: ColumnMapping, columns: Sequence[FilledColumn], vocabulary: Vocabulary
+) -> Iterator[ColumnMapping]:
+    """Yield both meanings of each column of types that has exactly two words, neither of them known."""
+    for column in columns:
+        heading = column.heading
+        if mapping.columns.get(heading) or not vocabulary.states_side(vocabulary.in_chinese(heading)):
+            continue
+        words = list(dict.fromkeys(column.texts.values()))
+        labels = [vocabulary.glossary.label(word) for word in words]
+        if len(words) != 2 or any(mark_of(label) or side_in(label) for label in labels):
+            continue
+        others = {text: name for text, name in mapping.columns.items() if text != heading}
+        for received, paid in permutations(words):
+            values = {(heading, received): "income", (heading, paid): "expense"}
+            yield replace(mapping, columns=others, values=values)
 
 
 def may_hold_names(column: FilledColumn, schema: TableSchema) -> bool:

@@ -62,6 +62,8 @@ class Proposal:
     counts_references: bool = False
     counts_a_part: bool = False
     is_mostly_refunds: bool = False
+    # Whether no word for a side is in more than one row, so that the words may be anything.
+    has_lone_words: bool = False
 
     @property
     def rank(self) -> tuple[int, ...]:
@@ -74,6 +76,7 @@ class Proposal:
             self.may_publish_names,
             self.totals is None,
             len(self.mapping.optional),
+            self.has_lone_words,
         )
 
     @property
@@ -83,7 +86,7 @@ class Proposal:
 
     @property
     def text(self) -> str:
-        """Return the proposal in one line, which quotes headings, and of the cells at most one date."""
+        """Return the proposal in one line, which quotes headings, words for sides, and at most one date."""
         return self.text_without(())
 
     def text_without(self, headings: Collection[str]) -> str:
@@ -117,7 +120,7 @@ class Proposal:
         roles: dict[str, str | None] = {field.name: field.role for field in self.schema.fields}
         roles |= {SINGLE_AMOUNT: "amount", "": "none"}
         has_expenses = "expense" in map(roles.get, names.values())
-        if self.has_money_out and not has_expenses and DEBIT not in names:
+        if self.has_money_out and not has_expenses and DEBIT not in names and not self.mapping.values:
             roles[self.schema.name_of("income") or ""] = "signed"
         if self.may_publish_names:
             roles[self.schema.name_of("lead") or ""] = "names"
@@ -131,6 +134,8 @@ class Proposal:
 
 def notation_phrases(mapping: ColumnMapping, example: DateExample | None = None) -> Iterator[str]:
     """Yield a phrase for each of a mapping's answers about how entries are written."""
+    for (_heading, word), side in mapping.values.items():
+        yield translate_message(_PHRASES[side]).format(heading=quoted_heading(word))
     if mapping.dates:
         order = _("day before month") if mapping.dates == DAY_FIRST else _("month before day")
         yield example.after(order) if example else order

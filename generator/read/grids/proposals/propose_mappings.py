@@ -29,6 +29,7 @@ from generator.read.grids.proposals.candidate_mappings import (
     PROPOSED_ROLES,
     candidate_mappings,
     may_hold_names,
+    side_answers,
 )
 from generator.read.grids.proposals.column_kinds import ledger_columns
 from generator.read.grids.proposals.money_columns import parts_of_sums
@@ -86,6 +87,7 @@ def propose_mappings(
     names = [column.heading for column in columns if may_hold_names(column, schema)]
     references = [column.heading for column in columns if column.holds_references]
     parts = [column.heading for column in parts_of_sums(columns)]
+    answered = side_answers(columns, given, Vocabulary(schema))
     for mapping in islice(candidate_mappings(columns, schema, period, given), _MOST_TRIED):
         if mapping.currency and not may_set_currency:
             continue
@@ -103,7 +105,9 @@ def propose_mappings(
                 )
                 for proposal in found
             )
-            directed |= {heading for heading, name in mapping.columns.items() if name == SINGLE_AMOUNT}
+            # Two words that the clerk has not explained may as well be kinds of payment.
+            if not mapping.values or mapping.values == answered:
+                directed |= {heading for heading, name in mapping.columns.items() if name == SINGLE_AMOUNT}
         if len(proposals) >= _MOST_PROPOSED:
             break
     return sorted(proposals, key=lambda one: one.rank)
@@ -151,6 +155,7 @@ def _try_mapping(
 
 def _proposal(mapping: ColumnMapping, reading: TableReading, sides: tuple[str, str]) -> Proposal:
     unread_line = min(_unread_lines(reading, sides), default=None)
+    entries = [record for record in reading.records if not record.is_opening]
     return Proposal(
         mapping,
         reading.schema,
@@ -161,6 +166,7 @@ def _proposal(mapping: ColumnMapping, reading: TableReading, sides: tuple[str, s
         date_example=_date_example(reading) if mapping.dates else None,
         unread_line=unread_line,
         is_mostly_refunds=_is_mostly_refunds(reading, sides),
+        has_lone_words=len(mapping.values) >= len(entries),
     )
 
 
