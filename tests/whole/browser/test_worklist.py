@@ -33,12 +33,9 @@ MISFITS = """labels => labels.flatMap(label => {
     return boxes.length > 1 || boxes[0]?.right > label.getBoundingClientRect().right + 1;
   }).map(word => word[0]);
 })"""
-# The top of each line of text.
-LINE_TOPS = """links => links.flatMap(link => {
-  const range = new Range();
-  range.selectNodeContents(link);
-  return [...range.getClientRects()].map(box => Math.round(box.top));
-})"""
+# The distance between each label and its text.
+GAPS = """labels => labels.map(label =>
+  label.nextElementSibling.getBoundingClientRect().left - label.getBoundingClientRect().right)"""
 
 
 @contextmanager
@@ -78,7 +75,7 @@ def send(user: Watched, text: str, button: str) -> None:
     user.press(user.page.get_by_role("button", name=button, exact=True))
 
 
-def test_english_labels_keep_their_words_whole(browser: Browser, tmp_path: Path):
+def test_english_labels_keep_their_words_whole_and_clear_of_their_texts(browser: Browser, tmp_path: Path):
     root = one_village(tmp_path / "county")
     flag = planted_flag(pay_twice(root))
     port = free_port()
@@ -96,17 +93,18 @@ def test_english_labels_keep_their_words_whole(browser: Browser, tmp_path: Path)
             labels = page.locator(selector)
             assert labels.count()
             assert labels.evaluate_all(MISFITS) == []
+        assert min(page.locator(".wl-reasons dt").evaluate_all(GAPS)) >= 8
     page.context.close()
 
 
-def test_a_reviewer_s_english_menu_is_one_line_on_a_phone(browser: Browser, tmp_path: Path):
+def test_a_reviewer_s_english_menu_and_account_share_a_line_on_a_phone(browser: Browser, tmp_path: Path):
     port = free_port()
     desk = Desk(one_village(tmp_path / "county"), tmp_path / "home", address=f"http://127.0.0.1:{port}")
     with serving(desk, port):
         page = signed_in(browser, desk, AccountRole.SUPERVISOR, QINGSHI, PHONE).page
         page.goto(f"{desk.county_desk.address}/language/en?next=/review")
 
-        tops = page.locator("header nav a").evaluate_all(LINE_TOPS)
+        tops = [link.bounding_box()["y"] for link in page.locator("header nav a, header .own").all()]
 
     assert len(set(tops)) == 1
     page.context.close()
