@@ -154,6 +154,31 @@ def test_an_error_in_the_second_list_cites_its_line(root: Path):
     assert {line for _file, line, _code in errors(root) if line} == {5}
 
 
+def unshown(root: Path) -> list[tuple[int | None, object]]:
+    warnings = (finding for finding in verdict_on(root).findings if finding.code == "extra-unshown")
+    return [(warning.place.line, warning.facts["names"]) for warning in warnings]
+
+
+def test_keys_that_are_not_published_are_named_in_one_warning(root: Path):
+    head = (
+        "scheme: Heating subsidy\nyear: 2026\nfunded_by: County\nrate: 3 yuan each\nnotes: [Late, Posted]\n"
+    )
+    written(
+        root,
+        "content/dong/xi/subsidy/2026Q1.yaml",
+        head + "rounds:\n- {round: 1, amount: 123, households: 4}",
+    )
+
+    assert unshown(root) == [(3, "funded_by、rate、notes")]
+
+
+def test_keys_that_are_read_and_signatures_get_no_warning(root: Path):
+    head = "title: Accounts\nvillage: 西村\nmonth: 3\nunit: yuan\ncurrency: CNY\nopening_balance: 11479.5\n"
+    written(root, MARCH, f"{head}entries:\n{BANK_ENTRY}approved_by: Supervisory Committee\n")
+
+    assert unshown(root) == []
+
+
 def test_a_remark_in_square_brackets_needs_no_quotation_marks(root: Path):
     written(root, MARCH, BANK_ENTRY.replace("}", ", note: [separate entry]}"))
 

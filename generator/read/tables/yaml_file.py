@@ -40,7 +40,13 @@ def at_yaml_lines(
     keys |= column_keys(source.keys, reader)
     doubts = [_finding(doubt, file) for doubt in source.document.doubts]
     findings = [_asked_about_key(finding, source) for finding in findings]
-    return table, [*(_moved(finding, source, keys) for finding in findings), *doubts]
+    findings = [_moved(finding, source, keys) for finding in findings]
+    if source.other_keys:
+        # Imported late, because a list alone needs no reader of titles.
+        from generator.read.tables.unshown_keys import unshown_keys
+
+        findings += unshown_keys(table, source, file, reader, {finding.place.line for finding in findings})
+    return table, [*findings, *doubts]
 
 
 def _title_texts(table: Table, source: YamlTable) -> tuple[RecordText, ...]:

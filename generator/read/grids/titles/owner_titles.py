@@ -32,7 +32,7 @@ def owner_titles(titles: Iterable[str]) -> list[str]:
         else:
             result.append(_without_signer(_without_other_values(title)))
         # A label that is alone in its cell has its value in the next cell.
-        is_other_value = bool(colon) and not value.strip() and not _may_announce_owner(label)
+        is_other_value = bool(colon) and not value.strip() and not may_announce_owner(label)
     return result
 
 
@@ -45,13 +45,14 @@ def _without_other_values(title: str) -> str:
 def _without_other_value(text: str) -> str:
     """Return a text such as "Posted at: the committee" without its value, unless that may be the owner."""
     label, colon, value = readable_label(text).partition(":")
-    if not value or _may_announce_owner(label) or _is_about_table(value):
+    if not value or may_announce_owner(label) or _is_about_table(value):
         return text
     return label + colon
 
 
-def _may_announce_owner(label: str) -> bool:
-    if _is_signer_label(label):
+def may_announce_owner(label: str) -> bool:
+    """Return whether a label announces a table's owner or its name, which may include the owner."""
+    if is_signer_label(label):
         return False
     return _ends_with(label, _OWNER) or _ends_with(label, _BOOK)
 
@@ -81,7 +82,7 @@ def _statements(title: str) -> Iterator[str]:
 def _other_words(statement: str) -> str:
     """Return what a statement says besides its signer."""
     label, colon, _value = readable_label(statement).partition(":")
-    if colon and _is_signer_label(label):
+    if colon and is_signer_label(label):
         before, words, _after = _SIGNER.partition(label)
         return before.strip() if _SIGNER.value_of(words) == "after" else ""
     clauses = clauses_of(statement)
@@ -99,7 +100,8 @@ def _without_unlabelled_signer(clause: str) -> str:
     return clause
 
 
-def _is_signer_label(label: str) -> bool:
+def is_signer_label(label: str) -> bool:
+    """Return whether a label announces who prepared, approved or signed a table."""
     return _ends_with(label, _SIGNER)
 
 
