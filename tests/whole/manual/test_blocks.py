@@ -111,12 +111,14 @@ def test_the_page_on_schemas_copies_a_built_in_file(tmp_path: Path):
 @pytest.mark.soak
 @pytest.mark.slow
 @pytest.mark.parametrize("page", in_both_languages("reference/files"))
-def test_the_example_of_a_yaml_ledger_is_read(tmp_path: Path, page: str):
-    (example,) = runnable(page)
+def test_every_example_of_a_yaml_ledger_is_read(tmp_path: Path, page: str):
+    examples = runnable(page)
     county = EnglishCounty(tmp_path)
-    county.git("add", county.write(f"{VILLAGE}/finance/2026-10.yaml", example.text))
 
-    assert "= 48,800" in county.run("check", "--staged")
+    assert examples
+    for example in examples:
+        county.git("add", county.write(f"{VILLAGE}/finance/2026-10.yaml", example.text))
+        assert "= 48,800" in county.run("check", "--staged"), example.text
 
 
 @pytest.mark.parametrize("page", in_both_languages("guides/importing"))
@@ -197,7 +199,8 @@ def test_the_researcher_s_page_is_true(clone: Path):
 
     said = reader.run(f"python - <<'END'\n{program}\nEND\n").stdout.splitlines()
 
-    assert said[0] == "青石村 37256.80"
+    # The columns add up to 51,534.92 and 37,256.80, which include a transfer of 1,000 between two books.
+    assert said[0].startswith("青石村 50534.92 36256.80 ")
     assert "2026-09     37256.80" in said
     assert said[-1] == "2 sites"
 

@@ -17,13 +17,12 @@ from tests.support.pages.parsing import Parsed
 
 SUBJECTS = [page for page in MANUAL if "subjects/" in page]
 PUBLISH = "sh ci/publish.sh ../www"
-# The positions of two sections on every subject's page.
-WHAT_VILLAGERS_SEE = 3
-HOW_TO_CORRECT = 4
 
 
-def section(page: str, position: int) -> str:
-    return text_of(page).split("\n## ")[position]
+def section_with(page: str, words: str) -> str:
+    """Return the one section of a page that contains ``words``."""
+    (section,) = (section for section in text_of(page).split("\n## ") if words in section)
+    return section
 
 
 def missing_quotations(prose: str, folder: Path) -> list[str]:
@@ -62,13 +61,14 @@ def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, fol
 
     publish_step(reader, pages, 0)
     for page in pages:
-        prose = section(page, WHAT_VILLAGERS_SEE)
+        prose = section_with(page, f"`{village}/")
         (address,) = re.findall(f"`({village}/.*?)`", prose)
         assert missing_quotations(prose, site / address) == [], page
 
     publish_step(reader, pages, 1)
     for page in pages:
-        assert missing_quotations(section(page, HOW_TO_CORRECT), site / village / "corrections") == [], page
+        prose = section_with(page, commands_of(page)[1].text)
+        assert missing_quotations(prose, site / village / "corrections") == [], page
 
 
 @pytest.mark.parametrize("page", in_both_languages("subjects/elections"))
