@@ -192,6 +192,24 @@ def test_an_empty_list_is_a_month_without_entries(root: Path):
     assert len(ledgers(root)["2026-03.yaml"].table) == 0
 
 
+def test_a_month_without_entries_may_state_its_balances(root: Path):
+    (root / FINANCE / "2026-01.csv").unlink()
+    written(root, f"{FINANCE}/2026-02.csv", "date,description,income\n2026-02-01,Opening balance,11629.50\n")
+    written(root, MARCH, "opening_balance: 11629.50\nentries: []\nclosing_balance: 11629.50\n")
+
+    table = ledgers(root)["2026-03.yaml"].table
+
+    assert errors(root) == []
+    assert list(table.column("结余")) == [Decimal("11629.50")]
+    assert list(table.texts["摘要"]) == ["Opening balance"]
+
+
+def test_the_balance_of_a_month_without_entries_cannot_change(root: Path):
+    written(root, MARCH, "opening_balance: 11629.50\nentries: []\nclosing_balance: 11600\n")
+
+    assert ("2026-03.yaml", 3, "total-wrong") in errors(root)
+
+
 def test_a_row_has_the_line_of_its_entry_and_a_wrong_cell_that_of_its_key(root: Path):
     written(root, MARCH, BLOCK + "  description: Pump\n  expense: lots\n")
 

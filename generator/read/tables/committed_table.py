@@ -55,6 +55,7 @@ from generator.read.tables.committed_grid import (
     lines_with_inner_markers,
     unmerged_rows,
 )
+from generator.read.tables.idle_opening import idle_opening
 from generator.read.tables.row_doubts import MISTAKES
 from generator.read.tables.saved_table import SavedTable, canonical_table, period_of, respell_periods
 from generator.read.tables.table_reader import TableReader
@@ -119,6 +120,9 @@ def read_committed(
     for reading, sheet in zip(readings, sheets, strict=True):
         finish_account(reading, sheet)
     records = _ledger_records(readings) if ledger_sides(schema) else readings[0].records
+    if not records and _carries_balances(reader) and (opening := idle_opening(grid, readings[0], period)):
+        readings[0].records.append(opening)
+        records = [opening]
     states_closing = _check_claims(readings, records) if ledger_sides(schema) else None
     findings += file_findings(readings, records)
     _renumber_groups(readings[0])
