@@ -73,8 +73,9 @@ def test_a_difference_accompanies_the_list_and_the_year(county: SmallCounty):
         ({"2026Q3--elderly": 900}, {"2026Q3": {"耕地地力保护补贴": 700}}, "2026年2项，1,600元"),
         ({}, {"2026Q1": {"养蜂奖励": 50}, "2026Q2": {"养鱼奖励": 60}}, "2026年2项，110元"),
         # A table may have the money of another record under its own name for the subsidy.
-        ({"2026Q3--elderly": 900}, {"2026Q3": {"老人补助": 900}}, "2026年2项"),
-        ({}, {"2026Q1": {"养蜂奖励": 50}, "2026": {"蜂农奖励": 50}}, "2026年2项"),
+        ({"2026Q3--elderly": 900}, {"2026Q3": {"老人补助": 900}}, "老人补助，900元"),
+        ({"2026Q3--elderly": 800}, {"2026Q3": {"老人补助": 900}}, "2026年的补贴"),
+        ({}, {"2026Q1": {"养蜂奖励": 50}, "2026": {"蜂农奖励": 50}}, "2026年的补贴"),
         # The list and the table disagree.
         ({"2026Q3--elderly": 800}, {"2026Q3": {"高龄津贴": 900, "养蜂奖励": 50}}, "2026年2项"),
     ],
@@ -83,6 +84,30 @@ def test_a_year_is_added_up_only_if_nothing_can_count_twice(county: SmallCounty,
     statement = subsidy_statement(pay(county, lists, tables).book())
 
     assert statement.headline.replace(" ", "") == headline
+
+
+def test_a_list_that_a_table_may_include_is_named_on_the_home_page_as_on_the_table_s(county: SmallCounty):
+    village = pay(county, {"2026--farmland": 700}, {"2026": {"种地补助": 700, "养蜂奖励": 50}}).book()
+
+    statement = subsidy_statement(village)
+
+    assert [line.label for line in statement.lines] == ["种地补助", "养蜂奖励"]
+    assert [remark.replace(" ", "") for remark in statement.remarks] == [MAY_BE_INCLUDED]
+    assert statement.remarks == item_lead(village, "subsidy_totals").remarks
+
+
+@pytest.mark.parametrize(
+    ("lists", "labels"),
+    [
+        ({"2026-07--elderly": 400, "2026-08--elderly": 500}, ["老人补助"]),
+        ({"2026Q3--elderly": 900, "2026Q4--elderly": 950}, ["老人补助"]),
+        ({"2026Q3--elderly": 300}, ["老人补助", "高龄津贴"]),
+    ],
+)
+def test_lists_keep_their_line_unless_a_table_has_their_sum(county: SmallCounty, lists, labels):
+    statement = subsidy_statement(pay(county, lists, {"2026Q3": {"老人补助": 900}}).book())
+
+    assert [line.label for line in statement.lines] == labels
 
 
 @pytest.mark.parametrize("stem", ["2026Q2", "2026Q1--fish"])

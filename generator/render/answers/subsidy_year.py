@@ -17,7 +17,13 @@ from generator.render.answers.time_spans import awaiting_remark
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import money_text
 from generator.subjects.subsidies.batch import TOTALS
-from generator.subjects.subsidies.scheme import Scheme, SchemeTotal, total_of_all
+from generator.subjects.subsidies.scheme import (
+    Scheme,
+    SchemeTotal,
+    are_distinct,
+    total_of_all,
+    without_repeats,
+)
 
 
 def has_own_lists(scheme: Scheme) -> bool:
@@ -26,8 +32,9 @@ def has_own_lists(scheme: Scheme) -> bool:
 
 
 def schemes_in(village_data: VillageData, year: Period) -> list[Scheme]:
-    """Return the schemes that a year's statement covers."""
-    return [scheme for scheme in village_data.schemes if has_own_lists(scheme) and scheme.within(year)]
+    """Return the schemes that a year's statement covers. Its remarks name the lists that it leaves out."""
+    schemes = [scheme for scheme in village_data.schemes if has_own_lists(scheme) and scheme.within(year)]
+    return without_repeats(schemes, year)
 
 
 def year_statement(village_data: VillageData, year: Period) -> Answer:
@@ -62,6 +69,8 @@ def _year_statement(village_data: VillageData, year: Period) -> Answer:
 
 
 def _headline(schemes: Sequence[Scheme], year: Period, total: SchemeTotal | None) -> str:
+    if not are_distinct(schemes, year):
+        return _("Subsidies in {period}").format(period=year.title)
     count = len(schemes)
     wording = ngettext("{count} subsidy in {year}", "{count} subsidies in {year}", count)
     title = wording.format(count=count, year=year.title)

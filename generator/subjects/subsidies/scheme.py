@@ -134,13 +134,37 @@ def total_of_all(schemes: Sequence[Scheme], period: Period) -> SchemeTotal | Non
     totals = [total for scheme in schemes if (total := scheme.total(period))]
     if not totals or len(totals) < len(schemes):
         return None
-    if any(_may_be_same(first, second, period) for first, second in combinations(schemes, 2)):
+    if not are_distinct(schemes, period):
         return None
     return SchemeTotal(
         sum((total.paid for total in totals), ZERO),
         sum((total.recovered for total in totals), ZERO),
         tuple(sorted({part for total in totals for part in total.covered})),
     )
+
+
+def are_distinct(schemes: Sequence[Scheme], period: Period) -> bool:
+    """Return whether no two of ``schemes`` can be one subsidy under two names."""
+    return not any(_may_be_same(first, second, period) for first, second in combinations(schemes, 2))
+
+
+def without_repeats(schemes: Sequence[Scheme], period: Period) -> list[Scheme]:
+    """Return ``schemes``, except those whose lists have a sum that a table states under another name."""
+    return [scheme for scheme in schemes if not any(_repeats(scheme, other, period) for other in schemes)]
+
+
+def _repeats(listed: Scheme, tabled: Scheme, period: Period) -> bool:
+    """Return whether the scheme ``listed`` has only lists, and a row of ``tabled`` may be their total."""
+    lists = listed.within(period)
+    if not all(batch.is_list for batch in lists) or not _may_be_same(listed, tabled, period):
+        return False
+    rows = [batch for batch in tabled.within(period) if not batch.is_list]
+    stated = {amount for row in rows for amount in (row.amount, *row.rounds.values()) if amount}
+    sums = {batch.amount for batch in lists}
+    for span in (period, *(row.period for row in rows)):
+        if total := listed.total(span):
+            sums |= {total.paid, total.net}
+    return not stated.isdisjoint(sums)
 
 
 def _may_be_same(first: Scheme, second: Scheme, period: Period) -> bool:
