@@ -76,6 +76,12 @@ def test_a_county_of_one_ledger_shows_it_and_nothing_empty_held_back_or_withheld
         assert "liuhe/finance/" not in drawn(book.config, villages, titles.get, group, [book.village])
 
 
+def test_a_county_without_records_has_no_heading_for_recent_ones(county: SmallCounty):
+    book = county.book(date(2025, 9, 20))
+
+    assert "最近公开" not in drawn(book.config, [summarised(book, draw(book))], {}.get)
+
+
 def test_a_village_that_owes_nothing_yet_is_not_named_among_the_late(county: SmallCounty):
     book = county.book(date(2025, 9, 20))
     page = drawn(book.config, [summarised(book, draw(book))], {}.get, "township yunxi")
