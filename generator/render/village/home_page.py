@@ -89,6 +89,7 @@ def home_page(
         about=" · ".join(_about(village_data)),
         closed=dissolved_village_notice(village_data),
         is_silent=is_silent(village_data),
+        has_overdue=bool(overdue),
         money=money._replace(sum_lines=balance_sum(village_data, money)) if money else None,
         flows=recent_columns(village_data, money) if money else None,
         left_out=list(left_out_periods(village_data, money)),

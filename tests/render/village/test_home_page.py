@@ -341,3 +341,11 @@ def test_a_doubt_about_a_member_is_counted_but_does_not_mark_the_chair(county: S
 
     assert (election.statement.remarks, election.points) == ((), "需要说明的 1 处")
     assert item_lead(village_data, "election").is_in_doubt
+
+
+@pytest.mark.parametrize(("today", "is_red"), [(date(2025, 9, 20), False), (date(2026, 10, 20), True)])
+def test_a_village_without_records_is_red_only_once_something_is_overdue(county: SmallCounty, today, is_red):
+    page = Parsed(page_at(county.site(today), "").content)
+
+    assert "这里还没有公开任何内容" in page.text
+    assert ("held" in page.values("class")) is is_red
