@@ -37,6 +37,7 @@ from generator.render.village.payment_lists import subsidy_statement
 from generator.render.village.period.statute_view import counted_changes, statute_view
 from generator.render.village.period.table_warnings import public_warnings
 from generator.render.village.year.ledger_year import main_ledger_item
+from generator.subjects.elections.committee import Team
 from generator.subjects.elections.election import Motion
 
 # The items that each subject leads to, by the name of its icon.
@@ -190,15 +191,12 @@ def _election_rows(village_data: VillageData) -> Iterator[AnswerLine]:
         return
     if not team.holders and len(team.votes[-1].recalls) == 1:
         yield from _recall_rows(team.votes[-1].recalls[0])
-    if team.chair is None or not is_of_committee(team.votes[-1]):
+    if not is_of_committee(team.votes[-1]):
+        return
+    if team.chair is None or len(team.votes) > 1 or not team.votes[0].has_votes:
+        yield from _office_rows(team)
         return
     chair = team.chair.winner
-    if len(team.votes) > 1 or not team.votes[0].has_votes:
-        for post, holders in team.offices.items():
-            if team.is_certain and post and post != chair.post.name:
-                names = join_words([one.winner.name for one in holders])
-                yield AnswerLine(capitalised(election_answers.post_name(post)), names)
-        return
     race = [
         one
         for one in team.votes[0].candidates
@@ -212,6 +210,16 @@ def _election_rows(village_data: VillageData) -> Iterator[AnswerLine]:
         votes = ngettext("{count} vote", "{count} votes", one.counted).format(count=one.votes)
         # A full bar for an unopposed candidate would suggest a unanimous vote.
         yield AnswerLine(one.name, votes, Decimal(100 * one.counted // total) if len(race) > 1 else None)
+
+
+def _office_rows(team: Team) -> Iterator[AnswerLine]:
+    """Yield who holds each post. The headline already names the chair, or the only winner."""
+    if not team.is_certain or len(team.holders) == len(team.votes) == 1:
+        return
+    for post, holders in team.offices.items():
+        if post and team.chair not in holders:
+            names = join_words([holder.winner.name for holder in holders])
+            yield AnswerLine(capitalised(election_answers.post_name(post)), names)
 
 
 def _recall_rows(motion: Motion) -> Iterator[AnswerLine]:

@@ -349,3 +349,12 @@ def test_a_village_without_records_is_red_only_once_something_is_overdue(county:
 
     assert "这里还没有公开任何内容" in page.text
     assert ("held" in page.values("class")) is is_red
+
+
+def test_an_election_without_a_known_chair_lists_who_holds_each_post(county: SmallCounty):
+    rows = "He Ping,Director,301,Elected\nLuo Gang,Director,187,Not elected\nTang Mei,Treasurer,276,Elected\n"
+    county.put("election/2026-04-18.csv", f"name,post,votes,result\n{rows}")
+
+    _money, election = home_subjects(county.book(), None)
+
+    assert [row[:2] for row in election.rows] == [("Director", "He Ping"), ("Treasurer", "Tang Mei")]
