@@ -20,6 +20,8 @@ _THESE_RULES = r"本《?\w{0,6}(?:约|章程|办法|制度|规定|细则|修正�
 _ASSEMBLY = r"[经由]?\w{0,20}(?:民|代表|成员|社员|股东)大?会议?"
 _DECIDED = r"(?:表决|审议|讨论|一致|第\w次|并)*(?:通过|修[订正改])"
 _FULL_STOP = lazy_regex(r"\. (?=[A-Z])")
+# Punctuation between Latin letters is a matter of spelling, as the spaces between words are.
+_WORD_PUNCTUATION = lazy_regex(r"(?<=[a-z])[^\w@:：]+(?=[a-z])")
 _SUBJECT = lazy_regex(_THESE_RULES)
 _FORMS = {
     ADOPTION: lazy_regex(
@@ -53,6 +55,7 @@ def clauses_of(paragraph: str) -> Iterator[Clause]:
     for sentence in SENTENCE.split(text):
         for position, clause in enumerate(filter(str.strip, CLAUSE.split(sentence))):
             words = "".join(DAY.sub("@", clause).split()).strip("·.").lower()
+            words = _WORD_PUNCTUATION.sub("", words)
             if subject := _SUBJECT.match(words):
                 words = words[subject.end() :]
                 is_about_rules = is_about_rules or position == 0

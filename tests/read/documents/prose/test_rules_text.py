@@ -403,6 +403,13 @@ def test_a_passage_in_yaml_keeps_its_anchor():
     assert [one.anchor for one in read_articles(parts["条款"])] == ["a1", "a4"]
 
 
+@pytest.mark.parametrize("body", ["villagers' assembly", "villagers’ assembly", "all-village meeting"])
+def test_punctuation_in_the_name_of_the_assembly_does_not_hide_the_date(body: str):
+    head, _parts, _findings = read(f"# Rules\n\nAdopted by the {body} on 8 February 2026.\n\n1. Sweep.")
+
+    assert list(head.texts["通过日期"]) == ["2026-02-08"]
+
+
 def test_a_date_is_placed_at_its_own_line():
     head, _parts, _findings = read("# Rules\n\nAdopted on 2026-02-03\n\nEffective: 2026-01-01\n\n1. Sweep.")
 
