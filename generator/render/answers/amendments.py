@@ -13,13 +13,21 @@ from generator.subjects.rules.amended_edition import amended_edition
 from generator.subjects.rules.amendment import AmendingText, amendment_period
 from generator.subjects.rules.article import citations
 from generator.subjects.rules.consolidation import AmendedRules, ArticleStep, amend, amendments_to
-from generator.subjects.rules.edition import Edition, is_amendment, read_edition
+from generator.subjects.rules.edition import Edition, is_amendment, read_edition, start_date
+from generator.subjects.rules.succession import dated_to
 
 
 def amended_rules(village_data: VillageData, edition: Edition) -> AmendedRules:
     """Return an edition with the amendments that have taken effect."""
     amendments = all_amendments(village_data, edition.resource)
     return amend(edition, [amendment for amendment in amendments if is_effective(village_data, amendment)])
+
+
+def rules_before(rules: AmendedRules, successor: Resource) -> AmendedRules:
+    """Return ``rules`` without the amendments that had not taken effect when ``successor`` replaced them."""
+    replaced_on = start_date(successor) or dated_to(successor).end
+    amendments = [amendment for amendment in rules.amendments if amendment.text.earliest_start < replaced_on]
+    return amend(rules.edition, amendments)
 
 
 def all_amendments(village_data: VillageData, edition: Resource) -> Sequence[AmendingText]:

@@ -40,6 +40,8 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
         comparison = _("Changes from {former}: {changes}.")
     elif edition.amended.amendments:
         comparison = _("The rules have been amended. Open the text to read the amendments.")
+    elif statute.uncompared:
+        comparison = "{uncompared}"
     elif statute.former:
         comparison = _("Open the text to compare it with {former}.")
     else:
@@ -48,7 +50,9 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
         name="changes",
         asked=(_("What changed in the rules?"), *(f"村规民约{way}" for way in _ASKED)),
         english=_IN_ENGLISH,
-        sentence=comparison.format(former=statute.former, changes=join_phrases(counts)),
+        sentence=comparison.format(
+            former=statute.former, changes=join_phrases(counts), uncompared=statute.uncompared
+        ),
         details=(lead.sentence,),
         lines=tuple(lines),
     )

@@ -7,8 +7,9 @@ from datetime import date
 import pytest
 
 from generator.render.answers.editions import current_edition
+from generator.render.search.rule_changes import rule_changes
 from generator.render.search.search_text import ARTICLE, document_texts
-from generator.render.village.period.statute_view import articles_for_search
+from generator.render.village.period.statute_view import articles_for_search, statute_view
 from tests.support.pages.amendments import (
     ARTICLES,
     CHINESE_HEAD,
@@ -208,3 +209,29 @@ def test_a_date_with_two_meanings_is_refused_with_both(county: SmallCounty):
     (error,) = (finding for finding in rules.findings if finding.is_error)
     assert "2026-01-10" in error.hint
     assert "2026-10-01" in error.hint
+
+
+REVISED = f"title: Village rules\nadopted: 2026-12-10\narticles: [{RUBBISH}, {NEW}, {DOGS}, {POULTRY}]\n"
+
+
+@pytest.mark.parametrize(("effective", "is_marked"), [("2026-12-01", False), ("2026-12-15", True)])
+def test_a_new_edition_is_compared_with_the_rules_in_force_before_it(
+    county: SmallCounty, effective, is_marked
+):
+    county.put("village_rules/2026-12-10.yaml", REVISED)
+    village = amended(county, HEAD + f"effective: {effective}\nreplace: {{2: {NEW}}}")
+
+    view = statute_view(village, current_edition(village).resource)
+
+    assert [bool(marked.mark) for marked in view.articles] == [False, is_marked, False, False]
+
+
+def test_a_new_edition_names_an_amendment_in_prose_and_quotes_no_outdated_wording(county: SmallCounty):
+    county.put("village_rules/2026-12-10.yaml", REVISED)
+    village = amended(county, HEAD + "text: Article 2 now asks for straw to be composted.")
+
+    page = text_of(draw(village), "village_rules/2026-12-10/")
+    (answer,) = rule_changes(village)
+
+    assert "burn" not in page
+    assert "2026年11月18日" in page and "2026年11月18日" in answer.sentence.replace(" ", "")

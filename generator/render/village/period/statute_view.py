@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 from markupsafe import Markup, escape
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, pgettext, translate_term
 from generator.core.values.resource import Resource
 from generator.core.values.text_layout import without_spaces
-from generator.render.answers.amendments import edition_amended_by
+from generator.render.answers.amendments import amendment_name, edition_amended_by, rules_before
 from generator.render.answers.editions import (
     EditionStatus,
     adoption_words,
@@ -69,6 +69,8 @@ class StatuteView(NamedTuple):
     former_preamble: str = ""
     # Whether an article that seems new may be one of those that are ``gone``, in other words.
     may_be_rewritten: bool = False
+    # Why the edition is not compared with the former one, if an amendment in prose prevents that.
+    uncompared: str = ""
     # For an amended edition: the changes to each article by its index, and the view before any of them.
     history: Mapping[int, tuple[HistoryLine, ...]] = {}
     as_adopted: StatuteView | None = None
@@ -200,9 +202,15 @@ def _amended_view(village_data: VillageData, rules: AmendedRules, as_adopted: St
 def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteView:
     """Return an edition as it was adopted, compared with the rules that it replaced."""
     resource = edition.resource
-    former = edition_of(village_data, edition.former) if edition.former else None
+    previous = edition_of(village_data, edition.former) if edition.former else None
+    former = rules_before(previous.amended, resource) if previous else None
+    uncompared = ""
+    if former and former.unapplied:
+        # The wording that was last in force is unknown, and the adopted one may be outdated.
+        uncompared = _uncompared(village_data, former)
+        former = None
     articles = shown_articles(edition.text.articles)
-    before = shown_articles(former.amended.standing) if former and articles else ()
+    before = shown_articles(former.standing) if former and articles else ()
     # Only the clerk can tell a new article from a rewritten one.
     named = {number for one in articles for number in _named(one)}
     is_stated = bool(named) and named <= {one.number for one in before}
@@ -216,18 +224,27 @@ def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteV
         adopted=capitalised(_adopted(village_data, edition.text)),
         note=force_note(village_data, resource),
         newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
-        former=edition_name(village_data, former.resource) if former else "",
+        former=edition_name(village_data, former.edition.resource) if former else "",
+        uncompared=uncompared,
         articles=tuple(
             _marked(one, was, may_be_rewritten=may_be_rewritten) if continued else MarkedArticle(one)
             for one, was in zip(articles, sources, strict=True)
         ),
         preamble=edition.text.preamble,
-        preamble_mark=_preamble_mark(edition.text, former.text) if former else "",
-        former_preamble=_preamble(former.text) if former else "",
+        preamble_mark=_preamble_mark(edition.text, former.edition) if former else "",
+        former_preamble=_preamble(former.edition) if former else "",
         gone_title=_("Articles removed") if is_stated else _("Articles rewritten or removed"),
         gone=gone,
         may_be_rewritten=may_be_rewritten,
         folds=_folds(village_data, edition.text),
+    )
+
+
+def _uncompared(village_data: VillageData, former: AmendedRules) -> str:
+    wording = _("The articles are not compared with {former}, which was changed by {amendments}.")
+    return wording.format(
+        former=edition_name(village_data, former.edition.resource),
+        amendments=pgettext("clauses", ", ").join(map(amendment_name, former.unapplied)),
     )
 
 
