@@ -15,7 +15,6 @@ from contextlib import suppress
 from datetime import date
 from pathlib import Path
 
-from generator.core.config.settings import load_settings
 from generator.core.config.staff_language import county_around
 from generator.core.language import WordedError, _, in_user_language, join_texts, ngettext, translate_message
 from generator.core.language.counts import finding_counts
@@ -31,7 +30,6 @@ from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.leak_advice import advice_for
 from generator.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
 from generator.privacy.scan.tally import Tally
-from generator.read.formats.ocr.reader import ocr_problem, use_models
 
 
 class NoRepositoryError(HaltError):
@@ -62,8 +60,7 @@ def find_leaks(
     county = county_around(folder.resolve())
     # The settings name the models that read pictures, and a message has no pictures.
     if county is not None and message is None:
-        with suppress(SetupError):  # a county that cannot be built is scanned all the same
-            use_models(load_settings(county).ocr_models)
+        _use_county_models(county)
     allowlist = load_allowances(county or folder.resolve())
     tally = Tally()
     if history or staged or pushed is not None or message is not None:
@@ -98,6 +95,14 @@ def print_leaks(leaks: Sequence[Leak], tally: Tally, console: Console) -> None:
         console.say(summary_line(leaks, tally))
     else:
         console.detail(summary_line(leaks, tally))
+
+
+def _use_county_models(county: Path) -> None:
+    from generator.core.config.settings import load_settings
+    from generator.read.formats.ocr.reader import use_models
+
+    with suppress(SetupError):  # a county that cannot be built is scanned all the same
+        use_models(load_settings(county).ocr_models)
 
 
 def _git_leaks(
@@ -219,6 +224,8 @@ def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
             tally.unchecked,
         ).format(unchecked=tally.unchecked)
     if tally.unseen:
+        from generator.read.formats.ocr.reader import ocr_problem
+
         message = ngettext(
             "; the text in {count} image was not scanned ({why}) and must be checked by hand",
             "; the text in {count} images was not scanned ({why}) and must be checked by hand",

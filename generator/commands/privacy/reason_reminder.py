@@ -30,14 +30,14 @@ def remind_of_reason(top: Path, message: Path) -> None:
     if root is None or not root.is_relative_to(top):
         return
     # Most commits only add files, and must not wait for these imports.
-    from generator.core.config.county_config import mask_digits
     from generator.core.git.commit_text import decode_git_text
     from generator.core.git.trailers import read_trailers
-    from generator.core.values.publication_log import NAME as LOG
-    from generator.read.folders.shown_files import ShownFiles
 
     if read_trailers(decode_git_text(message.read_bytes())).reason:
         return
+    from generator.core.values.publication_log import NAME as LOG
+    from generator.read.folders.shown_files import ShownFiles
+
     shown = ShownFiles(root / LOG)
     names = (path.relative_to(root).as_posix() for path in paths if path.is_relative_to(root))
     if not any(_may_be_online(name, shown) for name in names):
@@ -46,6 +46,7 @@ def remind_of_reason(top: Path, message: Path) -> None:
     if try_git(top, "rev-parse", "--verify", "--quiet", "MERGE_HEAD").stdout:
         return
     from generator.commands.common_options import effective_date
+    from generator.core.config.county_config import mask_digits
     from generator.publish.builder.config_cache import load_county
     from generator.publish.review.staged_corrections import unexplained_corrections
 

@@ -10,8 +10,6 @@ import re
 
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import current_language
-from generator.core.values.english_examples import english_examples
-from generator.core.values.names import names_in
 
 _COLUMN_PLACEHOLDERS = ("column", "columns")
 # The placeholders that quote a file, so that the reader can find the text there.
@@ -36,6 +34,10 @@ def english_fact(placeholder: str, text: str) -> str:
 
 def _english_name(placeholder: str, word: str) -> str | None:
     """Return the English for a column, a choice, another term or an example; None for any other word."""
+    # Every command of an English county loads this module, and few of them print a Chinese name.
+    from generator.core.values.english_examples import english_examples
+    from generator.core.values.names import names_in
+
     names = names_in(ENGLISH)
     name = names.column(word) if placeholder in _COLUMN_PLACEHOLDERS else names.choice(word)
     if name.isascii():

@@ -6,10 +6,8 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
-from generator.core.values.period import read_stem
 from generator.privacy.file_names import path_hits
 from generator.privacy.piece_hits import hits_in
-from generator.read.folders.stored_files import record_stem
 from generator.read.formats.text_piece import Notice
 
 # Whether the text of a cell, a value or a line is not stored yet.
@@ -51,6 +49,10 @@ def is_part_of_same_record(path: str, other: str) -> bool:
 
     A clerk may move rows between such files, and a row that moved is not new text.
     """
+    # The scan of a commit message imports this module, and compares no records.
+    from generator.core.values.period import read_stem
+    from generator.read.folders.stored_files import record_stem
+
     if path == other:
         return True
     if path.rpartition("/")[0] != other.rpartition("/")[0]:

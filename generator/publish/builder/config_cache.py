@@ -5,15 +5,15 @@ from __future__ import annotations
 import io
 import os
 import pickle
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, fields, is_dataclass
 from datetime import date
 from decimal import Decimal
 from enum import Enum
-from operator import attrgetter
+from functools import lru_cache
 from pathlib import Path
-from typing import Any, ClassVar, TypeVar
+from typing import Any, TypeVar
 
 from generator import PACKAGE_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config, mask_digits, printable
@@ -36,7 +36,6 @@ from generator.core.system.file_stats import (
 )
 from generator.core.system.loaded_program import ProgramState, engine_state, program_state
 from generator.core.values.publication_log import SET_UP_PATHS
-from generator.core.values.village import Contact, Village
 from generator.publish.builder.build_paths import BuildPaths
 from generator.publish.builder.digests import config_digest
 from generator.read.folders.find_files import County, sorted_entries, walk_county
@@ -218,22 +217,29 @@ def _config_key(root: Path, before: int, program: ProgramState) -> str:
     return digest(stats)
 
 
-def _by_constructor(kind: type) -> Callable[[Any], tuple[type, Any]]:
-    values = attrgetter(*(field.name for field in fields(kind)))
-    return lambda value: (kind, values(value))
+@lru_cache
+def _constructor_fields(kind: type) -> list[str] | None:
+    """Return the fields of a dataclass whose constructor takes them all and only stores them, or None."""
+    if not is_dataclass(kind) or hasattr(kind, "__post_init__") or "__reduce__" in vars(kind):
+        return None
+    if not all(field.init and not field.kw_only for field in fields(kind)):
+        return None
+    return [field.name for field in fields(kind)]
 
 
 class _ValuesPickler(pickle.Pickler):
-    """Pickles villages as calls of their constructor, which load faster than a dataclass's state."""
-
-    dispatch_table: ClassVar = {kind: _by_constructor(kind) for kind in (Village, Contact)}  # type: ignore[misc]
+    """Pickles dataclasses as calls of their constructor, which load several times faster than their state."""
 
     def reducer_override(self, value: object) -> Any:
-        """Pickle an enum member by its value.
-
-        Early Python 3.11 would pickle it as a call of ``getattr``, which our unpickler refuses.
-        """
-        return (type(value), (value.value,)) if isinstance(value, Enum) else NotImplemented
+        """Return the class of ``value`` with the arguments that restore it, or NotImplemented."""
+        kind: type = type(value)
+        # Early Python 3.11 would pickle an enum member as a call of ``getattr``, which our unpickler refuses.
+        if isinstance(value, Enum):
+            return kind, (value.value,)
+        names = _constructor_fields(kind)
+        if names is None:
+            return NotImplemented
+        return kind, tuple(getattr(value, name) for name in names)
 
 
 class _ValuesUnpickler(pickle.Unpickler):

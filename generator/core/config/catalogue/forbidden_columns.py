@@ -6,51 +6,52 @@ import re
 from functools import lru_cache
 
 from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import SetupError
 from generator.core.values.item import DisclosureItem, Field
 
 NAMES_DURING = ("full", "mask")
 NAMES_AFTER = ("totals", "mask")
-_PERSON_HEADING = re.compile(
+_PERSON_HEADING = lazy_regex(
     "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
     "被救助|被帮扶|"
     "(?:补助|救助|保障|帮扶|慰问|补贴|发放|资助)(?:对象|人)$|^村民$|^居民$|^名字$"
 )
 # Further headings that make a schema's author choose ``private``. They are too broad for the privacy scan.
-_POSSIBLE_PERSON = re.compile(
+_POSSIBLE_PERSON = lazy_regex(
     r"(?:人|人员|成员|名字|户名|农户)$|\b(?:(?:full|first|last|sur|user)?name|person|people|household(?:er)?|"
     r"recipient|beneficiar(?:y|ie)|applicant|resident|villager|farmer|owner|tenant|member|payee|payer|"
     r"patient|student|child|guardian)s?\b",
     re.IGNORECASE,
 )
-_WORD_BREAK = re.compile("[_0-9]|(?<=[a-z])(?=[A-Z])")
-_NUMBER_HEADING = re.compile("人数|数量|金额|电话|号|证|数$")
+_WORD_BREAK = lazy_regex("[_0-9]|(?<=[a-z])(?=[A-Z])")
+_NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
 # Headings of identifiers: no table may have them; the importer drops them and checks refuse them.
 _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (
-    ("citizen-id", re.compile(r"身份证|证件号|公民身份|残疾证号|户口号|户口簿号|居住证号|护照号")),
+    ("citizen-id", lazy_regex(r"身份证|证件号|公民身份|残疾证号|户口号|户口簿号|居住证号|护照号")),
     (
         "account",
-        re.compile(
+        lazy_regex(
             r"银行卡|银行账[户号]|银行帐[户号]|开户行|一卡通|存折|社保卡|卡号|^[个本]?人?[账帐]号$|收款[账帐]号"
         ),
     ),
-    ("phone", re.compile(r"手机|联系电话|联系方式|^电话(?:号码)?$|家庭电话|本人电话|微信号|QQ号")),
+    ("phone", lazy_regex(r"手机|联系电话|联系方式|^电话(?:号码)?$|家庭电话|本人电话|微信号|QQ号")),
 )
 # Headings that lists of persons must not have besides (PIPL Art 28: sensitive; Art 6: least impact).
 _SENSITIVE: tuple[tuple[str, re.Pattern[str]], ...] = (
-    ("address", re.compile(r"住址|家庭地址|详细地址|门牌")),
-    ("birth-date", re.compile(r"出生|生日|年龄")),
-    ("health", re.compile(r"病|残疾|伤残|健康|诊断|怀孕|孕")),
-    ("reason", re.compile(r"致贫|致困|原因|困难情况|家庭情况|收入情况|财产情况")),
+    ("address", lazy_regex(r"住址|家庭地址|详细地址|门牌")),
+    ("birth-date", lazy_regex(r"出生|生日|年龄")),
+    ("health", lazy_regex(r"病|残疾|伤残|健康|诊断|怀孕|孕")),
+    ("reason", lazy_regex(r"致贫|致困|原因|困难情况|家庭情况|收入情况|财产情况")),
 )
 # A heading's last word says what the column holds: 银行余额 (bank balance) holds money, not bank accounts.
-_MONEY_HEADING = re.compile(
+_MONEY_HEADING = lazy_regex(
     "(?:额|收入|支出|结余|结存|存款|存入|支取|[借贷收付]方|[进出]账|利息|合计|小计|[(（]万?元"
     "|^转入|^收款|(?:银行|现金)[收付]款?|balance|amount)[)）]?$",
     re.IGNORECASE,
 )
 # A heading such as 账号及金额 (account number and amount) announces more than money.
-_MORE_THAN_MONEY = re.compile("[号及和与、/]")
+_MORE_THAN_MONEY = lazy_regex("[号及和与、/]")
 
 
 def is_money_heading(heading: str) -> bool:

@@ -18,6 +18,7 @@ FOLDER = Path(__file__).parent
 _LETTER = "[a-z]"
 # Punctuation ends a clause, except an apostrophe, and a hyphen inside a word.
 _CLAUSE_END = re.compile(rf"[^\w\s'-]|(?<!{_LETTER})-|-(?!{_LETTER})", re.IGNORECASE)
+_NOT_INSIDE_A_WORD = f"(?!(?<={_LETTER}){_LETTER})"
 
 
 class MeaningWords:
@@ -189,20 +190,12 @@ def _comparable(text: str) -> str:
 
 
 def _any_of(phrases: Iterable[str]) -> str:
-    """Return a pattern for any of ``phrases``, which prefers the longest. Without any, it never matches."""
+    """Return a pattern for any of ``phrases``, which prefers the longest. Without any, it never matches.
+
+    A phrase may be joined up, but is not part of a longer English word.
+    """
     longest_first = sorted(map(_comparable, phrases), key=len, reverse=True)
-    return "|".join(map(_pattern_of, longest_first)) or "(?!)"
-
-
-def _pattern_of(phrase: str) -> str:
-    """Return a pattern for a phrase, which may be joined up, but is not part of a longer English word."""
-    pattern = "[ _-]?".join(map(re.escape, phrase.split()))
-    if _is_latin_letter(phrase[0]):
-        pattern = f"(?<!{_LETTER}){pattern}"
-    if _is_latin_letter(phrase[-1]):
-        pattern = f"{pattern}(?!{_LETTER})"
-    return pattern
-
-
-def _is_latin_letter(character: str) -> bool:
-    return character.isascii() and character.isalpha()
+    if not longest_first:
+        return "(?!)"
+    patterns = ["[ _-]?".join(map(re.escape, phrase.split())) for phrase in longest_first]
+    return f"{_NOT_INSIDE_A_WORD}(?:{'|'.join(patterns)}){_NOT_INSIDE_A_WORD}"
