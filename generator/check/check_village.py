@@ -21,6 +21,7 @@ from generator.check.ledger_mistakes import check_ledgers
 from generator.check.registry import (
     BOOKS_CHECKS,
     CALENDAR_CHECKS,
+    RULES_CHECKS,
     TABLE_CHECKS,
     VALID_TABLE_CHECKS,
     VILLAGE_CHECKS,
@@ -190,10 +191,7 @@ def _with_sequence_findings(resources: list[Resource], nil: Sequence[Publication
 def _with_amendment_findings(rules: list[Resource], package: Package) -> list[Resource]:
     if len(rules) == 1 and not is_amendment(rules[0]):
         return rules
-    # Imported late, because most villages have one edition of their rules and no amendment.
-    from generator.check.amended_rules import amendment_findings
-
-    by_path = _by_path(amendment_findings(rules, package.shown))
+    by_path = _by_path(findings_of(RULES_CHECKS, rules, package.shown))
     return [_with_findings(resource, by_path.get(resource.path, ())) for resource in rules]
 
 

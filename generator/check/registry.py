@@ -16,6 +16,7 @@ from itertools import groupby
 from typing import ParamSpec, TypeAlias
 
 from generator.check import (
+    amended_rules,
     changed_records,
     document_dates,
     list_checks,
@@ -187,6 +188,10 @@ CHECK_BY_NAME = {check.name: check for check in CHECKS}
 # These run on each table that has no error after it was checked on its own. On other tables they would only
 # report a consequence of the first error. An error holds the table back.
 VALID_TABLE_CHECKS: Checks[[Resource]] = (list_checks.commitment_findings,)
+
+# These run once for all texts of a village's rules, and also get the published ones. An error holds a text
+# back, unless it is already published: then it becomes a note on its page.
+RULES_CHECKS: Checks[[Sequence[Resource], Container[Resource]]] = (amended_rules.amendment_findings,)
 
 # These run once for each village, and compare its records with each other. Each finding must point at a
 # record's file. It must be a warning, because which tables are held back has already been decided.

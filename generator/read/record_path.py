@@ -125,7 +125,7 @@ def numbered_subject(item: DisclosureItem, slug: str) -> str:
         return item.batch_title(slug)
     if not slug.isdecimal():
         return item.scheme_named(slug) or item.title
-    return _("{name} ({unit})").format(name=item.title, unit=_("part {number}").format(number=slug))
+    return _("{name} ({unit})").format(name=item.title, unit=_("no. {number}").format(number=slug))
 
 
 def parse_record_path(path: str, config: CountyConfig) -> RecordPath:

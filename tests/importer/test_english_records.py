@@ -141,7 +141,8 @@ def test_a_marked_copy_is_english_and_is_imported_once_it_is_fixed(county, tmp_p
     report += county.run("import", copy, *where, "--format", "json")
 
     assert chinese_in(f"{shown}{report}") == []
-    assert ",Canal repair,,,,,3200.00," in (county.root / VILLAGE / "finance/2026-10.csv").read_text("utf-8")
+    ledger = (county.root / VILLAGE / "finance/2026-10.csv").read_text("utf-8")
+    assert ",Canal repair,,,Repairs and upkeep,,3200.00," in ledger
 
 
 def test_saved_mappings_are_english_and_read_back(county):

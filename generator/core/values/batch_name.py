@@ -76,7 +76,7 @@ class BatchName(NamedTuple):
             # A word before an encoded name was never checked for what it reveals about the recipients.
             return self.label.upper() if len(self.label) == 1 else ""
         if not self.scheme:
-            return _("part {number}").format(number=int(self.label))
+            return _("no. {number}").format(number=int(self.label))
         if len(self.label) > _MOST_DIGITS:
             return self.label
         return _("batch {number}").format(number=int(self.label))

@@ -247,7 +247,7 @@ class Resource:
         """Return ``text``, with what tells this file from the others of its period."""
         if not self.position:
             return text
-        name = book_name(self.owner) if self.owner else _("part {number}").format(number=self.position)
+        name = book_name(self.owner) if self.owner else _("no. {number}").format(number=self.position)
         name = " ".join(map(book_name, self.book_label)) or name
         return _("{name} ({unit})").format(name=text, unit=name)
 

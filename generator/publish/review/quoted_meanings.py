@@ -28,7 +28,7 @@ def quoted_title(item: DisclosureItem, stem: str) -> str:
     if item.batch_of(slug).scheme in item.schemes:
         what = item.batch_title(slug)
     elif slug.isdecimal():
-        what = _("{name} ({unit})").format(name=what, unit=_("part {number}").format(number=slug))
+        what = _("{name} ({unit})").format(name=what, unit=_("no. {number}").format(number=slug))
     else:
         what = with_kind(what, item, slug)
     return _("{what}, {period}").format(period=period.title, what=what)

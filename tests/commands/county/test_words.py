@@ -111,7 +111,8 @@ def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tm
     small = lean_sample(tmp_path, "village_rules")
     rules = small / "content/qingxi/qingshi/village_rules/2026.yaml"
     rules.parent.mkdir(exist_ok=True)
-    text = "adopted: 2026-09-25\narticles: [Keep dogs in.]\nstages: [{stage: %s, date: 2026-09-01}]\n"
+    text = "replaces: 2021\nadopted: 2026-09-25\narticles: [Keep dogs in.]\n"
+    text += "stages: [{stage: %s, date: 2026-09-01}]\n"
     rules.write_text(text % "Writing", "utf-8")
     comment = html.unescape(asked("en", "check", str(rules), "--format", "markdown", cwd=small).stdout)
     rules.write_text(text % "Drafting", "utf-8")

@@ -133,4 +133,4 @@ def test_the_number_in_a_chinese_title_is_translated_for_an_english_reader():
 
     assert title.isascii()
     assert title.startswith("Maple Creek ")
-    assert title.endswith(" (part 2) 2026-10-01")
+    assert title.endswith(" (no. 2) 2026-10-01")

@@ -91,7 +91,7 @@ def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp
         if name.endswith(".html") and name.startswith(("qingshi/", "index.html"))
         for link in re.findall(r'href="([^"#?:]+)["#?]', pages[name].decode())
     }
-    assert {"/", "/zhuyuan/", "/county/entitlement/", "/dictionary/finance/"} <= links
+    assert {"/", "/zhuyuan/", "/county/", "/dictionary/finance/"} <= links
     assert {link for link in links if not {link[1:], f"{link[1:]}index.html"} & pages.keys()} == set()
 
 

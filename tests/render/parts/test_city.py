@@ -127,7 +127,8 @@ def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_n
     assert {f"{township.folder}/" for township in city.townships} <= set(found.values("href"))
     assert found.texts("h3") == sorted(found.texts("h3"))
     own = [text for text in found.texts("a") if text.startswith("城关镇")]
-    assert own == ["城关镇（999900） 共 17 个村和社区", "城关镇（999999） 共 3 个村和社区"]
+    # Every tenth village is behind with its books, and none of those is in the last township.
+    assert own == ["城关镇（999900） 共 17 个村和社区 逾期", "城关镇（999999） 共 3 个村和社区"]
     assert "chengguanzhen" in " ".join(found.values("data-name"))
     assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
 

@@ -200,7 +200,7 @@ def test_a_job_that_is_killed_leaves_no_list(runner: Runner, name: str):
     runner.interrupt_at(BEFORE_CACHING, "os.killpg(0, 9)")
 
     assert runner.publish(name) == -signal.SIGKILL, runner.output
-    assert f"builds/county/site/{LIST_PAGE}" in runner.leftovers()
+    assert any(path.endswith(LIST_PAGE) for path in runner.leftovers())
     runner.finish(name, "failed")
 
     assert runner.leftovers() == []

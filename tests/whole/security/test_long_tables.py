@@ -82,4 +82,6 @@ def test_check_of_a_named_table_stops_at_its_length(tmp_path: Path) -> None:
     checked = cunwu("check", LEDGER, "--format", "json", cwd=county.root)
 
     findings = json.loads(checked.stdout)
-    assert [one["code"] for one in findings if one["severity"] == "error"] == ["rows-too-many"]
+    errors = {finding["code"] for finding in findings if finding["severity"] == "error"}
+    # A commit would refuse the table as unscanned, and check gives the same verdict.
+    assert errors == {"rows-too-many", "private-unreadable"}
