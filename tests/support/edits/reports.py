@@ -179,7 +179,11 @@ def audited_corrections(county: EditedCounty) -> int:
 
 
 def record_page(county: EditedCounty, address: str) -> Report:
-    return Report(f"page {address}", _without_tags(_article(county, address)))
+    """Return the text of a record's page. If the record has moved, follow the link to it."""
+    article = _article(county, address)
+    if moved := re.search(r'id="moved-to" href="[^"]*/([^/"]+/[^/"]+)/"', article):
+        article = _article(county, moved[1])
+    return Report(f"page {address}", _without_tags(article))
 
 
 def marked_pages(county: EditedCounty) -> list[str]:
