@@ -74,6 +74,9 @@ CARRIED_MIXTURES = {
     "a receipt is attached to a month that follows": [["attach_receipt", "change_opening_balance"]],
     "an opening balance changes during a join": [["change_opening_balance", "join_owners_files"]],
     "a book has a new amount and then a new owner": [["change_amount_in_named_file"], ["rename_owners_file"]],
+    "a corrected entry moves to a second part": [["move_to_other_account"], ["split_by_date"]],
+    "a group's file is made and then joined again": [["split_by_owner"], ["split_by_account"]],
+    "a row is deleted after its file was joined": [["join_owners_files"], ["delete_row"]],
 }
 
 

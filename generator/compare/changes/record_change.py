@@ -109,6 +109,11 @@ class RecordChange:
         return bool(self.file_digest)
 
     @property
+    def deletes_rows(self) -> bool:
+        """Return whether a row is gone that has not moved to another file."""
+        return any(table.entered.removed for table in self.rows.tables)
+
+    @property
     def needs_reason(self) -> bool:
         """Return whether this would be a correction if the earlier version was published."""
         if self.subject.item is None or self.only_follows:

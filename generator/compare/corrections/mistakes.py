@@ -55,7 +55,9 @@ def _are_simultaneous(first: Correction, second: Correction) -> bool:
 
 
 def _is_cause(cause: Correction, repeat: Correction) -> bool:
-    if cause.only_follows or cause.path not in repeat.follows or line_of(cause) > line_of(repeat):
+    # The corrected rows may since have moved to another file, and the correction with them.
+    is_followed = cause.path in repeat.follows or cause.former_path in repeat.follows
+    if cause.only_follows or not is_followed or line_of(cause) > line_of(repeat):
         return False
     # Before the log began, only the dates order the corrections.
     return bool(line_of(repeat)) or cause.since <= repeat.since or repeat.kind == CorrectionKind.REGISTERED

@@ -442,12 +442,15 @@ def _deleted_files(
                 path, subject, versions, day, last, (*published, upcoming), is_shallow=is_shallow
             )
     for path, versions in timeline.by_path.items():
-        record = record_of(path)
-        if record in present or record in public or len(versions) < 2 or versions[-1].blob:
+        if len(versions) < 2 or versions[-1].blob:
+            continue
+        # A file that names a book was a further record of its period, if another file has the period's name.
+        unique_path = book_path(path) if record_of(path) in present else path
+        if record_of(unique_path) in present or record_of(unique_path) in public:
             continue
         if path.endswith(COMMITMENT_SUFFIX) or versions[-1].since > last or not path.startswith(f"{folder}/"):
             continue
-        subject = parse_record_path(path, config)
+        subject = parse_record_path(unique_path, config)
         day = posted.get((subject.name, subject.stem))
         if day is not None and subject.item is not None:
             yield PublishedFile(path, subject, versions, day)

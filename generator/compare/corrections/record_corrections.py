@@ -213,7 +213,23 @@ class _Moment:
             of_sources = (version for key in change.sources for version in self._steps[key].versions)
             causes += (version for version in of_sources if version.reason)
         versions = (*self._earlier_edits(step, change), *step.versions)
+        later = tuple(self._later_edits(step, change)) if correction.kind != CorrectionKind.REMOVED else ()
+        if later:
+            traced = with_commits(correction, (*versions, *later), self._read, step.earlier, causes)
+            if traced.edits:
+                return traced
         return with_commits(correction, versions, self._read, step.earlier, causes)
+
+    def _later_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
+        """Yield the commits that may have deleted a record's rows after they had moved to another file."""
+        is_regrouped = bool(change.sources or change.successors)
+        if not (is_regrouped and change.deletes_rows):
+            return
+        known = {version.commit.id for version in step.versions}
+        for sibling in self._steps.values():
+            subject = sibling.file.subject
+            if subject.name == change.subject.name and subject.period.overlaps(change.subject.period):
+                yield from (version for version in sibling.versions if version.commit.id not in known)
 
     def _earlier_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
         """Yield the commits that may have edited a record's rows while they were still in another file."""

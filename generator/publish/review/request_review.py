@@ -111,6 +111,7 @@ class RequestReview:
 
     def _listed(self, changes: Iterable[RecordChange]) -> Iterator[tuple[RecordChange, str]]:
         """Yield each change to an existing record, since publication if possible, with a note on its base."""
+        yielded: set[str] = set()
         for change in changes:
             if change.subject.item is None or change.kind is ChangeKind.FORMATTING:
                 continue
@@ -118,8 +119,11 @@ class RequestReview:
                 yield change, ""
                 continue
             published = self._staged.since_publication(change)
-            for one in [change] if published is None else published:
-                yield one, self._note(change, one)
+            for listed in [change] if published is None else published:
+                # Several files may have taken over the rows of one published file.
+                if listed.key not in yielded:
+                    yielded.add(listed.key)
+                    yield listed, self._note(change, listed)
 
     def _note(self, own: RecordChange, listed: RecordChange) -> str:
         if own.before is not None and own.before.path in self._snapshots.lacking:

@@ -51,7 +51,9 @@ class StagedChanges:
             return [change]
         known = self._published_changes.get(change.key)
         if known is not None:
-            return [known] if known.before or known.sources else None
+            if not (known.before or known.sources):
+                return None
+            return [known, *self._deletions_beside(known)] if change.deletes_rows else [known]
         if change.after is not None:
             return [] if change.key in published else None
         # The deleted file may have had other names when it was published.
@@ -65,6 +67,13 @@ class StagedChanges:
             and one.subject.period.overlaps(subject.period)
         ]
         return withdrawn or None
+
+    def _deletions_beside(self, regrouped: RecordChange) -> Iterator[RecordChange]:
+        """Yield the other files under which a row that was deleted from a ``regrouped`` one may be listed."""
+        for other in self._published_changes.values():
+            shares_source = not {other.key, *other.sources}.isdisjoint(regrouped.sources)
+            if other is not regrouped and shares_source and other.deletes_rows:
+                yield other
 
     @cached_property
     def _published_changes(self) -> dict[str, RecordChange]:

@@ -162,6 +162,30 @@ def test_followers_that_the_register_declares_are_listed_under_their_cause(count
     assert (len(entries), len(mistake.repeats), count_mistakes(entries)) == (3, 2, 1)
 
 
+def test_a_statement_still_follows_an_entry_that_later_moves_to_another_file(county: County):
+    repair = "20,修渠,村集体,银行,维修养护,,320.00,"
+    gravel = "21,碎石,村集体,银行,维修养护,,50.00,"
+    county.change(
+        "2026-10-11", {SECOND_PART: ledger(repair, gravel), OCTOBER: october(250), STATEMENT: statement(370)}
+    )
+    county.change("2026-10-12", {SECOND_PART: ledger(repair), GROUP: ledger(gravel)})
+
+    assert [amount for _file, amount in county.mistakes()] == [50]
+
+
+def test_deleting_the_posted_file_of_a_named_book_is_a_correction(tmp_path: Path):
+    corrections = Corrections(tmp_path / "county")
+    county = County(corrections)
+    named_book = "finance/2026-10 一组.csv"
+    county.register(*POSTINGS, posting("财务收支", "2026-10--book-group-1"))
+    county.change("2026-10-09", {named_book: group_book(40).replace("2026-09", "2026-10")})
+
+    (corrections.county.root / "content/yunxi/liuhe" / named_book).unlink()
+    county.change("2026-10-11", {})
+
+    assert [file for file, _amount in county.mistakes()] == [named_book]
+
+
 def move_gravel(county: County, *others: str) -> None:
     """Publish a payment in September, and then move it to October, which also gains the ``others``."""
     repair = "20,修渠,村集体,银行,维修养护,,320.00,"

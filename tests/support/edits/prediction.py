@@ -166,6 +166,10 @@ def _restated_balances(before: Village, after: Village) -> Iterator[Change]:
         new = filing.reopened_books(month, after.entries.values())
         for book in sorted(old ^ new):
             yield Change(f"balance of {book} within {month}", is_removal=book in old, is_public=False)
+        # Those rows are dated to the first day of the second part.
+        if filing.second_part != after.filings[month].second_part:
+            for book in sorted(old & new):
+                yield Change(f"date of the balance of {book} within {month}", is_public=False)
 
 
 def _statement_changes(before: Village, after: Village) -> Iterator[Change]:
