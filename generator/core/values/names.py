@@ -26,6 +26,7 @@ from generator.core.values.english_names import (
     offered_choice,
 )
 from generator.core.values.item import FALSE_TEXTS, STATUTORY_POSTS, TRUE_TEXTS, Field, TableSchema
+from generator.core.values.per_village import per_village
 
 _PERSON = "name"
 
@@ -127,7 +128,12 @@ def names_in(language: str, schema: TableSchema | None = None) -> Names:
 
     The program's own columns need no ``schema``. Without a schema, no cell is known to be a choice.
     """
-    return _EnglishNames(schema) if language == ENGLISH else _AS_WRITTEN
+    return _english_names_of(schema) if language == ENGLISH else _AS_WRITTEN
+
+
+@per_village
+def _english_names_of(schema: TableSchema | None) -> Names:
+    return _EnglishNames(schema)
 
 
 def language_of_headings(headings: Mapping[str, str]) -> str:
