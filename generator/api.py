@@ -33,9 +33,10 @@ from generator.check.reports.county_check import (
 )
 from generator.check.reports.county_wording import CountyWording
 from generator.check.reports.finding_store import FindingDicts
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, for_user, translate_term, use_language
 from generator.core.language.languages import ENGLISH
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.per_village import forget_village
 from generator.core.values.period import Period

@@ -6,18 +6,20 @@ import os
 from collections.abc import Iterable
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 
 from generator.commands.terminal import warn, write
-from generator.core.config.settings import Settings
 from generator.core.config.staff_language import county_around
 from generator.core.language import N_, _, for_user, in_user_language
 from generator.core.system.atomic_write import replacing, write_all
 from generator.core.values.clock import Clock
 from generator.core.values.publication_log import CHINA
 from generator.privacy.printed_paths import without_personal_paths
+
+if TYPE_CHECKING:
+    from generator.core.config.settings import Settings
 
 CLOCK = Clock(lambda: datetime.now(UTC))
 

@@ -11,7 +11,6 @@ from functools import cache, lru_cache
 from pathlib import Path
 
 from generator import PACKAGE_FOLDER
-from generator.core.config.config_reader import load_section
 from generator.core.language import _
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.system.program_files import files_digest
@@ -95,6 +94,9 @@ def load_allowances(root: Path) -> Allowlist:
     path = root / FILE
     if not path.is_file():
         return Allowlist()
+    # Most counties have no such file, and every commit would wait for the YAML reader to load.
+    from generator.core.config.config_reader import load_section
+
     section = load_section(path, root)
     entries = []
     for entry in section.sections("allow"):

@@ -11,8 +11,9 @@ from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, cast
 
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_message
+from generator.core.system.shown_names import mask_digits
 from generator.core.system.verbose import log_step
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place

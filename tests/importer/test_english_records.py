@@ -12,6 +12,7 @@ from frictionless import Resource, Schema
 from generator.core.config.county_config import load_config
 from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.recognise.answers.saved_answers import SavedAnswers, answers_path
+from generator.importer.staging.register_entry import DraftRegisterLine
 from generator.read.folders.find_files import walk_county
 from generator.read.registers.mapping_file import confirmed_path, confirmed_text, load_confirmed
 from tests.support.cli import chinese_in, cunwu
@@ -55,6 +56,12 @@ def test_a_new_ledger_is_english_and_valid_against_the_english_schema(county):
 
     assert chinese_in(path.read_text("utf-8")) == []
     assert stock_errors(county, path, "finance") == []
+
+
+def test_the_missing_columns_of_a_register_line_are_named_in_english():
+    entry = DraftRegisterLine(cells={}, missing=("编制", "审核"), language="en")
+
+    assert entry.missing_headings == ["prepared_by", "reviewed_by"]
 
 
 def test_a_new_list_and_its_commitment_are_english_and_valid(county):

@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from generator.admin.county.init_answers import AnswerError
-from generator.core.config.county_config import printable
 from generator.core.language import _, join_texts
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
 from generator.importer.workbooks.open_file import open_workbook
 from generator.read.folders.source_file import read_bytes

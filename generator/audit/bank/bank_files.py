@@ -9,10 +9,10 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.check.bank_marks.lines import BankAccount, BankError, MoneyLine, Statement, kind_of
-from generator.core.config.county_config import mask_digits
 from generator.core.language import _
 from generator.core.language.languages import ENGLISH
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.book_kinds import UNNAMED_OWNER
 from generator.core.values.names import names_in
 from generator.core.values.period import read_stem

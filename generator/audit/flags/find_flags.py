@@ -36,8 +36,9 @@ from generator.audit.flags.unseen_records import (
 )
 from generator.check.books.village_books import LEDGER, Books
 from generator.compare.versions.log_cache import has_log
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_term
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, NotCompared, id_of_subject
 from generator.core.values.per_village import forget_village
 from generator.read.formats.money.currencies import is_foreign_currency

@@ -16,10 +16,10 @@ from generator.audit.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, 
 from generator.audit.flags.ordered_notes import ordered_notes, said_of_gaps
 from generator.audit.flags.read_flags import CountyFlags
 from generator.check.figures import money
-from generator.core.config.county_config import mask_digits
 from generator.core.language import N_, NP_, _, join_texts, ngettext, translate_message
 from generator.core.language.json_wording import worded_json
 from generator.core.language.report_lines import lines_text, one_line
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, FlaggedRow, in_file_order
 from generator.core.values.names import names_in
 from generator.core.values.period import Period, read_stem

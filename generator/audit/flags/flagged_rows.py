@@ -15,9 +15,9 @@ from generator.check.books.parties import parties_of
 from generator.check.books.village_books import LEDGER, Books
 from generator.compare.changes.rows.redaction import HIDDEN, needs_redaction, redact_text
 from generator.compare.changes.rows.text_table import normalise_number
-from generator.core.config.county_config import mask_digits
 from generator.core.language import translate_message
 from generator.core.language.masked_messages import masked_message
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, FlaggedRow, short_digest
 from generator.core.values.item import Field
 from generator.core.values.per_village import per_village

@@ -12,7 +12,7 @@ from generator.audit.flags.red_flag import RedFlag
 from generator.check.books.officers import ROSTER, officers_named
 from generator.check.books.parties import party_files
 from generator.check.books.village_books import Books
-from generator.core.config.county_config import mask_digits
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, FlaggedRow, short_digest
 from generator.core.values.resource import Resource
 

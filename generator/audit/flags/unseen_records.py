@@ -12,8 +12,8 @@ from generator.audit.flags.red_flag import RedFlag
 from generator.check.books.parties import party_files
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.calendar.obligations import missing_periods
-from generator.core.config.county_config import mask_digits
 from generator.core.language import _, translate_term
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag
 from generator.core.values.period import Period
 from generator.core.values.resource import only_held_back

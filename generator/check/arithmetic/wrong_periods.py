@@ -11,8 +11,8 @@ from pathlib import PurePosixPath
 
 from generator.check.arithmetic.balances import known_flows
 from generator.check.figures import money
-from generator.core.config.county_config import mask_digits, printable
 from generator.core.language import translate_term
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period, stem_of
 from generator.core.values.resource import Resource

@@ -18,12 +18,13 @@ from generator.check.reports.finding_text import by_file
 from generator.check.reports.frictionless_check import validate_county
 from generator.check.reports.source_lines import SourceLines
 from generator.check.succession import successions
-from generator.core.config.county_config import load_config, mask_digits
+from generator.core.config.county_config import load_config
 from generator.core.git.checkouts import worktree
 from generator.core.git.queries import commit_of
 from generator.core.git.repository import Repository
 from generator.core.git.run_git import git_output, git_text, run_git, try_git
 from generator.core.system.relative_paths import is_below
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding, HaltError, Place, SetupError, Severity
 from generator.core.values.publication_log import SET_UP, SET_UP_PATHS
 from generator.core.values.reading import Reading

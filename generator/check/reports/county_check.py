@@ -20,9 +20,10 @@ from generator.check.registry import (
 from generator.check.reports.finding_store import FindingDicts, FindingStore
 from generator.check.reports.sub_accounts import sub_account_findings
 from generator.check.succession import successions
-from generator.core.config.county_config import CountyConfig, load_config, mask_digits
+from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.system.parallel_map import parallel_map
 from generator.core.system.relative_paths import is_below
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding
 from generator.core.values.per_village import forget_village
 from generator.core.values.reading import Reading

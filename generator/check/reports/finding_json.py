@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TypedDict
 
-from generator.core.config.county_config import mask_digits
 from generator.core.language import for_user
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.names import names_in
 

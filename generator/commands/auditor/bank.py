@@ -37,11 +37,11 @@ from generator.commands.common_options import (
     write_report,
 )
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import mask_digits
 from generator.core.config.permissions import BANK_MARKS
 from generator.core.language import N_, _, for_user, in_user_language, translate_message
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.names import names_in, readers_language
 from generator.importer.bank.take_statement import BroughtFile, take_statement
 from generator.privacy.scan.private_folders import require_private_root

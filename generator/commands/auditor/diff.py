@@ -19,8 +19,6 @@ from generator.commands.auditor.diff_arguments import (
     DAY,
     ListResolver,
     SnapshotResolver,
-    asked_path,
-    asked_span,
     private_path,
 )
 from generator.commands.auditor.git_diff_driver import print_rows, print_table_diff
@@ -34,16 +32,6 @@ from generator.commands.terminal import say, warn
 from generator.compare.changes.snapshots import (
     Snapshot,
     renamed_between,
-)
-from generator.compare.corrections.corrections_report import (
-    corrections_csv,
-    corrections_html,
-    corrections_json,
-    corrections_text,
-)
-from generator.compare.corrections.county_corrections import (
-    CountyCorrections,
-    read_county_corrections,
 )
 from generator.compare.diff.compare_lists import PrivateLists
 from generator.compare.diff.compare_periods import compare_periods
@@ -93,8 +81,6 @@ def _highlighter(comparison: SnapshotDiff, county_language: str) -> str:
     return highlight(table.difference, table.after, TableNames(table, file.subject.schema, county_language))
 
 
-_CORRECTION_FORMATS = ("text", "json", "html", "csv")
-_CORRECTIONS_FOR_PEOPLE = {"text": corrections_text, "html": corrections_html, "csv": corrections_csv}
 _FORMATS = ("text", "json", "html", "markdown", "highlighter")
 # These formats follow the user's language, and the formats for programs follow the county's.
 _FOR_PEOPLE = {"text": _text, "html": html_comparison, "markdown": markdown_comparison}
@@ -106,13 +92,6 @@ def _comparison_report(comparison: SnapshotDiff, form: str, county_language: str
         return _FOR_PROGRAMS[form](comparison, county_language)
     with in_user_language():
         return _FOR_PEOPLE[form](comparison)
-
-
-def _corrections_report(corrections: CountyCorrections, form: str, county_language: str) -> str:
-    if form == "json":
-        return corrections_json(corrections, county_language)
-    with in_user_language():
-        return _CORRECTIONS_FOR_PEOPLE[form](corrections)
 
 
 @click.command(context_settings={"ignore_unknown_options": False})
@@ -178,14 +157,10 @@ def diff(
     elif action == "driver":
         print_table_diff(names, root)
     elif is_report:
-        if form not in _CORRECTION_FORMATS:
-            raise click.UsageError(
-                _("--corrections supports these formats: {names}").format(
-                    names=_(", ").join(_CORRECTION_FORMATS)
-                )
-            )
-        corrections = _corrections(root, names)
-        write_report(_corrections_report(corrections, form, staff_language(root)), output)
+        # A comparison of two states need not wait for the checks and the publication log to load.
+        from generator.commands.auditor.diff_corrections import corrections_report
+
+        write_report(corrections_report(root, names, form), output)
     elif form not in _FORMATS:
         raise click.UsageError(_("The csv format requires --corrections"))
     else:
@@ -200,14 +175,6 @@ def diff(
             )
         if comparison.refused:
             raise SystemExit(1)
-
-
-def _corrections(root: Path, names: tuple[str, ...]) -> CountyCorrections:
-    config, _county = load_county(root)
-    as_of = effective_date(None, config.settings.as_of)
-    span, rest = asked_span(names, as_of)
-    below = [path for path in (asked_path(name, root) for name in rest) if path]
-    return read_county_corrections(config, span, as_of, below)
 
 
 def _compare(

@@ -10,10 +10,11 @@ import click
 
 from generator.check.reports.finding_text import line_with_file
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import CountyConfig, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_texts, ngettext
 from generator.core.language.report_lines import one_line
 from generator.core.system.atomic_write import write_atomic
+from generator.core.system.shown_names import printable
 from generator.core.values.village import Village
 from generator.importer.receipts.attach_receipts import AttachResult, ReceiptTarget, attach_files
 from generator.importer.receipts.list_receipts import named_receipts

@@ -15,11 +15,12 @@ from pathlib import Path
 import click
 
 from generator.commands.clerk.private_commit import commit_lists
-from generator.core.config.county_config import CountyConfig, mask_digits, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.git.init_repository import unstage
 from generator.core.git.remote.remotes import repository_root
 from generator.core.language import _
 from generator.core.system.atomic_write import write_atomic
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.resource import Package, postings_of
 from generator.importer.documents.import_documents import DocumentImport
 from generator.importer.import_results import ImportedTable, ImportReport

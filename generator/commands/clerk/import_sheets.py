@@ -50,11 +50,12 @@ from generator.commands.common_options import (
     write_report,
 )
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import CountyConfig, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _, for_user, in_user_language
 from generator.core.language.report_lines import with_continuations
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
+from generator.core.system.shown_names import printable
 from generator.core.system.verbose import is_verbose
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding

@@ -10,8 +10,9 @@ from pathlib import Path
 import click
 
 from generator.commands.terminal import warn
-from generator.core.config.county_config import CountyConfig, mask_digits, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, ngettext
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.village import Village
 from generator.importer.folders.sort_files import FolderFile
 from generator.read.folders.find_files import County

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import click
 
-from generator.core.config.county_config import printable
 from generator.core.language import _
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
 from generator.importer.workbooks.open_file import open_workbook
 from generator.read.folders.source_file import read_bytes

@@ -10,8 +10,9 @@ from datetime import date
 from generator.audit.flags.find_flags import red_flags_of
 from generator.audit.flags.flag_log import FlagState
 from generator.audit.flags.read_flags import read_flags
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_message
+from generator.core.system.shown_names import mask_digits
 from generator.read.folders.find_files import County
 
 

@@ -46,7 +46,7 @@ def remind_of_reason(top: Path, message: Path) -> None:
     if try_git(top, "rev-parse", "--verify", "--quiet", "MERGE_HEAD").stdout:
         return
     from generator.commands.common_options import effective_date
-    from generator.core.config.county_config import mask_digits
+    from generator.core.system.shown_names import mask_digits
     from generator.publish.builder.config_cache import load_county
     from generator.publish.review.staged_corrections import unexplained_corrections
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -18,6 +17,7 @@ from generator.core.config.settings import DOORS, Settings, load_settings
 from generator.core.config.translations import load_languages, with_usual_title
 from generator.core.language import _
 from generator.core.language.languages import Language
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import SetupError
 from generator.core.values.item import DisclosureItem
 from generator.core.values.shown_records import UNREACHED_NOTE
@@ -64,9 +64,6 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
         by_row[institution.row] = institution
     section.close()
     return tuple(by_row[row] for row in sorted(by_row))
-
-
-_LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
 
 
 @dataclass(frozen=True, slots=True)
@@ -131,16 +128,6 @@ class CountyConfig:
             if path.is_relative_to(base):
                 return printable(path.relative_to(base).as_posix())
         return path.name
-
-
-def printable(name: str) -> str:
-    """Return a file name with any bytes that are not UTF-8 replaced, so that it can be printed."""
-    return name if name.isascii() else name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
-
-
-def mask_digits(name: str) -> str:
-    """Return a file name with long numbers masked; an invoice's 20 digits keep their last four."""
-    return _LONG_NUMBER.sub(lambda n: (n[0][16:] if len(n[0]) == 20 else "").rjust(len(n[0]), "*"), name)
 
 
 def load_config(

@@ -10,8 +10,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator.core.config.county_config import mask_digits
 from generator.core.git.run_git import git_lines, git_output, try_git
+from generator.core.system.shown_names import mask_digits
 
 # In the server's repository: "old new account" for each push, written by its hook.
 PUSHES = "cunwu-pushes"

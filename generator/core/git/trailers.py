@@ -5,8 +5,8 @@ from __future__ import annotations
 import csv
 from dataclasses import dataclass
 
-from generator.core.config.county_config import mask_digits
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.system.shown_names import mask_digits
 
 REASON = "更正原因"
 REVIEWED = "审核"

@@ -9,9 +9,9 @@ from datetime import date
 
 from werkzeug.datastructures import FileStorage
 
-from generator.core.config.county_config import mask_digits
 from generator.core.language import _
 from generator.core.language.translate import WordedError, user_language
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.period import Period, read_stem
 from generator.desk.accounts.passwords import LONGEST
 from generator.desk.stores.county_cache import CountySnapshot

@@ -10,9 +10,10 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 
-from generator.core.config.county_config import CountyConfig, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.system.atomic_write import write_atomic
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import Names, names_in

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 
-from generator.core.config.county_config import printable
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_run import ImportRun

@@ -9,9 +9,10 @@ from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.language.findings.privacy_findings import is_in_picture
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.item import DisclosureItem
 from generator.core.values.receipt import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from generator.core.config.county_config import mask_digits, printable
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, FindingError, Place
 from generator.importer.receipts.invoice_xml import excerpt_pdf
 from generator.importer.receipts.shown_invoice import harmless, is_of_person, read_receipt

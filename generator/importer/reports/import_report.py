@@ -398,7 +398,7 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         elif table.entry is not None and table.entry.is_demanded:
             text = _("Add a line to the disclosure register, with {missing} filled in: {line}")
             yield "  " + text.format(
-                missing=join_texts(N_(", "), table.entry.missing), line=table.shown_register
+                missing=join_texts(N_(", "), table.entry.missing_headings), line=table.shown_register
             )
 
 

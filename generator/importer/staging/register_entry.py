@@ -45,6 +45,11 @@ class DraftRegisterLine:
         """Return whether all required columns are filled."""
         return not self.missing
 
+    @property
+    def missing_headings(self) -> list[str]:
+        """Return the missing columns as the county's register heads them."""
+        return names_in(self.language).columns(self.missing)
+
 
 def register_path(draft: ParsedTable, config: CountyConfig) -> Path:
     """Return the register of a draft's village."""
@@ -141,7 +146,7 @@ def _csv_line(cells: Iterable[str]) -> str:
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
     """Return the finding that proposes a line and names its missing columns."""
-    missing = _(", ").join(entry.missing)
+    missing = _(", ").join(entry.missing_headings)
     return Finding.of("sheet-register-open", Place(path), missing=missing, path=path, line=shown_line(entry))
 
 

@@ -6,11 +6,12 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from pathlib import Path
 
-from generator.core.config.county_config import CountyConfig, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.engine_version import LOCK
 from generator.core.config.staff_language import is_checkout_sample
 from generator.core.git.run_git import git_output
 from generator.core.language.findings.privacy_findings import IF_PEOPLE_STORED
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Severity
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.privacy.county_context import SETTINGS

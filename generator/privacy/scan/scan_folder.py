@@ -13,7 +13,7 @@ from io import FileIO
 from pathlib import Path
 from types import MappingProxyType
 
-from generator.core.config.county_config import printable
+from generator.core.system.shown_names import printable
 from generator.core.values.size_limits import (
     LIMITS,
     PUBLISHED_LIMITS,

@@ -9,7 +9,7 @@ from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from generator.core.config.county_config import load_config, printable
+from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import LOCK
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.queries import (
@@ -31,6 +31,7 @@ from generator.core.git.queries import (
 )
 from generator.core.git.run_git import git_output
 from generator.core.language import _
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import SetupError, Severity
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.publication_log import NAME as LOG

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 from generator import PACKAGE_FOLDER
-from generator.core.config.county_config import CountyConfig, load_config, mask_digits, printable
+from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.engine_version import engine_version
 from generator.core.config.rule_files import built_in_folders
 from generator.core.language import _
@@ -35,6 +35,7 @@ from generator.core.system.file_stats import (
     tree_stats,
 )
 from generator.core.system.loaded_program import ProgramState, engine_state, program_state
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.publish.builder.build_paths import BuildPaths
 from generator.publish.builder.digests import config_digest

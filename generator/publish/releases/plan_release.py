@@ -13,9 +13,9 @@ from datetime import date
 from pathlib import Path
 
 from generator.compare.versions.public_versions import is_record, record_of
-from generator.core.config.county_config import mask_digits
 from generator.core.git.run_git import git_output
 from generator.core.language import _
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import HaltError
 from generator.core.values.manifest import HELD, KEPT, Manifest
 from generator.core.values.manifest import NAME as MANIFEST

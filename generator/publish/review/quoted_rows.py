@@ -17,8 +17,8 @@ from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import CellChange, RowAt, RowChange
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.corrections.cell_values import value_text
-from generator.core.config.county_config import mask_digits
 from generator.core.language import N_, NP_, _, join_texts, translate_message, translate_term
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.book_kinds import group_number
 from generator.core.values.english_names import choice_in_english
 from generator.core.values.item import STATUTORY_POSTS, DisclosureItem, Field, TableSchema

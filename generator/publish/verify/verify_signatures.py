@@ -8,11 +8,11 @@ from pathlib import Path
 
 from generator.compare.versions.county_erasures import county_erasures
 from generator.core.config.config_reader import section_of
-from generator.core.config.county_config import printable
 from generator.core.config.settings import is_required
 from generator.core.git.run_git import git_output
 from generator.core.git.ssh_signatures import verify_signature
 from generator.core.language import _, join_texts
+from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.log_signatures import NAMESPACE, LogSignature, read_signatures

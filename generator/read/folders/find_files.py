@@ -10,9 +10,10 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 
-from generator.core.config.county_config import CountyConfig, mask_digits, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator.core.language import _, translate_message
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TABLE_FORMATS
 from generator.core.values.publication_log import NAME as LOG

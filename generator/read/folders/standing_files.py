@@ -7,8 +7,8 @@ import os
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from generator.core.config.county_config import mask_digits
 from generator.core.git.file_versions import committed_version
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.item import FORMATS, TABLE_FORMATS
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import BOOK_SLUG

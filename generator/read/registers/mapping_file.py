@@ -12,11 +12,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 from generator.core.config.config_reader import Section, load_section, section_of
-from generator.core.config.county_config import CountyConfig, mask_digits
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import in_county_language
 from generator.core.config.permissions import MAPPINGS
 from generator.core.language import _
 from generator.core.language.languages import ENGLISH
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.column_mapping import (
     DECIMAL_COMMA,
     NEGATIVE_PAYMENTS,

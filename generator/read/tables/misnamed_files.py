@@ -9,10 +9,11 @@ from dataclasses import replace
 from itertools import count
 from pathlib import Path, PurePosixPath
 
-from generator.core.config.county_config import CountyConfig, mask_digits, printable
+from generator.core.config.county_config import CountyConfig
 from generator.core.git.run_git import git_output
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import FORMATS, TABLE_FORMATS, DisclosureItem
 from generator.core.values.period import Period, read_stem, stem_of

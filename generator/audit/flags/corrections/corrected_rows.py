@@ -14,8 +14,8 @@ from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.manual_changes import largest_of, weight_of
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import RowAt
-from generator.core.config.county_config import mask_digits
 from generator.core.language import _, join_texts, pgettext, translate_term
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import FlaggedRow
 from generator.core.values.receipt import ROLE
 from generator.subjects.finance.rows import Row

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from generator.core.config.county_config import mask_digits
 from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
+from generator.core.system.shown_names import mask_digits
 from generator.core.values.period import Period
 from generator.core.values.schemes import spelt_name
 from generator.desk.pages.views.diff_view import change_counts
