@@ -77,6 +77,7 @@ CARRIED_MIXTURES = {
     "a corrected entry moves to a second part": [["move_to_other_account"], ["split_by_date"]],
     "a group's file is made and then joined again": [["split_by_owner"], ["split_by_account"]],
     "a row is deleted after its file was joined": [["join_owners_files"], ["delete_row"]],
+    "joined files are converted": [["join_owners_files"], ["convert_ledger"]],
 }
 
 

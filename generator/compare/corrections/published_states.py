@@ -42,7 +42,7 @@ from generator.core.config.engine_version import is_older
 from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import MAPPING_FILE, WORDS, Resource, WordLine
 from generator.core.values.shown_records import book_digest
-from generator.read.folders.stored_files import book_in_name, possible_paths, record_stem
+from generator.read.folders.stored_files import book_in_name, book_key, possible_paths, record_stem
 from generator.read.mapping_versions import with_mapping_file
 from generator.read.record_path import parse_record_path
 
@@ -338,9 +338,12 @@ class PublishedStates:
     def _first_versions(self) -> dict[str, list[tuple[str, FileVersion]]]:
         first: dict[str, list[tuple[str, FileVersion]]] = {}
         for path, versions in self._timeline.by_path.items():
-            own = next((one for one in in_sequence(versions) if one.blob and one.path.endswith(path)), None)
-            if own is not None:
-                first.setdefault(own.commit.id, []).append((path, own))
+            # The record may have begun in another format, or under another spelling of its name.
+            record = book_key(path)
+            for version in in_sequence(versions):
+                if version.blob and book_key(version.path).endswith(record):
+                    first.setdefault(version.commit.id, []).append((path, version))
+                    break
         return first
 
     @cached_property
