@@ -25,6 +25,7 @@ from tests.support.edits.county import (
 )
 from tests.support.edits.edits import EDITS, EDITS_WITHOUT_LOG, Commit, commits_of, mixture
 from tests.support.edits.facts import Village, carrying_village, first_village
+from tests.support.edits.files import ledger_stem
 from tests.support.edits.prediction import Change, Prediction, adds_private_name, predict, predict_by_commit
 from tests.support.edits.reports import JsonReport, Report
 from tests.support.once import as_first_made
@@ -128,6 +129,7 @@ class Trial:
         self._whole = predict(village, self._states[-1])
         self._expected = self._whole if county.has_log else predict_by_commit(self._states)
         self._steps = [predict(before, after) for before, after in pairwise(self._states)]
+        self._gone_before = [_left_their_files(self._states[0], state) for state in self._states]
         self._has_leak = any(commit.has_leak for commit in commits)
 
     def problems(self) -> Iterator[str]:
@@ -152,7 +154,8 @@ class Trial:
     def _commit(self) -> Iterator[str]:
         """Make each commit, and check the hook's reminder before it."""
         county = self._county
-        for before, commit, step in zip(self._states, self._commits, self._steps, strict=False):
+        steps = zip(self._states, self._commits, self._steps, self._gone_before, strict=False)
+        for before, commit, step, gone in steps:
             county.stage(before, commit.village)
             reminder = reports.reminder(county)
             county.commit(commit.reason)
@@ -163,7 +166,7 @@ class Trial:
             so_far = predict(self._states[0], commit.village)
             is_reminded = reports.asks_for_reason(reminder)
             # The hook knows only from the log what is published.
-            if county.has_log and _shares_a_correction(step, so_far) and not is_reminded:
+            if county.has_log and _shares_a_correction(_visible(step, gone), so_far) and not is_reminded:
                 yield "reminder: missing for a correction"
             if is_reminded and not step.corrections and not so_far.corrections:
                 yield "reminder: given, although nothing is corrected"
@@ -304,8 +307,9 @@ class Trial:
     def _missing_reasons(self, report: Report) -> Iterator[str]:
         """Require the reason of the last commit that touched each corrected fact."""
         reasons = {}
-        for commit, step in zip(self._commits, self._steps, strict=True):
-            reasons |= {change.key: commit.reason for change in step.corrections}
+        for commit, step, gone in zip(self._commits, self._steps, self._gone_before, strict=False):
+            visible = _visible(step, gone) if self._county.has_log else step
+            reasons |= {change.key: commit.reason for change in visible.corrections}
         explained = (one for one in self._expected.corrections if one.needs_reason and one.key in reasons)
         for reason in dict.fromkeys(reasons[change.key] for change in explained):
             if not report.states(reason):
@@ -339,6 +343,22 @@ def _wrong_decisions(entries: Sequence[dict], corrections: Sequence[Change]) -> 
         yield f"report JSON: the decisions are {sorted(found)}, not {sorted(expected)}"
     if decisions != sorted(decisions, key=lambda decision: not decision):
         yield "report JSON: an amount comes before a decision"
+
+
+def _left_their_files(published: Village, state: Village) -> set[str]:
+    """Return the entries that have moved to another book, and thereby to another file, since publication."""
+    moved = set()
+    for key in published.entries.keys() & state.entries.keys():
+        old, new = published.entries[key], state.entries[key]
+        if ledger_stem(state, old.book, old.month) != ledger_stem(state, new.book, new.month):
+            moved.add(key)
+    return moved
+
+
+def _visible(step: Prediction, gone: set[str]) -> Prediction:
+    """Return a step without the deletion of an entry that is ``gone`` from its published file already."""
+    changes = [change for change in step.changes if not (change.is_removal and change.key in gone)]
+    return replace(step, changes=tuple(changes))
 
 
 def _shares_a_correction(step: Prediction, whole: Prediction) -> bool:
