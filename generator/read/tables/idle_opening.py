@@ -7,12 +7,11 @@ from generator.read.formats.cells.amounts import written
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.cells.row_words import Role
+from generator.read.grids.accounts.account_sheet import OPENING_LABEL
 from generator.read.grids.row_data.claim import Claim
 from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.schema_roles import opening_categories
 from generator.read.grids.table_reading import TableReading
-
-_BROUGHT_FORWARD = "上月结转"
 
 
 def idle_opening(grid: Grid, reading: TableReading, period: Period | None) -> Record | None:
@@ -23,13 +22,13 @@ def idle_opening(grid: Grid, reading: TableReading, period: Period | None) -> Re
     schema = reading.schema
     columns = schema.ledger_columns
     claim = next((claim for claim in reading.rows.claims if claim.role is Role.OPENING), None)
-    if claim is None or period is None or _BROUGHT_FORWARD not in opening_categories(schema):
+    if claim is None or period is None or OPENING_LABEL not in opening_categories(schema):
         return None
     cells = {field.name: "" for field in schema.fields}
     cells |= {**reading.book.by_titles, **reading.book.by_layout}
     cells[schema.name_of("date") or ""] = period.start.isoformat()
     cells[schema.name_of("lead") or ""] = _written_label(grid, claim)
-    cells[columns.category] = _BROUGHT_FORWARD
+    cells[columns.category] = OPENING_LABEL
     cells[columns.balance] = written(claim.amount, schema.field_named(columns.balance)) or f"{claim.amount:f}"
     return Record(cells, claim.row, 0, is_opening=True, has_balance=True, ledger_columns=columns)
 
