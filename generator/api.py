@@ -136,13 +136,15 @@ class CountyRecords:
 
     def table(self, item: str, village: str, period: str) -> RecordTable:
         """Return one table, held back or not; raises LookupError when it is not there, or is several."""
-        found = list(self._select(item, village, period))
-        if len(found) != 1:
+        tables = list(self._select(item, village, period))
+        if len(tables) != 1:
             with self._wording.applied():
                 message = _("{village} has {count} {item} tables for {period}")
-                raise LookupError(message.format(village=village, period=period, item=item, count=len(found)))
-        found[0]._warn_if_rows_missing(stacklevel=3)
-        return found[0]
+                raise LookupError(
+                    message.format(village=village, period=period, item=item, count=len(tables))
+                )
+        tables[0]._warn_if_rows_missing(stacklevel=3)
+        return tables[0]
 
     def check(self, as_of: date, *, workers: int = 1) -> CheckResult[FindingDicts]:
         """Return all that ``cunwu check`` finds in the records as on ``as_of``."""
@@ -251,7 +253,11 @@ class CountyRecords:
                 # A village whose village.yaml has an error is read all the same, by an earlier version of it.
                 county = self._county
                 read = {*county.stand_ins, *(file.rpartition("/")[0] for file in county.stand_ins)}
-                errors = (one for one in county.findings if one.is_error and one.place.file not in read)
+                errors = (
+                    finding
+                    for finding in county.findings
+                    if finding.is_error and finding.place.file not in read
+                )
                 self._warn_of_unread(errors, name)
         for slug in [self._slug_of(village)] if village else self.villages:
             # The block ends before a table is yielded, or the wording would apply to the caller's code too.
@@ -259,14 +265,16 @@ class CountyRecords:
                 if slug not in self._records:
                     self._records[slug] = checked_records(self._county, self.villages[slug], *self._checker)
                 self._warn_of_unread(self._records[slug].unread, name)
-                resources = [one for one in self._records[slug].resources if name in ("", one.item.name)]
+                resources = [
+                    resource for resource in self._records[slug].resources if name in ("", resource.item.name)
+                ]
                 if period:
                     _warn_of_shorter(resources, Period.parse(period))
             records = self._records[slug]
             yield from (
-                RecordTable(one, self._wording, records)
-                for one in resources
-                if period in ("", one.period.text)
+                RecordTable(resource, self._wording, records)
+                for resource in resources
+                if period in ("", resource.period.text)
             )
 
     def _item_named(self, word: str) -> str:

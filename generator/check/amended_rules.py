@@ -97,8 +97,8 @@ def _may_be_whole_text(amendment: AmendingText, edition: Edition) -> bool:
 
 def _repeated_articles(text: Edition, former: Edition) -> int:
     """Return how many articles of ``former`` appear in ``text`` with the same words."""
-    own = {article.letters for article in text.articles}
-    return sum(article.letters in own for article in former.articles)
+    article_texts = {article.letters for article in text.articles}
+    return sum(article.letters in article_texts for article in former.articles)
 
 
 def _dropped_articles(edition: Edition, records: Sequence[Resource]) -> Finding | None:

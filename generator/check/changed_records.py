@@ -14,7 +14,11 @@ def change_findings(books: Books) -> Iterator[Finding]:
     for resource in package.resources:
         column = resource.table.schema.name_of("changes") or ""
         for index, cell in enumerate(resource.table.texts.get(column, ())):
-            others = (f"{one.item.name}/{one.stem}" for one in package.resources if one is not resource)
+            others = (
+                f"{other_record.item.name}/{other_record.stem}"
+                for other_record in package.resources
+                if other_record is not resource
+            )
             if cell and cell not in others:
                 place = Place(resource.path, resource.table.line_of(index, column), column)
                 yield Finding.of("changed-record-missing", place, column=column)

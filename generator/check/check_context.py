@@ -88,12 +88,12 @@ def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int
     """Return the indexes of the rows that hold one of the words in each column of ``where``."""
     if not where:
         return range(len(table))
-    found: Sequence[int] = range(len(table))
+    matching: Sequence[int] = range(len(table))
     for name, wanted in where.items():
         column = table.standard_column(name)
         words = possible_cells(table.schema.field_named(name), wanted)
-        found = [i for i in found if column[i] in words]
-    return found
+        matching = [i for i in matching if column[i] in words]
+    return matching
 
 
 def possible_cells(column: Field, words: Iterable[str]) -> set[object]:

@@ -55,7 +55,11 @@ class CheckedVillage:
     @property
     def findings(self) -> tuple[Finding, ...]:
         """Return every finding about the village, sorted by file and position."""
-        of_resources = [finding for one in self.package.resources for finding in one.waiting or one.findings]
+        of_resources = [
+            finding
+            for resource in self.package.resources
+            for finding in resource.waiting or resource.findings
+        ]
         # An error in mappings.yaml also holds back the ledgers that need it, but is reported once.
         of_resources = [finding for finding in of_resources if finding.code != "mapping-invalid"]
         return tuple(
@@ -151,7 +155,9 @@ def _for_schema_checks(resource: Resource) -> Resource:
     """
     if not resource.is_held_back:
         return resource
-    has_intact_rows = all(one.code in BESIDE_THE_ROWS for one in resource.findings if one.is_error)
+    has_intact_rows = all(
+        finding.code in BESIDE_THE_ROWS for finding in resource.findings if finding.is_error
+    )
     return replace(resource, findings=()) if has_intact_rows and _has_all_derived(resource) else resource
 
 
@@ -170,12 +176,12 @@ def _usable_by_item(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
 
 
 def _with_findings(resource: Resource, findings: Iterable[Finding]) -> Resource:
-    found = tuple(findings)
-    if not found:
+    new_findings = tuple(findings)
+    if not new_findings:
         return resource
     shown = list(resource.findings)
     waived = list(resource.waived)
-    for finding in found:
+    for finding in new_findings:
         if WAIVED in finding.facts:
             waived.append((len(shown), finding))
         else:

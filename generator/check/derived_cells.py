@@ -50,7 +50,10 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
     period. ``held`` are the paths of the tables that the checks have held back.
     """
     package = with_digested_categories(with_standard_words(package))
-    if not any(one.table.unstated or one.table.unknown_columns or _is_idle(one) for one in package.resources):
+    if not any(
+        resource.table.unstated or resource.table.unknown_columns or _is_idle(resource)
+        for resource in package.resources
+    ):
         return replace(package, resources=tuple(_with_entry_doubts(package)))
     package = with_transfers(package)
     completed = {resource.path: resource for resource, _amounts in _complete_in_order(package, held)}
@@ -59,7 +62,7 @@ def complete_package(package: Package, held: Container[str] = ()) -> Package:
 
 def _with_entry_doubts(package: Package) -> Iterator[Resource]:
     """Yield the tables of a village whose files state every cell, with the findings of ``ENTRY_CHECKS``."""
-    for _name, group in groupby(package.resources, key=lambda one: one.item.name):
+    for _name, group in groupby(package.resources, key=lambda resource: resource.item.name):
         tables = list(group)
         periods = by_period(tables)
         last: dict[tuple[str, str], Resource] = {}
@@ -71,12 +74,12 @@ def _with_entry_doubts(package: Package) -> Iterator[Resource]:
                 and not table.is_forgotten
             ):
                 book = table.strand, table.slug
-                found = findings_of(
+                entry_doubts = findings_of(
                     ENTRY_CHECKS,
                     DerivedTable(table, {}, last.get(book), periods[table.period], package.shown),
                 )
                 # Version 0.4 did not check such a village, so the log has none of these warnings.
-                doubts = [as_note(one) if table in package.shown else one for one in found]
+                doubts = [as_note(finding) if table in package.shown else finding for finding in entry_doubts]
                 last[book] = table
             yield replace(table, findings=(*table.findings, *doubts)) if doubts else table
 
@@ -118,7 +121,7 @@ class DerivableCells:
 
 def derivable_cells(package: Package) -> dict[str, DerivableCells]:
     """Return by path the cells that follow from others."""
-    found = {}
+    by_path = {}
     for resource, amounts in _complete_in_order(package):
         fields = {field.name: field for field in _derived_fields(resource.item)}
         cells = frozenset(
@@ -126,8 +129,8 @@ def derivable_cells(package: Package) -> dict[str, DerivableCells]:
             for (name, row), amount in amounts.items()
             if amount is not None and resource.table.texts[name][row] == str(_typed(amount, fields[name]))
         )
-        found[resource.path] = DerivableCells(cells, frozenset(rows_like_balances(resource, amounts)))
-    return found
+        by_path[resource.path] = DerivableCells(cells, frozenset(rows_like_balances(resource, amounts)))
+    return by_path
 
 
 def redundant_cells(package: Package) -> dict[str, frozenset[tuple[str, int]]]:
@@ -164,11 +167,13 @@ def _complete_all(
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
-        strands = groupby(sorted(group, key=lambda one: one.strand), key=lambda one: one.strand)
+        strands = groupby(
+            sorted(group, key=lambda resource: resource.strand), key=lambda resource: resource.strand
+        )
         done = [
-            one
-            for _strand, own in strands
-            for one in _complete_item([*own], nil_of(name), others, held, shown)
+            completed
+            for _strand, strand_tables in strands
+            for completed in _complete_item([*strand_tables], nil_of(name), others, held, shown)
         ]
         yield from ((resource, amounts) for resource, amounts, _is_reliable in done)
         # If one of a period's tables is unreliable, the period's total is unknown, so omit the whole period.
@@ -247,7 +252,9 @@ def _entry_doubts(derived: DerivedTable) -> tuple[list[Finding], bool]:
     doubts = findings_of(ENTRY_CHECKS, derived)
     if doubts and derived.resource in derived.shown:
         # Only the warnings that version 0.4 gave are in the log. Adding one there would log a correction.
-        return [as_note(one) if one.facts.get("is_newer") else as_reminder(one) for one in doubts], False
+        return [
+            as_note(doubt) if doubt.facts.get("is_newer") else as_reminder(doubt) for doubt in doubts
+        ], False
     return doubts, any(doubt.code not in BALANCE_UNAFFECTED for doubt in doubts)
 
 
@@ -295,7 +302,9 @@ def _is_contradicted(resource: Resource, amounts: Amounts) -> bool:
 def _has_readable_numbers(resource: Resource) -> bool:
     """Return whether a table's errors, if it has any, all point at columns that are not numeric."""
     numbers = {field.name for field in resource.item.schema.fields if field.is_numeric}
-    return all(one.place.column is not None and one.place.column not in numbers for one in resource.errors)
+    return all(
+        error.place.column is not None and error.place.column not in numbers for error in resource.errors
+    )
 
 
 def _completed(resource: Resource, amounts: Amounts) -> Resource:
@@ -312,12 +321,12 @@ def _completed(resource: Resource, amounts: Amounts) -> Resource:
     findings: list[Finding] = []
     for field in _derived_fields(resource.item):
         written = table.texts.get(field.name, ())
-        found = {row: amounts.get((field.name, row)) for row, text in enumerate(written) if not text}
-        cells = {row: _typed(amount, field) for row, amount in found.items() if amount is not None}
+        computed = {row: amounts.get((field.name, row)) for row, text in enumerate(written) if not text}
+        cells = {row: _typed(amount, field) for row, amount in computed.items() if amount is not None}
         values[field.name] = [cells.get(row, value) for row, value in enumerate(values[field.name])]
         texts[field.name] = [str(cells.get(row, text)) for row, text in enumerate(written)]
         if field.is_required and not resource.item.has_check(RunningBalance):
-            findings += _underivable_findings(resource, field, [row for row in found if row not in cells])
+            findings += _underivable_findings(resource, field, [row for row in computed if row not in cells])
         findings += _below_minimum_findings(resource, field, cells)
     balance = table.schema.name_of("balance")
     unstated = table.unstated

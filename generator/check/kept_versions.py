@@ -38,39 +38,46 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
     Lists of persons follow their commitments. See ``_chosen`` for when a published version cannot be used.
     """
     package, checked = with_merged_lists(package, config, as_of)
-    if not any(one.is_held_back and not one.item.is_private for one in checked.resources):
+    if not any(resource.is_held_back and not resource.item.is_private for resource in checked.resources):
         return checked
     shown = ShownFiles(config.root / LOG)
     files = {
-        one.path: replace(one, was_shown=shown.last(one) == one.sha256 and not shown.is_remapped(one))
-        for one in package.resources
+        resource.path: replace(
+            resource, was_shown=shown.last(resource) == resource.sha256 and not shown.is_remapped(resource)
+        )
+        for resource in package.resources
     }
     changed = {
         path
-        for path, one in files.items()
-        if (shown.last(one) and not one.was_shown) or shown.online_path(one.unique_path) != one.unique_path
+        for path, resource in files.items()
+        if (shown.last(resource) and not resource.was_shown)
+        or shown.online_path(resource.unique_path) != resource.unique_path
     }
     reader = PackageReader(config)
 
     def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:
         resources = tuple(told_apart(with_books(reader.with_stored_books(list(versions.values())))))
-        found = check_tables(replace(package, resources=resources), config, as_of)
+        checked = check_tables(replace(package, resources=resources), config, as_of)
         # The published version may have another path than today's file, if the file format has changed.
-        files_of = {one.path: path for path, one in versions.items()}
-        return {files_of[one.path]: one for one in found.resources}
+        files_of = {resource.path: path for path, resource in versions.items()}
+        return {files_of[resource.path]: resource for resource in checked.resources}
 
     judged = check(files)
-    while stopped := _first_stopped(one for path, one in judged.items() if path in changed):
-        changed -= {one.path for one in stopped}
-        earlier = {one.path: old for one in stopped if (old := _shown_version(one, shown, reader, config))}
+    while stopped := _first_stopped(resource for path, resource in judged.items() if path in changed):
+        changed -= {resource.path for resource in stopped}
+        earlier = {
+            resource.path: old
+            for resource in stopped
+            if (old := _shown_version(resource, shown, reader, config))
+        }
         tried = check(files | earlier)
-        for one in stopped:
-            path, old = one.path, tried[one.path]
-            if not old.is_withheld and _errors(one) <= _errors(old):
+        for resource in stopped:
+            path, old = resource.path, tried[resource.path]
+            if not old.is_withheld and _errors(resource) <= _errors(old):
                 # The published version has the same errors, so the change did not cause them. Accept it.
                 files[path] = replace(files[path], was_shown=True)
-            elif shown.online(shown.online_path(one.unique_path)):
-                files[path] = _chosen(files[path], one, earlier.get(path), old)
+            elif shown.online(shown.online_path(resource.unique_path)):
+                files[path] = _chosen(files[path], resource, earlier.get(path), old)
         judged = check(files)
     return replace(package, resources=tuple(judged.values()))
 
@@ -102,9 +109,9 @@ def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:
 
     For the same reason, tables that sum up other items are returned only if no other table is held back.
     """
-    held = [one for one in resources if one.is_withheld and not one.item.is_private]
-    sources = [one for one in held if not one.item.has_check(CrossTotal)]
-    return list({one.item.name: one for one in reversed(sources or held)}.values())
+    held = [resource for resource in resources if resource.is_withheld and not resource.item.is_private]
+    sources = [resource for resource in held if not resource.item.has_check(CrossTotal)]
+    return list({resource.item.name: resource for resource in reversed(sources or held)}.values())
 
 
 def _shown_version(

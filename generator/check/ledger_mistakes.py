@@ -25,8 +25,10 @@ def check_ledgers(package: Package) -> tuple[Package, Package]:
     while mistakes := _mistakes_by_path(completed, reported):
         reported.update(mistakes)
         resources = tuple(
-            _marked(one, mistakes[one.path], package.shown) if one.path in mistakes else one
-            for one in package.resources
+            _marked(resource, mistakes[resource.path], package.shown)
+            if resource.path in mistakes
+            else resource
+            for resource in package.resources
         )
         package = replace(package, resources=resources)
         completed = complete_package(package)
@@ -36,7 +38,9 @@ def check_ledgers(package: Package) -> tuple[Package, Package]:
 def _mistakes_by_path(completed: Package, reported: Container[str]) -> dict[str, list[Finding]]:
     """Return the findings of each ledger whose path is not in ``reported``."""
     mistakes: dict[str, list[Finding]] = {}
-    for _name, group in groupby(filter(_is_money_ledger, completed.resources), key=lambda one: one.item.name):
+    for _name, group in groupby(
+        filter(_is_money_ledger, completed.resources), key=lambda resource: resource.item.name
+    ):
         ledgers = list(group)
         for ledger in ledgers:
             if ledger.path not in reported and (findings := findings_of(LEDGER_CHECKS, ledger, ledgers)):

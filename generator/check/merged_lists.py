@@ -30,7 +30,7 @@ def with_merged_lists(package: Package, config: CountyConfig, as_of: date) -> tu
     The findings about the files that were set aside become findings of the package.
     """
     checked = check_tables(package, config, as_of)
-    doubtful = {one.path: one for one in checked.resources if _may_be_unmerged(one)}
+    doubtful = {resource.path: resource for resource in checked.resources if _may_be_unmerged(resource)}
     if not doubtful:
         return package, checked
     versions = ListVersions(config, PackageReader(config))
@@ -47,7 +47,9 @@ def with_merged_lists(package: Package, config: CountyConfig, as_of: date) -> tu
             findings += _findings_of_unmerged(doubtful[stored.path], versions)
     if not findings:
         return package, checked
-    apart = told_apart([replace(one, position=0) if one.item.is_private else one for one in resources])
+    apart = told_apart(
+        [replace(resource, position=0) if resource.item.is_private else resource for resource in resources]
+    )
     package = replace(package, resources=tuple(apart), findings=(*package.findings, *findings))
     return package, check_tables(package, config, as_of)
 
@@ -116,4 +118,4 @@ def _findings_of_unmerged(checked: Resource, versions: ListVersions) -> Iterator
         yield from checked.findings
         return
     yield Finding.of("list-waiting", Place(checked.path))
-    yield from (one for one in checked.findings if one.code not in ("seal-stale", "seal-missing"))
+    yield from (finding for finding in checked.findings if finding.code not in ("seal-stale", "seal-missing"))

@@ -278,8 +278,10 @@ def check_sequence(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]
 
     The comparison restarts where a later version of the item identifies accounts by other columns.
     """
-    strands = sorted(resources, key=lambda one: one.strand)
-    for (check, _strand), same in groupby(strands, key=lambda one: (one.item.check(Continuity), one.strand)):
+    strands = sorted(resources, key=lambda resource: resource.strand)
+    for (check, _strand), same in groupby(
+        strands, key=lambda resource: (resource.item.check(Continuity), resource.strand)
+    ):
         if check is not None:
             yield from continuity(list(same), nil)
 
@@ -297,7 +299,7 @@ def require_valid_checks(catalogue: Catalogue) -> None:
     items = [item for versions in catalogue.versions.values() for item in versions]
     # Compare schemas by identity but items by value: each load creates a new item for a financial statement,
     # although its schema object stays the same.
-    if [(id(one.schema), one) for one in items] == [(id(one.schema), one) for one in _last_valid]:
+    if [(id(item.schema), item) for item in items] == [(id(item.schema), item) for item in _last_valid]:
         return
     with collecting_errors() as errors:
         for item in items:

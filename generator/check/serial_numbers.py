@@ -49,8 +49,8 @@ class SharedSeries:
         """Return the gaps that none of ``files`` fills."""
         joined: _Numbers = {}
         for file in files:
-            own = serial_numbers(file.table, self.column, self.by, range(len(file.table)))
-            for series, numbers in own.items():
+            file_numbers = serial_numbers(file.table, self.column, self.by, range(len(file.table)))
+            for series, numbers in file_numbers.items():
                 joined.setdefault(series, {}).update(numbers)
         return gaps_in(joined)
 
@@ -75,7 +75,11 @@ def gaps_in(series: _Numbers) -> list[Gap]:
     for key, numbers in series.items():
         shared.setdefault(key[:-1], []).extend(numbers)
     # Several prefixes may share one sequence: 银收1, 银付2, 银收3 (receipt 1, payment 2, receipt 3).
-    whole = {key for key, own in shared.items() if len(own) == len(set(own)) == max(own) - min(own) + 1}
+    whole = {
+        key
+        for key, numbers in shared.items()
+        if len(numbers) == len(set(numbers)) == max(numbers) - min(numbers) + 1
+    }
     return [
         Gap(key, Serial(before, *numbers[before]), Serial(after, *numbers[after]))
         for key, numbers in series.items()

@@ -56,10 +56,12 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         disclosed = [tables for tables in last if tables]
         if not disclosed or not all(first) or not _are_consecutive(disclosed, first):
             continue
-        if any(unknown_series(one) for tables in (*disclosed, *first) for one in tables):
+        if any(unknown_series(table) for tables in (*disclosed, *first) for table in tables):
             continue
-        closing = sum((one.closing or ZERO for tables in disclosed for one in _accounts(tables)), ZERO)
-        opening = sum((one.opening or ZERO for tables in first for one in _accounts(tables)), ZERO)
+        closing = sum(
+            (balance.closing or ZERO for tables in disclosed for balance in _accounts(tables)), ZERO
+        )
+        opening = sum((balance.opening or ZERO for tables in first for balance in _accounts(tables)), ZERO)
         if closing != opening:
             names = _(", ").join(package.village.name for package in closed)
             message_args = {"villages": names, "opening": money(opening), "closing": money(closing)}
@@ -67,7 +69,9 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
 
 
 def _accounts(tables: Sequence[Resource]) -> list[AccountBalance]:
-    return joined_parts(one for table in tables for one in accounts_in(table, (), carried_flows(table)))
+    return joined_parts(
+        balance for table in tables for balance in accounts_in(table, (), carried_flows(table))
+    )
 
 
 def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
@@ -131,5 +135,6 @@ def _full_names(villages: Sequence[Village], county: County) -> str:
     """Join the villages' names, each with its township: a village may keep its name in a new township."""
     townships = {township.folder: township.name for township in county.townships}
     return _(", ").join(
-        one.name if one.kind == "township" else townships.get(one.township, "") + one.name for one in villages
+        village.name if village.kind == "township" else townships.get(village.township, "") + village.name
+        for village in villages
     )

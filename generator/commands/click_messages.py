@@ -87,7 +87,7 @@ def translated_command(command: click.Command) -> click.Command:
     shown.options_metavar = N_("[OPTIONS]")
     if isinstance(shown, click.Group):
         shown.subcommand_metavar = N_("COMMAND [ARGS]...")
-        shown.commands = {name: translated_command(one) for name, one in shown.commands.items()}
+        shown.commands = {name: translated_command(member) for name, member in shown.commands.items()}
     for part in map(vars, (shown, *shown.params)):
         part.update({name: for_user(translate_message(part[name])) for name in _HELP_TEXTS if part.get(name)})
     # Click would cut the description short in a group's list of commands.

@@ -323,7 +323,9 @@ class SubmissionService:
             outcomes = submit_each(self._record_roots, self._contents_store, parts, moment, over)
             for part, outcome in zip(parts, outcomes, strict=True):
                 self._withdraw_included(part, outcome, moment)
-        return [self._worded(one) if isinstance(one, GitRefusedError) else one for one in outcomes]
+        return [
+            self._worded(result) if isinstance(result, GitRefusedError) else result for result in outcomes
+        ]
 
     def _withdraw_included(self, new_submission: NewSubmission, outcome: Outcome, moment: datetime) -> None:
         """Withdraw the waiting submission that a form has continued, so that one is left to review."""
@@ -334,7 +336,9 @@ class SubmissionService:
         # Should this fail, the earlier one stays as replaced, and cannot be approved either.
         with suppress(GitRefusedError):
             stored = find_submission(self._record_roots.main_repository, self._contents_store, outcome.name)
-            overwritten = {one.earlier for one in self.overwritten_by(outcome.name)}
+            overwritten = {
+                overwritten_table.earlier for overwritten_table in self.overwritten_by(outcome.name)
+            }
             for name in stored.message.instead:
                 reason = FixedReason.OVERWRITTEN if name in overwritten else FixedReason.MERGED
                 self._revert.undo(name, new_submission.role, reason, moment)
@@ -430,7 +434,9 @@ class SubmissionService:
         """Return the submissions that can be approved as they are, newest first."""
         self._record_roots.refresh()
         records = list_waiting(self._record_roots.main_repository, self._contents_store)
-        return [one.submission for one in records if one.submission.state is SubmissionStatus.WAITING]
+        return [
+            record.submission for record in records if record.submission.state is SubmissionStatus.WAITING
+        ]
 
     def tables_of(self, name: str) -> tuple[tuple[str, bytes | None, bytes], ...]:
         """Return the display path, current content and submitted content of each table of a submission."""
@@ -454,11 +460,11 @@ class SubmissionService:
     def parties_of(self, name: str) -> dict[str, SubmittedVersions | None]:
         """Return the parties that came with a submission, by their ledger's path; None if not here."""
         tables = self._versions_of(name)
-        found = dict.fromkeys(table.sheet.path for table in tables if table.sheet.has_parties)
-        if found:
+        by_path = dict.fromkeys(table.sheet.path for table in tables if table.sheet.has_parties)
+        if by_path:
             commit = find_submission(self._record_roots.main_repository, self._contents_store, name).commit
-            found |= {file.sheet.path: file for file in self._contents_store.parties(name, commit, tables)}
-        return found
+            by_path |= {file.sheet.path: file for file in self._contents_store.parties(name, commit, tables)}
+        return by_path
 
     def words_of(self, name: str, folder: str) -> tuple[WordLine, ...]:
         """Return the lines that a submission adds to the words.csv of the village in ``folder``."""
@@ -569,9 +575,11 @@ class SubmissionService:
         with self._locked():
             effects = self.effects_of(request)
             others = self.beside(request, [request.kind])
-            earlier = [one for one in others if not set(one.about).isdisjoint(request.about)]
-            waiting = [one for one in earlier if one.is_open]
-            if not all(set(one.about) <= set(request.about) for one in waiting):
+            earlier = [
+                submission for submission in others if not set(submission.about).isdisjoint(request.about)
+            ]
+            waiting = [submission for submission in earlier if submission.is_open]
+            if not all(set(submission.about) <= set(request.about) for submission in waiting):
                 raise GitRefusedError(
                     _(
                         "A posting for this and other tables awaits a signature. "
@@ -579,8 +587,8 @@ class SubmissionService:
                     )
                 )
             asked = store_request(self._contents_store, request, effects, earlier)
-            for one in waiting:
-                self._revert.undo(one.name, request.role, FixedReason.SUPERSEDED, request.moment)
+            for submission in waiting:
+                self._revert.undo(submission.name, request.role, FixedReason.SUPERSEDED, request.moment)
             return asked
 
     @_by_writer
@@ -650,13 +658,13 @@ class SubmissionService:
         """Return the roles that handed in a submission, or one that was merged into it."""
         stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
         return {stored.submission.role}.union(
-            *(self.authors_of(one.number) for one in self._included_in(name))
+            *(self.authors_of(record.number) for record in self._included_in(name))
         )
 
     def sources_of(self, name: str) -> list[str]:
         """Return the names under which a submission, and those merged into it, were handed in."""
         stored = find_submission(self._record_roots.main_repository, self._contents_store, name)
-        merged = (source for one in self._included_in(name) for source in self.sources_of(one.number))
+        merged = (source for record in self._included_in(name) for source in self.sources_of(record.number))
         return [*merged, stored.message.get(FORMERLY) or name]
 
     def superseded_paths(self, name: str) -> set[str]:

@@ -47,7 +47,11 @@ def hold_wrong_batches(run: ImportRun) -> None:
             if table.state == ImportState.NEW:
                 finding = _overlap(table, batch, of_scheme) or _renamed(table, batch, batches, lists)
             if finding is None and batch.is_recovery and village not in unfinished:
-                finding = _excess(table, batch, [one for one in batches if one.scheme in ("", batch.scheme)])
+                finding = _excess(
+                    table,
+                    batch,
+                    [candidate for candidate in batches if candidate.scheme in ("", batch.scheme)],
+                )
             if finding is not None and finding.is_error:
                 table.hold(finding)
             elif finding is not None:
@@ -71,12 +75,14 @@ def _hold_wrong_summaries(tables: Sequence[ImportedTable]) -> None:
         if not name:
             continue
         beside = [
-            one for one in tables if (one.file, one.draft.period) == (summary.file, summary.draft.period)
+            table
+            for table in tables
+            if (table.file, table.draft.period) == (summary.file, summary.draft.period)
         ]
         lists = [
-            one
-            for one in beside
-            if one.draft.item.is_private and one.draft.item.scheme_named(one.draft.slug) == name
+            table
+            for table in beside
+            if table.draft.item.is_private and table.draft.item.scheme_named(table.draft.slug) == name
         ]
         stated = _imported_sum([summary])
         counted = _imported_sum(lists)
@@ -92,7 +98,9 @@ def _imported_sum(tables: Sequence[ImportedTable]) -> Decimal:
 def _with_lists(package: Package, tables: Sequence[ImportedTable]) -> Package:
     """Return a village's records with ``tables`` in place of their stored or expired versions."""
     replaced = {(table.draft.item.name, table.draft.stem) for table in tables}
-    others = tuple(one for one in package.resources if (one.item.name, one.stem) not in replaced)
+    others = tuple(
+        resource for resource in package.resources if (resource.item.name, resource.stem) not in replaced
+    )
     return with_staged(replace(package, resources=others), [table.staged for table in tables], ())
 
 
@@ -186,7 +194,7 @@ def _excess(table: ImportedTable, batch: Batch, others: Sequence[Batch]) -> Find
     lists = [other for other in earlier if other.is_list and not other.is_recovery]
     totals = [other for other in earlier if not other.is_list]
     # A committed total may be the same money as the lists of its period.
-    repeated = [one for one in lists if any(one.period.overlaps(total.period) for total in totals)]
+    repeated = [listed for listed in lists if any(listed.period.overlaps(total.period) for total in totals)]
     paid = _sum(lists) + max(ZERO, _sum(totals) - _sum(repeated))
     recovered = _sum([other for other in earlier if other.is_recovery])
     if recovered <= paid:

@@ -93,10 +93,10 @@ class ImportedTable:
     @property
     def receipt_changes(self) -> list[CellChange]:
         """Return the changed cells if a table differs from the stored one in nothing but its receipts."""
-        found, schema = self.target.difference, self.draft.item.schema
-        if self.state != ImportState.REPLACED or replace(found, changed=()):
+        difference, schema = self.target.difference, self.draft.item.schema
+        if self.state != ImportState.REPLACED or replace(difference, changed=()):
             return []
-        cells = [cell for row in found.changed_cells for cell in row]
+        cells = [cell for row in difference.changed_cells for cell in row]
         return cells if all(cell.column == schema.name_of(ROLE) for cell in cells) else []
 
     @property
@@ -119,7 +119,9 @@ class ImportedTable:
         self.entry = None
         self.register = ""
         self.is_registered = False
-        self.findings[:] = [one for one in self.findings if one.finding.code != "sheet-register-open"]
+        self.findings[:] = [
+            finding for finding in self.findings if finding.finding.code != "sheet-register-open"
+        ]
         self.findings += (CellFinding(reason, self.draft.sheet) for reason in reasons)
 
     def file_content(self) -> bytes:

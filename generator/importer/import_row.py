@@ -304,12 +304,12 @@ def without_worked_out(
 
 def _of_row(findings: Iterable[CellFinding], line: int) -> Iterator[CellFinding]:
     """Yield the findings without the reminders about other rows, which are not this form's business."""
-    for found in findings:
-        place = found.finding.place
+    for cell_finding in findings:
+        place = cell_finding.finding.place
         if place.line == line:
-            yield replace(found, cell=place.column or "")
-        elif found.finding.is_error or place.line is None:
-            yield replace(found, cell="")
+            yield replace(cell_finding, cell=place.column or "")
+        elif cell_finding.finding.is_error or place.line is None:
+            yield replace(cell_finding, cell="")
 
 
 def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None, file: str = "") -> str:

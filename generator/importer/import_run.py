@@ -125,11 +125,15 @@ class _StoredRecords:
 
     def by_slug(self, village: Village, item: DisclosureItem, period: Period) -> dict[str, Resource]:
         """Return an item's records for one period, keyed by their slugs."""
-        return {one.slug: one for one in self.package_of(village).of_item(item.name) if one.period == period}
+        return {
+            resource.slug: resource
+            for resource in self.package_of(village).of_item(item.name)
+            if resource.period == period
+        }
 
     def rows_by_date(self, village: Village, item: str) -> Mapping[str, Sequence[Cells]]:
         """Return all stored rows of an item, grouped by date."""
-        return rows_by_day(one.table for one in self.package_of(village).of_item(item))
+        return rows_by_day(resource.table for resource in self.package_of(village).of_item(item))
 
     def is_unclassified(self, village: Village, item: DisclosureItem, period: Period) -> bool:
         """Return whether a table of the period is stored without categories."""

@@ -104,7 +104,11 @@ def import_tables(
     note_skipped_periods(run)
     _add_party_files(run)
     report.confirmed = _confirmed_files(drafts, run)
-    report.new_mappings = {(file, one.sheet): one.mapping for file, one in drafts if one.mapping}
+    report.new_mappings = {
+        (file, parsed_table.sheet): parsed_table.mapping
+        for file, parsed_table in drafts
+        if parsed_table.mapping
+    }
     if options.keeps_packages:
         villages = {table.draft.village for table in report.placed}
         report.packages = {village: run.stored_package(village) for village in villages}
@@ -115,15 +119,15 @@ def import_tables(
 
 
 def _leave_out_statements(
-    found: list[tuple[str, ParsedTable]], report: ImportReport
+    file_drafts: list[tuple[str, ParsedTable]], report: ImportReport
 ) -> list[tuple[str, ParsedTable]]:
     """Return the drafts without the bank statements that came with their ledgers, and report those."""
-    drafts, warnings = without_statements(found)
+    drafts, warnings = without_statements(file_drafts)
     report.findings += warnings
     in_use = {(file, draft.sheet) for file, draft in drafts}
     left_out = {(file, warning.sheet) for file, warning in warnings} - in_use
     why = _("Bank statement")
-    for file, draft in found:
+    for file, draft in file_drafts:
         if (file, draft.sheet) in left_out:
             lines = (record.row + 1 for record in draft.records)
             report.skipped += [(file, SkippedCells(draft.sheet, line, None, why)) for line in lines]
@@ -170,7 +174,7 @@ def _add_party_files(run: ImportRun) -> None:
             )
 
 
-def _confirmed_files(found: list[tuple[str, ParsedTable]], run: ImportRun) -> dict[Path, bytes]:
+def _confirmed_files(file_drafts: list[tuple[str, ParsedTable]], run: ImportRun) -> dict[Path, bytes]:
     """Return the new contents of the files that save the clerk's mappings and answers."""
     report = run.report
     mappings = run.mappings
@@ -180,7 +184,9 @@ def _confirmed_files(found: list[tuple[str, ParsedTable]], run: ImportRun) -> di
         files |= changed | mappings.word_file(village, [line for table in tables for line in table.words])
         # The drafts are taken from before they were joined, when each still had its own mapping.
         sheets = {sheet for table in tables for sheet in table.sheets}
-        drafts = (one for file, one in found if one.village == village and (file, one.sheet) in sheets)
+        drafts = (
+            table for file, table in file_drafts if table.village == village and (file, table.sheet) in sheets
+        )
         headed = mappings_to_save(drafts, run.stored_package(village), run.context)
         files |= mappings.file_with_headed(village, headed)
         if is_lost:

@@ -127,7 +127,9 @@ def _published(
     """Return by day the rows of the ledger that ``draft`` corrects, or that was taken back."""
     if content := _reverted(draft, config, options):
         return rows_by_day([read_csv(content, "", TableReader(draft.item.schema))[0]])
-    return rows_by_day(one.table for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+    return rows_by_day(
+        resource.table for resource in package.of_item(draft.item.name) if resource.stem == draft.stem
+    )
 
 
 def _as_stored(

@@ -18,21 +18,29 @@ def reword_findings(report: ImportReport) -> None:
         workbook = report.workbooks.get(table.file)
         if workbook is None or not table.findings:
             continue
-        grid = next((one for one in workbook.grids if one.name == table.draft.sheet), None)
+        grid = next((sheet for sheet in workbook.grids if sheet.name == table.draft.sheet), None)
         if grid is None:
             continue
         # Of the months of one sheet, only the first lists the header among its skipped rows.
-        skipped = table.draft.skipped or [one for file, one in report.skipped if file == table.file]
+        skipped = table.draft.skipped or [
+            skipped_cells for file, skipped_cells in report.skipped if file == table.file
+        ]
         words = _sheet_words(table.draft, grid, skipped)
         if not words.is_empty:
-            table.findings[:] = [replace(one, finding=words.reword(one.finding)) for one in table.findings]
+            table.findings[:] = [
+                replace(finding, finding=words.reword(finding.finding)) for finding in table.findings
+            ]
 
 
 def _sheet_words(draft: ParsedTable, grid: Grid, skipped: Sequence[SkippedCells]) -> FileWords:
     schema = draft.item.schema
     words = FileWords(schema, {})
-    headers = (one for one in skipped if one.kind == SkippedKind.HEADING and one.sheet == grid.name)
-    line = next((one.row for one in headers), None)
+    headers = (
+        skipped_cells
+        for skipped_cells in skipped
+        if skipped_cells.kind == SkippedKind.HEADING and skipped_cells.sheet == grid.name
+    )
+    line = next((heading.row for heading in headers), None)
     if line is None or line > len(grid.rows):
         return words
     header = grid.rows[line - 1]

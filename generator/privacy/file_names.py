@@ -20,11 +20,11 @@ _may_need_mask = lru_cache(maxsize=16_384)(may_need_mask)
 def path_hits(path: str, offices: frozenset[str] = NO_OFFICES) -> list[tuple[int, Match]]:
     """Return what is personal in a path, each hit with the index of its part. The parts are one row."""
     parts = path.split("/")
-    found = [(index, hit) for index, part in enumerate(parts) for hit in name_hits(part, offices)]
+    hits = [(index, hit) for index, part in enumerate(parts) for hit in name_hits(part, offices)]
     if any(map(_may_need_mask, parts)):
         linked = possible_hits([("", part) for part in parts], offices)
-        found += [pair for pair in linked if pair[1].kind in NAMED_KINDS and pair not in found]
-    return found
+        hits += [pair for pair in linked if pair[1].kind in NAMED_KINDS and pair not in hits]
+    return hits
 
 
 # Every village has the same folder and period names.

@@ -89,15 +89,15 @@ def _lacks_only_lists(published: bytes, anew: bytes, lists: Collection[str]) -> 
     """Return whether two files of search answers are equal, except for lists that the rebuild lacked."""
     try:
         rebuilt = json.loads(anew)
-        held = {(one["url"], one.get("source")) for one in rebuilt}
+        held = {(page["url"], page.get("source")) for page in rebuilt}
         return bool(
             rebuilt
             == [
-                one
-                for one in json.loads(published)
-                if "until" not in one
-                or one["url"].partition("/")[0] not in lists
-                or (one["url"], one["source"]) in held
+                page
+                for page in json.loads(published)
+                if "until" not in page
+                or page["url"].partition("/")[0] not in lists
+                or (page["url"], page["source"]) in held
             ]
         )
     except (ValueError, LookupError, TypeError, AttributeError):

@@ -46,7 +46,11 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
         if not files:
             continue
         package = reader.read_package(village, listing)
-        schemas = {one.path: one.item.schema for one in package.resources if _can_be_rewritten(one)}
+        schemas = {
+            resource.path: resource.item.schema
+            for resource in package.resources
+            if _can_be_rewritten(resource)
+        }
         if all(finding.place.file != package.publications_path for finding in package.findings):
             schemas[package.publications_path] = config.catalogue.register.schema
         for file in files:

@@ -120,9 +120,9 @@ def as_published(subject: RecordPath, path: str, line: float = inf) -> RecordPat
         return subject
 
     def read(content: bytes) -> Sequence[ColumnMapping] | None:
-        found = read_mappings(content, "", config.catalogue.versions)
-        mappings = () if isinstance(found, Finding) else found.get(subject.name, ())
-        return [one for one in effective_mappings(mappings) if one.digest == digest] or None
+        by_item = read_mappings(content, "", config.catalogue.versions)
+        mappings = () if isinstance(by_item, Finding) else by_item.get(subject.name, ())
+        return [mapping for mapping in effective_mappings(mappings) if mapping.digest == digest] or None
 
     file = config.root / config.display_path(mappings_path(config, subject.village))
     mappings = last_readable(file, read) if file.parent.is_dir() else None

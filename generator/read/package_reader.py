@@ -89,7 +89,10 @@ class PackageReader:
         findings += mapping_errors
         resources: list[Resource] = []
         seen: dict[tuple[str, str], SourceFile] = {}
-        files = [(one, placed(one, self._config)) for one in self._records(village, listing.files, findings)]
+        files = [
+            (source_file, placed(source_file, self._config))
+            for source_file in self._records(village, listing.files, findings)
+        ]
         if len({(file.item, file.stem) for _listed, file in files}) < len(files):
             files.sort(key=lambda pair: self._precedence(pair[0]))
         for listed, file in files:
@@ -108,7 +111,7 @@ class PackageReader:
             else:
                 resources.append(resource)
         resources = self._with_commitments(village, resources, listing.commitments, findings)
-        if any(format_of(one.path) == "yaml" and not one.item.is_document for one in resources):
+        if any(format_of(record.path) == "yaml" and not record.item.is_document for record in resources):
             from generator.read.folders.yaml_copies import without_yaml_copies
 
             resources, copies = without_yaml_copies(resources, self._shown.online)
@@ -116,8 +119,8 @@ class PackageReader:
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
         resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
-        resources = [self._with_meaning(one, listing) for one in resources]
-        resources = [self._with_questions(one, resources, mapping_errors) for one in resources]
+        resources = [self._with_meaning(record, listing) for record in resources]
+        resources = [self._with_questions(record, resources, mapping_errors) for record in resources]
         publications, wrong, register = self._read_register(listing)
         findings.extend(wrong)
         # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest table
@@ -228,10 +231,12 @@ class PackageReader:
         """
         listing = list_files(village, self._config)
         files = self._records(village, (file for file in listing.files if file.is_private), [])
-        found = [self._read_resource(village, file) for file in files]
-        lists = [resource for resource in found if isinstance(resource, Resource)]
+        results = [self._read_resource(village, file) for file in files]
+        lists = [resource for resource in results if isinstance(resource, Resource)]
         lists = self._with_commitments(village, lists, listing.commitments, []) if lists else []
-        return [self.with_checked_titles(one, listing) for one in self._as_shown(lists, listing.files)]
+        return [
+            self.with_checked_titles(resource, listing) for resource in self._as_shown(lists, listing.files)
+        ]
 
     def read_version(
         self, resource: Resource, content: bytes, mappings: Sequence[ColumnMapping] = ()
@@ -279,31 +284,38 @@ class PackageReader:
 
         A question that the reader did not ask at the time must not take a published table offline.
         """
-        for index, one in enumerate(resources):
-            has_earlier_units = one.table.has_scale_word and self._may_have_earlier_units(one)
-            if not (one.is_held_back or has_earlier_units) or not (one.commitment or one in self._shown):
+        for index, resource in enumerate(resources):
+            has_earlier_units = resource.table.has_scale_word and self._may_have_earlier_units(resource)
+            if not (resource.is_held_back or has_earlier_units) or not (
+                resource.commitment or resource in self._shown
+            ):
                 continue
-            file = next(file for file in files if file.display_path == one.path)
+            file = next(file for file in files if file.display_path == resource.path)
             content = _content(file)
-            if one.item.is_document:
-                readers = self._document_readers(one.item, content, one.path)
-                if document := read_published_document(content, one.path, *readers, village=one.village):
+            if resource.item.is_document:
+                readers = self._document_readers(resource.item, content, resource.path)
+                if document := read_published_document(
+                    content, resource.path, *readers, village=resource.village
+                ):
                     table, parts, notes = document
-                    resources[index] = replace(one, table=table, parts=parts, findings=tuple(notes))
+                    resources[index] = replace(resource, table=table, parts=parts, findings=tuple(notes))
                 continue
             if _format_errors(content, file):
                 continue
-            reader = self._table_reader(one.item, file)
-            reader = earlier_title_reader(one, self._shown, reader) or reader
+            reader = self._table_reader(resource.item, file)
+            reader = earlier_title_reader(resource, self._shown, reader) or reader
             if has_earlier_units:
                 reader = reader.with_earlier_units()
-            found = read_as_shown(content, one.path, reader, one.village)
-            if found is None and has_earlier_units:
-                found = read_csv(content, one.path, reader, one.village)
+            as_published = read_as_shown(content, resource.path, reader, resource.village)
+            if as_published is None and has_earlier_units:
+                as_published = read_csv(content, resource.path, reader, resource.village)
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
-            if found and (one.commitment is None or (one.salt and one.commitment.binds(found[0], one.salt))):
-                resources[index] = replace(one, table=found[0], findings=tuple(found[1]))
+            if as_published and (
+                resource.commitment is None
+                or (resource.salt and resource.commitment.binds(as_published[0], resource.salt))
+            ):
+                resources[index] = replace(resource, table=as_published[0], findings=tuple(as_published[1]))
         return resources
 
     def _may_have_earlier_units(self, resource: Resource) -> bool:
@@ -346,11 +358,11 @@ class PackageReader:
         by_key = {(resource.item.name, resource.stem): resource for resource in resources}
         for file in commitment_files:
             resource = by_key.get((file.item, file.stem))
-            found = self._read_commitment_or_salt(village, file, resource)
-            if isinstance(found, Finding):
-                findings.append(found)
-            elif found is not None:
-                by_key[file.item, file.stem] = found
+            result = self._read_commitment_or_salt(village, file, resource)
+            if isinstance(result, Finding):
+                findings.append(result)
+            elif result is not None:
+                by_key[file.item, file.stem] = result
         return list(_without_personal_slugs(by_key.values(), findings))
 
     def _read_commitment_or_salt(
@@ -372,11 +384,11 @@ class PackageReader:
         return replace(listed, commitment=with_schema_names(commitment, listed.item.schema))
 
     def _expired_list(self, village: Village, file: SourceFile, content: bytes) -> Resource | Finding:
-        found = self._empty_resource(village, file, "csv")
-        if isinstance(found, Finding):
-            return found
+        empty = self._empty_resource(village, file, "csv")
+        if isinstance(empty, Finding):
+            return empty
         digest = hashlib.sha256(content).hexdigest()
-        return replace(found, sha256=digest, committed=content, is_forgotten=True)
+        return replace(empty, sha256=digest, committed=content, is_forgotten=True)
 
     def _records(
         self, village: Village, files: Iterable[SourceFile], findings: list[Finding]
@@ -425,10 +437,10 @@ class PackageReader:
         return wrong or Resource(village, item, period, slug, file.display_path, "", Table.empty(item.schema))
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
-        found = self._empty_resource(village, file, file.suffix)
-        if isinstance(found, Finding):
-            return found
-        item = found.item
+        empty = self._empty_resource(village, file, file.suffix)
+        if isinstance(empty, Finding):
+            return empty
+        item = empty.item
         content = file.read()
         if isinstance(content, Finding):
             # The file exists but is unreadable, so treat the record as held back rather than missing.
@@ -439,10 +451,10 @@ class PackageReader:
         if file.mappings:
             from generator.read.registers.village_mappings import own_mappings
 
-            found = replace(found, mappings=own_mappings(content, file.mappings, item.schema))
+            empty = replace(empty, mappings=own_mappings(content, file.mappings, item.schema))
         decoded = decode(content)
         resource = replace(
-            found,
+            empty,
             encoding=decoded.encoding if decoded else "",
             sha256=hashlib.sha256(content).hexdigest(),
             table=table,

@@ -147,10 +147,10 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
         item = _village_ledger(item, _village_in(folders), config)
     schema = item.schema if item is not None else _NO_SCHEMA
     county = config if item and not (item.is_private or item.is_document) else None
-    found = RecordPath(
+    record_path = RecordPath(
         path, _village_in(folders), item_folder if item else "", file_stem, item, schema, config=county
     )
-    return _with_guest(found, config)
+    return _with_guest(record_path, config)
 
 
 def _village_ledger(item: DisclosureItem, folder: str, config: CountyConfig) -> DisclosureItem:
@@ -182,7 +182,7 @@ def in_other_folder(path: str, config: CountyConfig) -> str:
     *above, folder, name = f"/{path}".split("/")
     versions = config.catalogue.versions
     guest = config.catalogue.guest_of(folder) if folder in versions else None
-    hosts = (host for host, own in versions.items() if own[-1].also_holds == folder)
+    hosts = (host for host, item_versions in versions.items() if item_versions[-1].also_holds == folder)
     other = guest.name if guest else next(hosts, "")
     return "/".join((*above, other, name))[1:] if other and folder in versions else ""
 

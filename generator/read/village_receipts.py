@@ -38,14 +38,16 @@ def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
     """Return the receipts of each row that names any; malformed cells are skipped."""
     name = table.schema.name_of(ROLE)
     texts = table.texts.get(name, ()) if name is not None else ()
-    found = {index: receipts_in(text) for index, text in enumerate(texts) if text}
-    return {index: receipts for index, receipts in found.items() if receipts}
+    by_row = {index: receipts_in(text) for index, text in enumerate(texts) if text}
+    return {index: receipts for index, receipts in by_row.items() if receipts}
 
 
 def named_receipts(resource: Resource, lines: Sequence[Publication], digests: Iterable[str]) -> list[str]:
     """Return, sorted, the ``digests`` that a table or its ``lines`` in publications.csv refer to."""
     named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
-    return sorted(one for one in digests if one in named or any(one in line.receipts for line in lines))
+    return sorted(
+        digest for digest in digests if digest in named or any(digest in line.receipts for line in lines)
+    )
 
 
 def check_receipts(
@@ -61,9 +63,9 @@ def check_receipts(
         for receipt in receipts:
             if receipt.sha256 not in stored:
                 stored[receipt.sha256] = ask(receipt.sha256)
-            found = stored[receipt.sha256]
-            if not found.is_sound:
-                code = "receipt-changed" if found.is_changed else "receipt-missing"
+            stored_file = stored[receipt.sha256]
+            if not stored_file.is_sound:
+                code = "receipt-changed" if stored_file.is_changed else "receipt-missing"
                 yield Finding.of(code, place, digest=receipt.sha256[:_SHORT_DIGEST])
 
     register = config.catalogue.register.schema

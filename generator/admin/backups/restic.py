@@ -76,7 +76,7 @@ class Restic:
     def snapshots(self) -> list[ResticSnapshot]:
         """Return our backups, the oldest first."""
         listed = json.loads(self._run("snapshots", "--no-lock", "--json", "--tag", _TAG) or b"[]")
-        found = (
+        all_snapshots = (
             ResticSnapshot(
                 stored["id"],
                 datetime.fromisoformat(stored["time"]),
@@ -84,7 +84,7 @@ class Restic:
             )
             for stored in listed or ()
         )
-        return sorted(found, key=lambda snapshot: snapshot.moment)
+        return sorted(all_snapshots, key=lambda snapshot: snapshot.moment)
 
     def unreadable(self) -> list[str]:
         """Return the ids of the backups that ``snapshots`` passes over, since their files are damaged."""

@@ -45,7 +45,7 @@ def checkout_versions(checkout: Path) -> list[Version]:
         paths = _newly_listed(versions[-1], version) if versions else set()
         versions.append(version)
         if paths:
-            versions = [_maintained(one, version.files, paths) for one in versions]
+            versions = [_maintained(earlier, version.files, paths) for earlier in versions]
     return versions
 
 
@@ -114,5 +114,5 @@ def _maintained(version: Version, current: Mapping[str, bytes], paths: set[str])
     """Return ``version`` with the ``current`` files at ``paths`` in the place of its own."""
     files = {name: content for name, content in version.files.items() if not is_below(name, paths)}
     files |= {name: content for name, content in current.items() if is_below(name, paths)}
-    merged = tuple(_maintained(one, current, paths) for one in version.merged)
+    merged = tuple(_maintained(merged_version, current, paths) for merged_version in version.merged)
     return replace(version, files=files, merged=merged)

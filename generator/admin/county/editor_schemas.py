@@ -54,10 +54,14 @@ def _settings(before: bytes, patterns: _Json) -> bytes:
     """Return the editor's settings with ``patterns``; unchanged if comments would be lost."""
     try:
         settings = json.loads(before)
-        own = {path: one for path, one in settings.get("yaml.schemas", {}).items() if FOLDER not in path}
+        county_entries = {
+            path: patterns
+            for path, patterns in settings.get("yaml.schemas", {}).items()
+            if FOLDER not in path
+        }
     except (ValueError, AttributeError):
         return before
-    after = settings | {"yaml.schemas": own | patterns}
+    after = settings | {"yaml.schemas": county_entries | patterns}
     return before if after == settings else _content(after, indent=2)
 
 
@@ -135,6 +139,6 @@ def _any_of(words: Iterable[str]) -> str:
         escaped = re.sub(r"[\\^$.*+?()[\]{}|]", r"\\\g<0>", word)
         parts = re.split("[ _-]", escaped)
         patterns.add(
-            "[ _-]?".join(re.sub("^[a-z]", lambda m: f"[{m[0]}{m[0].upper()}]", one) for one in parts)
+            "[ _-]?".join(re.sub("^[a-z]", lambda m: f"[{m[0]}{m[0].upper()}]", part) for part in parts)
         )
     return f"^({'|'.join(sorted(patterns))})$"

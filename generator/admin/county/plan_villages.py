@@ -136,7 +136,7 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
     """Return the village that a form adds to the folder ``township``; raises AnswerError with one problem."""
     name = plain_text(name)
     code = plain_text(code)
-    above = next((one for one in county.townships if one.folder == township), None)
+    above = next((candidate for candidate in county.townships if candidate.folder == township), None)
     if above is None:
         raise AnswerError(_("Choose the township"))
     if not PLACE_NAME.fullmatch(name):
@@ -149,7 +149,7 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
     if not CODE.fullmatch(code):
         raise AnswerError(_("Enter the 12-digit division code"))
     owners = [v.name for v in county.villages if code in (v.code, *v.former_codes)]
-    if owners := owners or [one.name for one in county.townships if one.code == code]:
+    if owners := owners or [namesake.name for namesake in county.townships if namesake.code == code]:
         raise AnswerError(
             _("The division code {code} already belongs to {other}; check it").format(
                 code=code, other=owners[0]
@@ -272,16 +272,18 @@ def _township_names(
     named = []
     for row in rows:
         code = _township_code_of(row)
-        found = {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
-        if len(found) == 1 and row.heading and _township_name(row.heading) not in found:
+        township_names = (
+            {_township_name(row.township)} if row.township else stated.get(code) or names.get(code, set())
+        )
+        if len(township_names) == 1 and row.heading and _township_name(row.heading) not in township_names:
             text = _(
                 "{name} is listed under {heading}, but its township column or code says {township}. "
                 "Correct the one that is wrong"
             )
-            values = {"name": row.name, "heading": row.heading, "township": min(found)}
+            values = {"name": row.name, "heading": row.heading, "township": min(township_names)}
             problems.append(row.problem("code", text.format(**values)))
-        elif len(found) == 1:
-            named.append((row, min(found)))
+        elif len(township_names) == 1:
+            named.append((row, min(township_names)))
         else:
             text = _(
                 "It is unclear which township {name} belongs to. Write it in the column “township”"

@@ -42,7 +42,9 @@ def _commits(files: Mapping[str, bytes]) -> Iterator[DatedCommit]:
     posted: dict[str, _Step] = {}
     for register, lines in _registers(files, first, last):
         for step in {step for _line, _record, step in lines}:
-            changes[step][register] = b"".join(line for line, _record, own in lines if own <= step)
+            changes[step][register] = b"".join(
+                line for line, _record, line_step in lines if line_step <= step
+            )
         for _line, record, step in lines:
             _day, corrected = step
             if not corrected:

@@ -239,20 +239,22 @@ def _role(header: str) -> str:
 
 def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: list[str]) -> dict[str, int]:
     """Return the column of each role; {} with a problem where those of names and codes are not certain."""
-    found: dict[str, list[int]] = {}
+    positions: dict[str, list[int]] = {}
     for column in range(len(texts[0])):
         above = ["", *dict.fromkeys(row[column] for row in texts[:first] if row[column])]
         # The lowest header counts, read together with the one that spans it: 乡镇 above 代码.
         roles = (_role(above[i - 1] + above[i]) or _role(above[i]) for i in range(len(above) - 1, 0, -1))
-        found.setdefault(next(filter(None, roles), ""), []).append(column)
+        positions.setdefault(next(filter(None, roles), ""), []).append(column)
     for role, pattern in _CELL_PATTERNS.items():
-        counts = {c: sum(bool(pattern.fullmatch(row[c])) for row in texts[first:]) for c in found.get("", ())}
+        counts = {
+            c: sum(bool(pattern.fullmatch(row[c])) for row in texts[first:]) for c in positions.get("", ())
+        }
         alike = [c for c, count in counts.items() if count and count == max(counts.values())]
-        if role not in found and alike:
-            found[role] = alike
-            found[""] = [column for column in found[""] if column not in alike]
-    found.pop("", None)
-    if "name" not in found or "code" not in found:
+        if role not in positions and alike:
+            positions[role] = alike
+            positions[""] = [column for column in positions[""] if column not in alike]
+    positions.pop("", None)
+    if "name" not in positions or "code" not in positions:
         text = _(
             "It is unclear which column has the names and which the 12-digit codes. Write “village” and "
             "“code” in the header"
@@ -260,7 +262,7 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
         problems.append(_with_location(sheet, max(first, 1), 0, text))
         return {}
     for role in _CELL_PATTERNS:
-        leftmost, *others = found.get(role, [0])
+        leftmost, *others = positions.get(role, [0])
         for other in others:
             if any(row[other] not in ("", row[leftmost]) for row in texts[first:]):
                 text = _(
@@ -271,7 +273,7 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
                     _with_location(sheet, max(first, 1), other, text.format(column=column_name(leftmost)))
                 )
                 return {}
-    return {role: indexes[0] for role, indexes in found.items()}
+    return {role: indexes[0] for role, indexes in positions.items()}
 
 
 def _heading(row: Sequence[str]) -> str:

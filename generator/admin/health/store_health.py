@@ -107,14 +107,14 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
         for folder, hooks in wanted.items()
         for name, text in hooks
     }
-    found = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
+    installed = {hook: hook.read_bytes() if os.access(hook, os.R_OK | os.X_OK) else b"" for hook in texts}
     advice = _("Run cunwu install-server again")
-    if inactive := [str(hook) for hook, text in found.items() if not _can_run(text)]:
+    if inactive := [str(hook) for hook, text in installed.items() if not _can_run(text)]:
         message = _(
             "Hooks are missing or cannot run, so a push is not checked or not published: {files}"
         ).format(files=_(", ").join(inactive))
         return HealthReading("hooks", Health.BAD, message, advice)
-    if other := [str(hook) for hook, text in found.items() if text != texts[hook]]:
+    if other := [str(hook) for hook, text in installed.items() if text != texts[hook]]:
         message = _("Hooks were changed, or not installed by this program: {files}").format(
             files=_(", ").join(other)
         )

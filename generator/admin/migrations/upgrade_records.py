@@ -157,7 +157,11 @@ def paths_to_review(shown: Sequence[Resource], logged: str) -> tuple[str, ...]:
     if read_aspects(aspects.get(VILLAGE, "")).get(READER, "1") != "1":
         return ()
     documents = (resource for resource in shown if resource.item.is_document)
-    return tuple(one.path for one in documents if format_of(one.path) != "yaml" or _has_unnumbered_entry(one))
+    return tuple(
+        document.path
+        for document in documents
+        if format_of(document.path) != "yaml" or _has_unnumbered_entry(document)
+    )
 
 
 def _has_unnumbered_entry(resource: Resource) -> bool:

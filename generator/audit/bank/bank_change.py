@@ -164,5 +164,9 @@ def _recorded(books: Books, result: Reconciliation, explanation: Explanation) ->
     explanations = [*earlier, explanation._replace(text=text, by=by)]
     content = explanations_content(explanations, books.package.bank_files, books.config.settings.language)
     change = change_with(books, {EXPLANATIONS: content}, explanation.day)
-    own = [one for one in change.results if (one.entity, one.month) == (result.entity, result.month)]
-    return change._replace(concerned=own)
+    same_month = [
+        other_result
+        for other_result in change.results
+        if (other_result.entity, other_result.month) == (result.entity, result.month)
+    ]
+    return change._replace(concerned=same_month)

@@ -53,35 +53,37 @@ class BankFiles:
 
 def read_bank_files(package: Package) -> BankFiles:
     """Return the village's files, each statement proved again; raises BankError for a damaged one."""
-    found = BankFiles()
+    bank_files = BankFiles()
     files = package.bank_files
     for name in sorted(files, key=lambda name: (name != ACCOUNTS, name)):
         try:
             if name == ACCOUNTS:
                 rows = _rows(files[name], _ACCOUNT_HEADER)
-                found.accounts = {
+                bank_files.accounts = {
                     int(number): BankAccount(int(number), entity or UNNAMED_OWNER, tail, digest)
                     for _line, (number, entity, tail, digest) in rows
                 }
             elif name == EXPLANATIONS:
                 rows = _rows(files[name], _EXPLANATION_HEADER)
-                found.explanations = [
+                bank_files.explanations = [
                     Explanation(a, b, c, read_stored_day(day)) for _line, (a, b, c, day) in rows
                 ]
             else:
-                found.statements.append(_statement(name, _rows(files[name], _STATEMENT_HEADER), found))
+                bank_files.statements.append(
+                    _statement(name, _rows(files[name], _STATEMENT_HEADER), bank_files)
+                )
         except (ValueError, ArithmeticError, LookupError, TypeError):
             problem = _(
                 "The stored {name} was edited, or not written by the program, so nothing was reconciled; "
                 "restore it, or delete it and import the statement again"
             )
             raise BankError(problem.format(name=mask_digits(name))) from None
-    return found
+    return bank_files
 
 
-def _statement(name: str, rows: Sequence[tuple[int, list[str]]], found: BankFiles) -> Statement:
+def _statement(name: str, rows: Sequence[tuple[int, list[str]]], bank_files: BankFiles) -> Statement:
     month, number = read_stem(name.removesuffix(".csv"))
-    account = found.accounts[int(number)]
+    account = bank_files.accounts[int(number)]
     lines = []
     balance = opening = Decimal(rows[0][1][-1])
     for line, (written, text, party, more, figure, stated) in rows[1:]:

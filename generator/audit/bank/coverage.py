@@ -24,20 +24,20 @@ _FEW = 12
 
 
 def lacking_accounts(
-    month: Period, own: Sequence[Statement], said: Container[str]
+    month: Period, entity_statements: Sequence[Statement], explained: Container[str]
 ) -> Iterator[tuple[BankAccount, str]]:
-    """Yield the accounts without a statement of ``month``; ``own`` are the entity's, from the oldest on.
+    """Yield the accounts without a statement of ``month``; ``entity_statements`` are oldest first.
 
     One that may have been closed, or not yet open, has the reference by which a person says so.
     """
-    for account in dict.fromkeys(statement.account for statement in own):
-        statements = [statement for statement in own if statement.account == account]
+    for account in dict.fromkeys(statement.account for statement in entity_statements):
+        statements = [statement for statement in entity_statements if statement.account == account]
         last = next((s for s in reversed(statements) if s.month <= month), None)
         reference = reference_of("H", str(account.number), last.month.text if last else "")
         if last and last.month < month and last.closing:
             yield account, ""
         # Money may pass through an empty account, and one that begins with money has a past.
-        elif (last.month < month if last else statements[0].opening) and reference not in said:
+        elif (last.month < month if last else statements[0].opening) and reference not in explained:
             yield account, reference
 
 
@@ -70,4 +70,6 @@ def _making(claims: dict[Match, Decimal], wanted: Decimal) -> Iterator[Sequence[
     """Yield the choices of claims that make ``wanted``, largest first; of many, nearly all or none."""
     count = len(claims)
     for size in range(count, -1, -1) if count <= _FEW else (count, count - 1, 1, 0):
-        yield from (own for own in combinations(claims, size) if sum(claims[x] for x in own) == wanted)
+        yield from (
+            claimed for claimed in combinations(claims, size) if sum(claims[x] for x in claimed) == wanted
+        )

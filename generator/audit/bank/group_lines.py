@@ -60,15 +60,15 @@ def unlikely_sums(wholes: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> li
     """Return each of ``wholes`` with the only few of ``lines`` (by day) that make it, unless by chance."""
     claims: list[Match] = []
     for is_income in (False, True):
-        own = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
-        days = [line.day for line in own]
+        same_side = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
+        days = [line.day for line in same_side]
         by_day: dict[date, list[MoneyLine]] = {}
         for whole in wholes:
             if (whole.amount > 0) == is_income and whole.kind is not LineKind.CASH:
                 by_day.setdefault(whole.day, []).append(whole)
         for day, targets in by_day.items():
             reach = timedelta(days=GROUP_DAYS)
-            near = own[bisect_left(days, day - reach) : bisect_right(days, day + reach)]
+            near = same_side[bisect_left(days, day - reach) : bisect_right(days, day + reach)]
             count, sums = _sums(near, {target.amount for target in targets})
             for whole in targets:
                 parts = sums.get(whole.amount)
@@ -93,12 +93,12 @@ def small_sums(rows: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> Iterato
 def _sums(near: Sequence[MoneyLine], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
     """Return how many sums were tried, and the lines of each wanted one: none if several choices make it."""
     count = 0
-    found = dict[Decimal, Match]()
+    by_total = dict[Decimal, Match]()
 
     def note(amount: Decimal, parts: Match) -> None:
-        first = found.setdefault(amount, parts)
+        first = by_total.setdefault(amount, parts)
         if [(x.day, x.amount) for x in first] != [(x.day, x.amount) for x in parts]:
-            found[amount] = ()
+            by_total[amount] = ()
 
     amounts = [line.amount for line in near]
     for start in range(len(near)):
@@ -113,7 +113,7 @@ def _sums(near: Sequence[MoneyLine], wanted: set[Decimal]) -> tuple[int, dict[De
                     count += 1
                     if (amount := sum((amounts[at] for at in picked[1:]), amounts[picked[0]])) in wanted:
                         note(amount, tuple(near[at] for at in picked))
-    return count, found
+    return count, by_total
 
 
 def _finest(parts: Match) -> Decimal:

@@ -43,9 +43,9 @@ class Matching:
         self._is_parted = is_parted
         self._booked = grouped(self.book, by_amount)
 
-    def take(self, found: Iterable[Sequence[MoneyLine]]) -> None:
-        """Note each of ``found`` as a match, unless a person parted it or a line of it is taken."""
-        for lines in list(found):
+    def take(self, groups: Iterable[Sequence[MoneyLine]]) -> None:
+        """Note each of ``groups`` as a match, unless a person parted it or a line of it is taken."""
+        for lines in list(groups):
             match = tuple(part for line in lines for part in line.parts or (line,))
             if self._taken.isdisjoint(match) and not self._is_parted(match):
                 self.matches.append(match)
@@ -159,9 +159,12 @@ class Matching:
         for bond in bonds:
             sums = [
                 MoneyLine(
-                    Period.holding(own[0].day, "month").end, total(own), kind=own[0].kind, parts=tuple(own)
+                    Period.holding(month_charges[0].day, "month").end,
+                    total(month_charges),
+                    kind=month_charges[0].kind,
+                    parts=tuple(month_charges),
                 )
-                for own in grouped(_charges(self.bank), bond).values()
+                for month_charges in grouped(_charges(self.bank), bond).values()
             ]
             self.take(pairs_by(sums, self.free(rows), by_amount, days))
 
@@ -179,11 +182,13 @@ class Matching:
         self._take_monthly_charges(rows, FAR_DAYS // 2)
         self.take(pairs_by(_charges(self.bank), _charges(self.free(rows)), by_amount, FAR_DAYS))
         for row in sorted(self.free(rows), key=lambda row: row.kind not in CHARGES)[:_MOST_TRIED]:
-            own = [x for x in _charges(self.bank) if x.amount * row.amount > 0 and _month(x) <= _month(row)]
+            charges = [
+                x for x in _charges(self.bank) if x.amount * row.amount > 0 and _month(x) <= _month(row)
+            ]
             starts = {ZERO: 0}
-            for end, so_far in enumerate(accumulate(line.amount for line in own), 1):
-                if so_far - row.amount in starts and days_apart(own[end - 1], row) <= FAR_DAYS:
-                    self.take([(*own[starts[so_far - row.amount] : end], row)])
+            for end, so_far in enumerate(accumulate(line.amount for line in charges), 1):
+                if so_far - row.amount in starts and days_apart(charges[end - 1], row) <= FAR_DAYS:
+                    self.take([(*charges[starts[so_far - row.amount] : end], row)])
                 starts[so_far] = end
 
 

@@ -54,17 +54,19 @@ def pairs_by(
             pairs += [(left[0], right[0])] if days_apart(left[0], right[0]) <= days else []
         elif right:
             is_few = len(left) * len(right) <= _FEW
-            found = list((_likeliest if is_few else _nearest)(left, right, days))
+            new_pairs = list((_likeliest if is_few else _nearest)(left, right, days))
             if may_shift:
                 for reach in range(1, days + 1):
-                    if len(found) < min(len(left), len(right)):
-                        found = max(found, list(_in_turn(left, right, reach)), key=len)
-            pairs += found
+                    if len(new_pairs) < min(len(left), len(right)):
+                        new_pairs = max(new_pairs, list(_in_turn(left, right, reach)), key=len)
+            pairs += new_pairs
     return pairs
 
 
 def _likeliest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
-    near = [(one, other) for one in left for other in right if days_apart(one, other) <= days]
+    near = [
+        (money_line, other) for money_line in left for other in right if days_apart(money_line, other) <= days
+    ]
     used: set[MoneyLine] = set()
     for pair in sorted(near, key=lambda pair: (not look_alike(*pair), days_apart(*pair))):
         if used.isdisjoint(pair):

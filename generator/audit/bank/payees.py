@@ -58,7 +58,7 @@ def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
             if (fitted := files.get(row.resource.path)) and row.index in fitted.by_row:
                 line.party = fitted.by_row[row.index].payee
             if invoices and line.amount < 0:
-                bills = (x for one in row.receipts for x in invoices.get(one.sha256, ()))
+                bills = (x for receipt in row.receipts for x in invoices.get(receipt.sha256, ()))
                 line.sellers = tuple(x.seller for x in bills if x.seller and is_outsider(x.seller))
         line.outsider = line.party if line.party and is_outsider(line.party) else ""
         # Whoever pays may write 利息 or 手续费.
@@ -67,25 +67,31 @@ def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
 
 
 def payee_questions(
-    entity: str, matches: Iterable[Match], said: Mapping[str, Explanation]
+    entity: str, matches: Iterable[Match], explanations: Mapping[str, Explanation]
 ) -> Iterator[PayeeQuestion]:
     """Yield a question for each pair of names; an answer about one of its matches holds for all."""
     pairs: dict[tuple[str, bool, str, bool], list[Match]] = {}
     for match in matches:
         rows = [x for x in match if x.row and abs(x.amount) >= ASKED_FROM]
         paid = grouped((x for x in match if rows and not x.row and x.kind not in CHARGES), lambda x: x.party)
-        for row, own in ((row, own) for row in rows for own in paid.values()):
+        for row, payments in ((row, payments) for row in rows for payments in paid.values()):
             is_share = len(paid) > 1 and _AND_OTHERS in row.party
-            if abs(total(own)) >= ASKED_FROM and not is_share and (found := _differing(row, own[0])):
-                pairs.setdefault((own[0].party, row.amount > 0, *found), []).append((*own, row))
+            if (
+                abs(total(payments)) >= ASKED_FROM
+                and not is_share
+                and (difference := _differing(row, payments[0]))
+            ):
+                pairs.setdefault((payments[0].party, row.amount > 0, *difference), []).append(
+                    (*payments, row)
+                )
     for (*_names, is_contrary), cases in pairs.items():
         cases.sort(key=lambda case: case[0].day)
         names = [reference_of("N", *names_of(entity, case)) for case in cases]
         # Both sides may have been explained while they were not matched.
-        names += (name_of(entity, x[0]) for x in cases if said.keys() >= {*names_of(entity, x)})
+        names += (name_of(entity, x[0]) for x in cases if explanations.keys() >= {*names_of(entity, x)})
         lines = sorted(dict.fromkeys(x for case in cases for x in case), key=lambda x: (bool(x.row), x.day))
         amount = sum((min(abs(total(case[:-1])), abs(case[-1].amount)) for case in cases), Decimal(0))
-        answer = next((said[name] for name in names if name in said), None)
+        answer = next((explanations[name] for name in names if name in explanations), None)
         yield PayeeQuestion(tuple(lines), cases[0], amount, is_contrary, names[0], answer)
 
 

@@ -33,39 +33,52 @@ def reconciliations(books: Books) -> list[Reconciliation]:
 
 def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
     """Return the reconciliations of ``files``, for the months of which the ledger is known."""
-    found: list[Reconciliation] = []
+    results: list[Reconciliation] = []
     if not files.statements:
-        return found
+        return results
     ledgers = books.once(bank_ledger)
     statements = list(with_current_books(files.statements, ledgers))
     divided = bank_months(books) - books.once(undivided_months)
     for entity in {statement.account.entity for statement in statements}:
-        own = [statement for statement in statements if statement.account.entity == entity]
+        entity_statements = [statement for statement in statements if statement.account.entity == entity]
         ledger = ledgers.get(entity) or {month: LedgerMonth() for month in divided}
-        name_parties(books, [x for s in own for x in s.lines] + [x for m in ledger.values() for x in m.lines])
-        found += _reconcile_entity(entity, own, ledger, files.explanations)
-    return sorted(found, key=lambda one: (one.month, one.entity))
+        name_parties(
+            books,
+            [x for s in entity_statements for x in s.lines] + [x for m in ledger.values() for x in m.lines],
+        )
+        results += _reconcile_entity(entity, entity_statements, ledger, files.explanations)
+    return sorted(results, key=lambda result: (result.month, result.entity))
 
 
 def missing_months(books: Books) -> dict[str, list[Period]]:
     """Return the months in which an entity had money at the bank, and a statement is missing."""
-    lacks = {(one.entity, one.month): one.lacking for one in books.once(reconciliations)}
+    lacks = {(result.entity, result.month): result.lacking for result in books.once(reconciliations)}
     return {
         entity: missing
         for entity, months in books.once(bank_ledger).items()
-        if (missing := [p for p, own in months.items() if lacks.get((entity, p), own.needs_statement)])
+        if (
+            missing := [
+                p
+                for p, ledger_month in months.items()
+                if lacks.get((entity, p), ledger_month.needs_statement)
+            ]
+        )
     }
 
 
 def _reconcile_entity(
-    entity: str, own: Sequence[Statement], ledger: Mapping[Period, LedgerMonth], log: Sequence[Explanation]
+    entity: str,
+    entity_statements: Sequence[Statement],
+    ledger: Mapping[Period, LedgerMonth],
+    log: Sequence[Explanation],
 ) -> Iterator[Reconciliation]:
     """Yield a reconciliation for each month in which an entity has both a ledger and a bank statement."""
-    said = _current_explanations(log)
+    explanations = _current_explanations(log)
     seen = {
-        month: [s for s in own if s.month == month] for month in sorted({s.month for s in own} & {*ledger})
+        month: [s for s in entity_statements if s.month == month]
+        for month in sorted({s.month for s in entity_statements} & {*ledger})
     }
-    lacking = {month: dict(lacking_accounts(month, own, said)) for month in seen}
+    lacking = {month: dict(lacking_accounts(month, entity_statements, explanations)) for month in seen}
     whole = [month for month in seen if not lacking[month]]
     bank_lines = [line for month in seen for statement in seen[month] for line in statement.lines]
     ledger_lines = [line for month in seen for line in ledger[month].lines]
@@ -75,8 +88,8 @@ def _reconcile_entity(
     dropped = _match_across_missing_months(matching, seen, whole, ledger)
     matching.match_far()
     left = references(entity, [*matching.bank, *matching.book])
-    vouched |= _match_explained(matching, left, said)
-    payees = list(payee_questions(entity, matching.matches, said))
+    vouched |= _match_explained(matching, left, explanations)
+    payees = list(payee_questions(entity, matching.matches, explanations))
 
     gone = set[MoneyLine]()
     spans = _with_dates(matching.matches)
@@ -86,7 +99,7 @@ def _reconcile_entity(
         gone = dropped.get(month, gone)
         matches = [match for first, last, match in spans if first <= end and last >= start]
         still = (x for x in matching.free(left) if x.day <= end and x not in gone)
-        items = [Outstanding(x, x.amount, (), left[x], said.get(left[x])) for x in still]
+        items = [Outstanding(x, x.amount, (), left[x], explanations.get(left[x])) for x in still]
         items += (_under_way(match, month) for first, last, match in spans if first <= end < last)
         yield Reconciliation(
             entity,
@@ -97,17 +110,19 @@ def _reconcile_entity(
             sorted((item for item in items if item.amount), key=lambda item: item.line.day),
             matches,
             {match: vouched[match] for match in matches if match in vouched},
-            [one for one in payees if start <= one.lines[0].day <= end],
+            [payee for payee in payees if start <= payee.lines[0].day <= end],
             month.following not in whole,
-            _break_after(month, statements, own),
+            _break_after(month, statements, entity_statements),
         )
 
 
 def _current_explanations(log: Sequence[Explanation]) -> dict[str, Explanation]:
     """Return the newest explanation for each reference, unless it was withdrawn."""
     # A stored reference may end with a month, or with the mark that withdraws its explanation.
-    newest = {one.reference.partition("-")[0].removesuffix(PARTED): one for one in log}
-    return {name: one for name, one in newest.items() if PARTED not in one.reference}
+    newest = {
+        explanation.reference.partition("-")[0].removesuffix(PARTED): explanation for explanation in log
+    }
+    return {name: explanation for name, explanation in newest.items() if PARTED not in explanation.reference}
 
 
 def _match_across_missing_months(
@@ -132,11 +147,11 @@ def _match_across_missing_months(
 
 
 def _match_explained(
-    matching: Matching, left: Mapping[MoneyLine, str], said: Mapping[str, Explanation]
+    matching: Matching, left: Mapping[MoneyLine, str], explanations: Mapping[str, Explanation]
 ) -> dict[Match, Explanation]:
     """Match the remaining lines that are explained and cancel out, and return each match's explanation."""
-    explained = (line for line in left if left[line] in said)
-    settled = {match: said[left[match[0]]] for match in _cancelling(explained)}
+    explained = (line for line in left if left[line] in explanations)
+    settled = {match: explanations[left[match[0]]] for match in _cancelling(explained)}
     matching.take(settled)
     return settled
 
@@ -150,8 +165,18 @@ def _break_after(
     month: Period, statements: Sequence[Statement], all_statements: Sequence[Statement]
 ) -> Decimal:
     """Return by how much the closing balances of a month's statements differ from the next opening ones."""
-    openings = {one.account: one.opening for one in all_statements if one.month == month.following}
-    return sum((abs(openings.get(one.account, one.closing) - one.closing) for one in statements), ZERO)
+    openings = {
+        next_statement.account: next_statement.opening
+        for next_statement in all_statements
+        if next_statement.month == month.following
+    }
+    return sum(
+        (
+            abs(openings.get(statement.account, statement.closing) - statement.closing)
+            for statement in statements
+        ),
+        ZERO,
+    )
 
 
 def _as_told(
@@ -160,20 +185,22 @@ def _as_told(
     """Return a matching that starts from what people joined and parted, and who vouches for each match."""
     joined: dict[tuple[str, ...], list[Explanation]] = {}
     parted: set[tuple[str, ...]] = set()
-    for one in log:
-        names = tuple(one.reference.replace(PARTED, JOINED).split(JOINED))
-        if JOINED in one.reference:
-            joined.setdefault(names, []).append(one)
+    for explanation in log:
+        names = tuple(explanation.reference.replace(PARTED, JOINED).split(JOINED))
+        if JOINED in explanation.reference:
+            joined.setdefault(names, []).append(explanation)
             parted.discard(names)
-        elif PARTED in one.reference:
+        elif PARTED in explanation.reference:
             joined.pop(names, None)
             parted.add(names)
     matching = Matching(lines, lambda x: bool(parted) and names_of(entity, x) in parted)
     vouched = {}
     free = grouped(lines if joined else (), lambda line: name_of(entity, line))
-    for names, one in ((names, one) for names, own in joined.items() for one in own):
+    for names, explanation in (
+        (names, explanation) for names, explanations in joined.items() for explanation in explanations
+    ):
         if all(len(free.get(name, ())) >= names.count(name) for name in names):
-            vouched[tuple(free[name].pop() for name in names)] = one
+            vouched[tuple(free[name].pop() for name in names)] = explanation
     matching.take(match for match in vouched if not surplus(match))
     return matching, vouched
 
@@ -182,12 +209,12 @@ def _cancelling(explained: Iterable[MoneyLine]) -> list[Match]:
     """Return the lines that cancel each other: in twos, all of a month, or all that are left."""
     lines = list(explained)
     more, less = ([x for x in lines if surplus([x]) * sign > 0] for sign in (1, -1))
-    found: list[Match] = [*pairs_by(more, less, lambda line: abs(line.amount), 3 * 366)]
+    cancelled: list[Match] = [*pairs_by(more, less, lambda line: abs(line.amount), 3 * 366)]
     for key in (lambda line: line.day.replace(day=1), lambda _line: True):
-        taken = set[MoneyLine]().union(*found)
+        taken = set[MoneyLine]().union(*cancelled)
         groups = grouped((line for line in lines if line not in taken), key).values()
-        found += (tuple(group) for group in groups if not surplus(group))
-    return found
+        cancelled += (tuple(group) for group in groups if not surplus(group))
+    return cancelled
 
 
 def _under_way(match: Match, month: Period) -> Outstanding:

@@ -35,8 +35,8 @@ def names_of(entity: str, lines: Iterable[MoneyLine]) -> tuple[str, ...]:
 def references(entity: str, lines: Iterable[MoneyLine]) -> dict[MoneyLine, str]:
     """Return a name of its own for each line."""
     seen = Counter[str]()
-    found = {}
+    by_line = {}
     for line in lines:
         seen[name := name_of(entity, line)] += 1
-        found[line] = name_of(entity, line, seen[name])
-    return found
+        by_line[line] = name_of(entity, line, seen[name])
+    return by_line

@@ -116,10 +116,10 @@ def _figures(result: Reconciliation) -> Iterator[tuple[str, ...]]:
     balances = [result.ledger.closing, result.bank_balance]
     yield _("Ledger balance"), money(balances[0]), _("Statement balance"), money(balances[1])
     for is_income, form in ((True, _("Add: {what}")), (False, _("Less: {what}"))):
-        own = [x for x in result.outstanding if (x.amount > 0) == is_income and not x.is_struck_out]
+        side_lines = [x for x in result.outstanding if (x.amount > 0) == is_income and not x.is_struck_out]
         cells = []
         for in_ledger in (False, True):
-            amount = sum((x.amount for x in own if bool(x.line.row) == in_ledger), ZERO)
+            amount = sum((x.amount for x in side_lines if bool(x.line.row) == in_ledger), ZERO)
             balances[in_ledger] += amount
             cells += [form.format(what=translate_message(_SIDES[in_ledger, is_income])), money(abs(amount))]
         yield tuple(cells)
@@ -134,10 +134,10 @@ def _figures(result: Reconciliation) -> Iterator[tuple[str, ...]]:
 def _faults(result: Reconciliation) -> Iterator[str]:
     lines = [item.line for item in result.open_items]
     for in_ledger, side in ((False, _("at the bank, {what}")), (True, _("in the ledger, {what}"))):
-        own = [abs(line.amount) for line in lines if bool(line.row) == in_ledger]
-        if own and not all(map(result.is_under_way, lines)):
+        amounts = [abs(line.amount) for line in lines if bool(line.row) == in_ledger]
+        if amounts and not all(map(result.is_under_way, lines)):
             what = _("{count} unmatched, {amount} yuan in total").format(
-                count=len(own), amount=money(sum(own, ZERO))
+                count=len(amounts), amount=money(sum(amounts, ZERO))
             )
             yield side.format(what=what)
     if result.gap:
@@ -165,7 +165,7 @@ def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -
             len(result.open_items),
         ).format(count=len(result.open_items))
     asked = sum(not question.answer for question in result.payees)
-    said = (
+    verdict = (
         ngettext(
             "The balances agree; {count} name needs checking. ",
             "The balances agree; {count} names need checking. ",
@@ -174,7 +174,7 @@ def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -
         if asked
         else _("The balances agree. ")
     )
-    return said + (_("Marked as reconciled on {day}.").format(day=mark.day) if mark else "")
+    return verdict + (_("Marked as reconciled on {day}.").format(day=mark.day) if mark else "")
 
 
 def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[ReconciliationRow]]]:
@@ -232,9 +232,13 @@ def _cells(line: MoneyLine) -> tuple[str, str, str, str]:
     return str(line.day), f"{line.amount:+,.2f}", words, party if is_shown else masked
 
 
-def _said(said: Explanation | None) -> str:
+def _said(explanation: Explanation | None) -> str:
     return (
-        _("explained ({by}, {day}): {text}").format(by=said.by, day=said.day, text=said.text) if said else ""
+        _("explained ({by}, {day}): {text}").format(
+            by=explanation.by, day=explanation.day, text=explanation.text
+        )
+        if explanation
+        else ""
     )
 
 
@@ -256,7 +260,9 @@ def sheets_text(
             yield title
             for row in rows:
                 sides = ((_("Ledger"), row.book), (_("bank statement"), row.bank))
-                lines = (" ".join(filter(None, (side, *cells))) for side, own in sides for cells in own)
+                lines = (
+                    " ".join(filter(None, (side, *cells))) for side, side_rows in sides for cells in side_rows
+                )
                 yield "  " + "  ".join(filter(None, (" / ".join(lines), row.state, row.reference)))
         yield from (
             sheet.verdict,

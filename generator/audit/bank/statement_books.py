@@ -41,7 +41,7 @@ def with_current_books(
     That is the stored key, unless the village has since divided the book or corrected its name.
     """
     keys: dict[int, str] = {}
-    for statement in sorted(statements, key=lambda one: one.month):
+    for statement in sorted(statements, key=lambda statement: statement.month):
         account = statement.account
         key = keys.get(account.number, account.entity)
         if not ledgers.get(key, {}).get(statement.month, LedgerMonth()).book:
@@ -52,7 +52,7 @@ def with_current_books(
 
 def _successor(statement: Statement, ledgers: Mapping[str, Mapping[Period, LedgerMonth]]) -> str:
     """Return the only book that opens or closes with the statement's balance, or ""."""
-    months = {key: own[statement.month] for key, own in ledgers.items() if statement.month in own}
+    months = {key: months[statement.month] for key, months in ledgers.items() if statement.month in months}
     same = [
         key
         for key, month in months.items()

@@ -43,7 +43,10 @@ def write_worklist(
     inputs = digest_of(
         context.setup, repr((context.as_of, seed, sources, county.townships, digests, context.unbuilt))
     )
-    inputs = digest_of(inputs, *(f"{one.folder} {one.slug} {one.name} {one.kind}" for one in county.villages))
+    inputs = digest_of(
+        inputs,
+        *(f"{village.folder} {village.slug} {village.name} {village.kind}" for village in county.villages),
+    )
     former = sites.get(_WORKLIST)
     fronts = cache.get_json(_FRONT, inputs)
     if fronts is not None and former.source_digest == inputs and is_unchanged(context.audit, former.stats):

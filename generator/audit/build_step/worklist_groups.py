@@ -37,12 +37,16 @@ def groups_by_edition(
 ) -> list[WorklistGroups]:
     """Gather the worklist from the cached summaries once, and return its groups in each edition."""
     digests = flags.digests()
-    loaded = ((one.slug, flags.load_summary(one.slug)) for one in county.villages if one.slug in digests)
-    examined = {slug: found for slug, found in loaded if isinstance(found, ExaminedVillage)}
+    loaded = (
+        (village.slug, flags.load_summary(village.slug))
+        for village in county.villages
+        if village.slug in digests
+    )
+    examined = {slug: examined for slug, examined in loaded if isinstance(examined, ExaminedVillage)}
     with lazy_messages():
         worklist = gather_worklist(config, county, examined, context.as_of, seed)
     # Free the facts before the templates are loaded, to keep peak memory low.
-    examined = {slug: one.without_facts() for slug, one in examined.items()}
+    examined = {slug: village.without_facts() for slug, village in examined.items()}
     worklist = replace(worklist, examined=examined)
     return [WorklistGroups(config, context, worklist, flags, edition) for edition in audit_editions(config)]
 
@@ -132,7 +136,9 @@ class WorklistGroups:
         receipts = {sha256: receipt_stat(worklist.store, sha256) for row in rows for sha256 in row.receipts}
         store = file_store(village, worklist.private)
         examined = worklist.examined.get(slug)
-        steps = (step for own in examined.log.steps.values() for step in own) if examined else ()
+        steps = (
+            (step for flag_steps in examined.log.steps.values() for step in flag_steps) if examined else ()
+        )
         files = {sha256: receipt_stat(store, sha256) for step in steps for sha256 in step.files}
 
         def make() -> Iterator[LazyFile]:
@@ -147,10 +153,15 @@ class WorklistGroups:
                 if store and stored.is_sound:
                     yield self._to.answer_file(slug, stored), partial(bytes, store.get(stored.name) or b"")
 
-        own = self._digests.get(slug), worklist.county_notes.get(slug), worklist.gone.get(slug), village.name
+        village_inputs = (
+            self._digests.get(slug),
+            worklist.county_notes.get(slug),
+            worklist.gone.get(slug),
+            village.name,
+        )
         names = sorted({worklist.names.get(row.village, "") for row in rows})
         asked = (worklist.as_of, self._keys_of(questions), receipts, names) if questions else ()
-        return self._group(f"village {slug}", (own, asked, files, worklist.gaps.get(slug)), make)
+        return self._group(f"village {slug}", (village_inputs, asked, files, worklist.gaps.get(slug)), make)
 
     def _village_page(self, village: Village) -> Page:
         """Render a village's page from its full flags, which are in memory for one village at a time."""

@@ -29,9 +29,11 @@ def regular(books: Books) -> set[LedgerEntry]:
     for entry in books.ledger.payments:
         series.setdefault((entry.category, entry.amount), []).append(entry)
     monthly = (
-        own for own in series.values() if len({one.day.replace(day=1) for one in own}) >= REGULAR_MONTHS
+        payments
+        for payments in series.values()
+        if len({ledger_entry.day.replace(day=1) for ledger_entry in payments}) >= REGULAR_MONTHS
     )
-    return {entry for own in monthly for entry in own}
+    return {entry for payments in monthly for entry in payments}
 
 
 def accounted(books: Books, entry: LedgerEntry) -> bool:
@@ -58,12 +60,12 @@ def _given_back(books: Books) -> set[LedgerEntry]:
     """Return the repayments, deposits and passed-on money, as far as such money came in."""
     links = links_of(books)
     held = dict.fromkeys(Nature, ZERO)
-    found = set[LedgerEntry]()
+    returned = set[LedgerEntry]()
     for entry in books.ledger.incomes:
         if nature := links[entry].nature:
             held[nature] += entry.amount
     for entry in books.ledger.payments:
         if (nature := links[entry].nature) in _CAME_AS and entry.amount <= held[_CAME_AS[nature]]:
             held[_CAME_AS[nature]] -= entry.amount
-            found.add(entry)
-    return found
+            returned.add(entry)
+    return returned

@@ -104,13 +104,17 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
 
     Corrections are looked at if they are ``CorrectedBooks``.
     """
-    found: list[Flag | NotCompared] = []
+    outcomes: list[Flag | NotCompared] = []
     facts: dict[str, tuple[object, ...]] = {}
     failures: list[str] = []
     standing: dict[str, str] = {}
     slug = books.village.slug
     red_flags = red_flags_of(books.config)
-    held_back = {one.item.name for one in books.package.resources if one.is_withheld and not one.is_uncounted}
+    held_back = {
+        resource.item.name
+        for resource in books.package.resources
+        if resource.is_withheld and not resource.is_uncounted
+    }
     overdue = {} if only_facts else missing_tables(books, red_flags.values())
     for name, red_flag in red_flags.items():
         lacks_lists = red_flag.names_persons and books.config.settings.private_content is None
@@ -120,9 +124,9 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
         if only_facts or not all(_applies(item, books) for item in red_flag.needs):
             continue
         if missing := next((item for item in red_flag.needs if not books.resources(item)), ""):
-            found.append(_why_missing(name, missing, books))
+            outcomes.append(_why_missing(name, missing, books))
         elif lacks_lists:
-            found.append(
+            outcomes.append(
                 NotCompared(
                     name,
                     slug,
@@ -133,15 +137,17 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
                 )
             )
         else:
-            found += _attempt(name, partial(red_flag.find, books), failures)
-            for subject, said in _attempt(name, partial(red_flag.standing, books), failures):
-                standing.setdefault(id_of_subject(name, slug, subject), said)
-            found += _notes_on_inputs(red_flag, books, held_back, overdue)
+            outcomes += _attempt(name, partial(red_flag.find, books), failures)
+            for subject, sentence in _attempt(name, partial(red_flag.standing, books), failures):
+                standing.setdefault(id_of_subject(name, slug, subject), sentence)
+            outcomes += _notes_on_inputs(red_flag, books, held_back, overdue)
         if len(failures) > broken:
-            found.append(NotCompared(name, slug, _("This rule was not applied because of an internal error")))
+            outcomes.append(
+                NotCompared(name, slug, _("This rule was not applied because of an internal error"))
+            )
     if not only_facts:
-        found += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
-    flags, notes = _flags_and_notes(found, red_flags, books)
+        outcomes += _attempt(LargeCorrection.name, partial(passed_corrections, books), failures)
+    flags, notes = _flags_and_notes(outcomes, red_flags, books)
     former = () if only_facts else _attempt(LargeCorrection.name, partial(former_flags, books), failures)
     left_out = tuple(_left_out(books))
     unfit = tuple(unfit_parties(books))
@@ -189,25 +195,27 @@ def _notes_on_inputs(
 
 
 def _flags_and_notes(
-    found: Sequence[Flag | NotCompared], red_flags: Mapping[str, RedFlag], books: Books
+    outcomes: Sequence[Flag | NotCompared], red_flags: Mapping[str, RedFlag], books: Books
 ) -> tuple[list[Flag], list[NotCompared]]:
     """Separate the flags from the notes on what was not compared, and complete every flag and gap."""
-    raised = joined_flags([one for one in found if isinstance(one, Flag)])
-    flags = [completed(one, red_flags[one.name], books) for one in raised]
+    raised = joined_flags([outcome for outcome in outcomes if isinstance(outcome, Flag)])
+    flags = [completed(flag, red_flags[flag.name], books) for flag in raised]
     notes = [
-        one._replace(gap=completed(one.gap, red_flags[one.name], books)) if one.gap else one
-        for one in found
-        if isinstance(one, NotCompared)
+        outcome._replace(gap=completed(outcome.gap, red_flags[outcome.name], books))
+        if outcome.gap
+        else outcome
+        for outcome in outcomes
+        if isinstance(outcome, NotCompared)
     ]
     return flags, notes
 
 
-def missing_log(slug: str, found: VillageFlags, config: CountyConfig) -> list[NotCompared]:
+def missing_log(slug: str, raised: VillageFlags, config: CountyConfig) -> list[NotCompared]:
     """Return notes on what a county without a publication log hides.
 
-    They are no part of ``found``: that is cached, and the log's first line would outdate every village's.
+    They are no part of ``raised``: that is cached, and the log's first line would outdate every village's.
     """
-    if not found.has_history or has_log(config):
+    if not raised.has_history or has_log(config):
         return []
     reason = _(
         "There is no publication log, "
@@ -229,9 +237,9 @@ def by_village(together: VillageFlags) -> tuple[dict[str, list[Flag]], dict[str,
     return flags, notes
 
 
-def has_facts(found: VillageFlags) -> bool:
+def has_facts(raised: VillageFlags) -> bool:
     """Return whether a village has facts to compare. If not, no other village can change its flags."""
-    return any(red_flag.name in found.facts for red_flag in RED_FLAGS)
+    return any(red_flag.name in raised.facts for red_flag in RED_FLAGS)
 
 
 def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> VillageFlags:
@@ -240,23 +248,29 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
     for result in results:
         for name, stated in result.facts.items():
             facts.setdefault(name, []).extend(stated)
-    found: list[Flag | NotCompared] = []
+    outcomes: list[Flag | NotCompared] = []
     failures: list[str] = []
     for name, red_flag in red_flags_of(config).items():
         if isinstance(red_flag, CountyRedFlag) and name in facts:
-            unseen = {one.village: one for one in facts.get(f"{name}/unseen", ()) if isinstance(one, Unseen)}
-            found += (
-                _of_county(one, unseen.get(one.village)) if isinstance(one, Flag) else one
-                for one in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
+            unseen = {
+                fact.village: fact for fact in facts.get(f"{name}/unseen", ()) if isinstance(fact, Unseen)
+            }
+            outcomes += (
+                _of_county(outcome, unseen.get(outcome.village)) if isinstance(outcome, Flag) else outcome
+                for outcome in _attempt(name, partial(red_flag.compare, facts[name], config), failures)
             )
-            lacking = {slug for slug, one in unseen.items() if one.gaps or one.held_back}
+            lacking = {
+                slug
+                for slug, village_unseen in unseen.items()
+                if village_unseen.gaps or village_unseen.held_back
+            }
             reason = _(
                 "Some tables from other villages are withheld or missing for some months, "
                 "and were not compared"
             )
             slugs = map(str, facts.get(f"{name}/village", ()))
-            found += (NotCompared(name, slug, reason) for slug in slugs if not lacking <= {slug})
-    return _finished(found, failures)
+            outcomes += (NotCompared(name, slug, reason) for slug in slugs if not lacking <= {slug})
+    return _finished(outcomes, failures)
 
 
 def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
@@ -280,10 +294,10 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
         return ()
 
 
-def _finished(found: Sequence[Flag | NotCompared], failures: Sequence[str]) -> VillageFlags:
+def _finished(outcomes: Sequence[Flag | NotCompared], failures: Sequence[str]) -> VillageFlags:
     """Return each flag once, with an id of its own and a message without personal data."""
-    once = dict.fromkeys(one for one in found if isinstance(one, Flag))
-    notes = dict.fromkeys(one for one in found if isinstance(one, NotCompared))
+    once = dict.fromkeys(outcome for outcome in outcomes if isinstance(outcome, Flag))
+    notes = dict.fromkeys(outcome for outcome in outcomes if isinstance(outcome, NotCompared))
     gaps = (replace(note.gap, is_gap=True) for note in notes if note.gap)
     flags = sorted(map(_masked, with_ids((*once, *gaps), {})), key=by_money)
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
@@ -336,7 +350,9 @@ def _left_out(books: Books) -> Iterator[str]:
         elif resource.is_uncounted:
             yield _("{file} is not counted in the village's figures; it was not compared").format(file=file)
     held = [resource.period for resource in books.unusable(LEDGER)]
-    if missing := [m for m in books.gaps if not any(one.start <= m.start <= one.end for one in held)]:
+    if missing := [
+        m for m in books.gaps if not any(period.start <= m.start <= period.end for period in held)
+    ]:
         yield _("{village} has no ledger for {months}, so that period was not compared").format(
             village=books.village.name, months=months_named(missing)
         )

@@ -30,30 +30,34 @@ def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[
     alike: dict[str, list[Flag]] = {}
     for flag in sorted(flags, key=lambda flag: [(row.stem, row.line) for row in flag.rows]):
         alike.setdefault(flag.variant, []).append(flag)
-    found = list[Flag]()
+    numbered = list[Flag]()
     taken = set[str]()
     for variant, same in alike.items():
-        own = [short_digest(name, variant, str(count)) for count in range(len(same) + _MOST_GONE)]
+        references = [short_digest(name, variant, str(count)) for count in range(len(same) + _MOST_GONE)]
         # The first of equal rows has the subject's id if it was asked about before the others came.
-        was_alone = name in noted and name not in taken and any(noted[name] in one.digests for one in same)
+        was_alone = name in noted and name not in taken and any(noted[name] in twin.digests for twin in same)
         moved = []
-        for flag, one in zip(same, [name, *own] if was_alone else own, strict=False):
-            if one in noted and noted[one] in flag.digests:
-                found.append(replace(flag, reference=one))
-                taken.add(one)
+        for flag, reference in zip(same, [name, *references] if was_alone else references, strict=False):
+            if reference in noted and noted[reference] in flag.digests:
+                numbered.append(replace(flag, reference=reference))
+                taken.add(reference)
             else:
                 moved.append(flag)
         by_digest: dict[str, list[str]] = {}
-        for one in (name, *own):
-            if one in noted and one not in taken:
-                by_digest.setdefault(noted[one], []).append(one)
+        for reference in (name, *references):
+            if reference in noted and reference not in taken:
+                by_digest.setdefault(noted[reference], []).append(reference)
         rest = []
         for flag in moved:
             if ids := next(filter(None, map(by_digest.get, flag.digests)), None):
-                found.append(replace(flag, reference=ids[0]))
+                numbered.append(replace(flag, reference=ids[0]))
                 taken.add(ids.pop(0))
             else:
                 rest.append(flag)
-        free = [name] if len(flags) == 1 and own[0] not in noted else [x for x in own if x not in taken]
-        found += (replace(flag, reference=one) for flag, one in zip(rest, free, strict=False))
-    return found
+        free = (
+            [name]
+            if len(flags) == 1 and references[0] not in noted
+            else [x for x in references if x not in taken]
+        )
+        numbered += (replace(flag, reference=reference) for flag, reference in zip(rest, free, strict=False))
+    return numbered

@@ -233,12 +233,14 @@ class GoneFlag(NamedTuple):
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
         unfit = self.unfit and _("Also, though perhaps unrelated: {said}").format(said=self.unfit)
-        said = _(
+        sentence = _(
             "The same rule has other flags that have not been asked about (such as {ids}). "
             "They may be unrelated, but a flag's id can change when its records change. "
         )
         successors = (
-            said.format(ids=_(", ").join(self.successors)) if self.successors and not self.is_unsure else ""
+            sentence.format(ids=_(", ").join(self.successors))
+            if self.successors and not self.is_unsure
+            else ""
         )
         if known := self.standing + successors + unfit:
             return _("{said}. {standing}").format(said=self._said_of_state, standing=known)
@@ -257,14 +259,14 @@ class GoneFlag(NamedTuple):
                 "compared, so it is not known whether it is still raised; its answers and history are kept"
             ).format(id=self.id, state=_("closed") if self.is_closed else _("not yet closed"))
         if self.is_closed:
-            said = _("Flag {id} was closed and is no longer raised; its answer and steps are kept").format(
-                id=self.id
-            )
+            sentence = _(
+                "Flag {id} was closed and is no longer raised; its answer and steps are kept"
+            ).format(id=self.id)
             since = _(
                 ". It was still raised when it was closed; "
                 "the closure does not cover later changes to the records"
             )
-            return said if not self.steps[-1].digest.startswith(EDITION) else said + since
+            return sentence if not self.steps[-1].digest.startswith(EDITION) else sentence + since
         return _(
             "Flag {id} is no longer raised but has not been closed. Its rows "
             "or their payees may have been changed or deleted, or there may be a later refund, entry, "
@@ -295,11 +297,16 @@ class FlagLog:
         """
         flags = list[Flag]()
         gaps = list[Flag]()
-        for one in self.named(found):
-            is_gap = one.is_gap and self.status(one).state in (FlagState.OPEN, FlagState.UNKNOWN)
-            (gaps if is_gap else flags).append(one)
+        for named_flag in self.named(found):
+            is_gap = named_flag.is_gap and self.status(named_flag).state in (
+                FlagState.OPEN,
+                FlagState.UNKNOWN,
+            )
+            (gaps if is_gap else flags).append(named_flag)
         raised = {flag.id for flag in flags}
-        flags += {one.id: one for one in former if one.id in self.steps and one.id not in raised}.values()
+        flags += {
+            flag.id: flag for flag in former if flag.id in self.steps and flag.id not in raised
+        }.values()
         asked = {(row.file, row.line, flag.amount) for flag in flags for row in flag.rows}
         return flags, [gap for gap in gaps if (gap.rows[0].file, gap.rows[0].line, gap.amount) not in asked]
 
@@ -316,13 +323,13 @@ class FlagLog:
 
     def _digests(self, flag: Flag) -> list[str]:
         """Return the digests that stand for ``flag`` as it is now."""
-        own = flag.digests
-        former = (one for one in self.steps[flag.id] if one.digest not in ("", _GONE, *own))
-        return own + [
-            one.digest
-            for one in former
+        flag_digests = flag.digests
+        former = (step for step in self.steps[flag.id] if step.digest not in ("", _GONE, *flag_digests))
+        return flag_digests + [
+            step.digest
+            for step in former
             if flag.is_settled
-            or (not one.digest.startswith(EDITION) and self.changes.is_unchanged(flag, one.day))
+            or (not step.digest.startswith(EDITION) and self.changes.is_unchanged(flag, step.day))
         ]
 
     def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
@@ -380,7 +387,7 @@ class FlagLog:
         if ahead := next((step for step in steps if step.day > self.today), None):
             text = _("{file} line {line}: the date {day} is in the future; please check it")
             return text.format(file=FLAG_LOG, line=ahead.line, day=ahead.day)
-        if added := next((one for one, following in pairwise(steps) if one.line > following.line), None):
+        if added := next((step for step, following in pairwise(steps) if step.line > following.line), None):
             text = _(
                 "{file} line {line}: the date {day} is earlier than those above it; "
                 "steps are applied in date order"
@@ -399,7 +406,7 @@ class FlagLog:
         """Return those with steps that are not among all of the village's ``flags``, the county's too."""
         raised = {flag.id: (flag.name, *flag.joined) for flag in flags}
         unasked: dict[str, list[str]] = {}
-        for name in (one for one in raised if one not in self.steps):
+        for name in (flag_id for flag_id in raised if flag_id not in self.steps):
             for rule in raised[name]:
                 unasked.setdefault(rule, []).append(name)
         gone = [
@@ -407,7 +414,10 @@ class FlagLog:
             for name, steps in self.steps.items()
             if name not in raised
         ]
-        return [one._replace(successors=tuple(unasked.get(one.rule, ())[:_MOST_SUCCESSORS])) for one in gone]
+        return [
+            gone_flag._replace(successors=tuple(unasked.get(gone_flag.rule, ())[:_MOST_SUCCESSORS]))
+            for gone_flag in gone
+        ]
 
 
 def _why_open_again(flag: Flag, reply: Step) -> str:
@@ -434,13 +444,13 @@ def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> s
     asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
     if asked is None or asked.digest in digests:
         return ""
-    said = _(
+    sentence = _(
         "Its rows or amount have changed since the village was asked on {day}, "
         "so that question did not cover them"
     ).format(day=asked.day)
     if asked.matter in ("", flag.text):
-        return said
-    return _("{said}. When asked it read: “{matter}”").format(said=said, matter=asked.matter)
+        return sentence
+    return _("{said}. When asked it read: “{matter}”").format(said=sentence, matter=asked.matter)
 
 
 def log_path(village: Village, config: CountyConfig) -> Path | None:
@@ -495,7 +505,7 @@ def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max)
             else:
                 problem = _("{file}, line {line}, “{column}”: {hint}. This line was ignored")
                 problems.append(problem.format(file=file, line=line, column=step[0], hint=step[1]))
-    ordered = {name: _by_day(found, today) for name, found in steps.items()}
+    ordered = {name: _by_day(flag_steps, today) for name, flag_steps in steps.items()}
     return FlagLog(ordered, tuple(problems), today=today)
 
 
@@ -537,8 +547,8 @@ def _rows(content: bytes, file: str) -> tuple[list[list[str]], int]:
     text = decode_or_none(content)
     if text is not None and not text.strip():
         return [[]], 0
-    if found := headed_rows(content, lambda row: set(_REQUIRED).issubset(known_headings(row, COLUMNS))):
-        return found
+    if headed := headed_rows(content, lambda row: set(_REQUIRED).issubset(known_headings(row, COLUMNS))):
+        return headed
     problem = _(
         "{file} cannot be read, so its answers were ignored. "
         "Save it as CSV, with balanced quotation marks and the header {columns}"

@@ -180,7 +180,7 @@ class FlagReport:
         counts = join_texts(
             NP_("clauses", ", "), (f"{title} {count}" for title, count in states.items() if count)
         )
-        villages = sum(one.kind in ("village", "community") for one in self.found.villages.values())
+        villages = sum(village.kind in ("village", "community") for village in self.found.villages.values())
         offices = len(self.found.villages) - villages
         summary = (
             _(
@@ -192,15 +192,15 @@ class FlagReport:
         ).format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and _(': ')}{counts}\n"
         yield from (f"{note}\n" for note in self._unlisted())
-        if gone := sum(not one.is_closed for _slug, one in self.found.gone):
-            said = ngettext(
+        if gone := sum(not gone_flag.is_closed for _slug, gone_flag in self.found.gone):
+            sentence = ngettext(
                 "Another {count} was asked about and is no longer raised, but has not been closed; the "
                 "audit site also counts it as open.",
                 "Another {count} were asked about and are no longer raised, but have not been closed; the "
                 "audit site also counts them as open.",
                 gone,
             )
-            yield said.format(count=gone) + "\n"
+            yield sentence.format(count=gone) + "\n"
         yield (
             _(
                 "A flag is a question, not a verdict. Misconduct such as kickbacks leaves no trace "
@@ -211,16 +211,22 @@ class FlagReport:
 
     def warnings(self) -> Iterator[str]:
         """Yield what makes the list incomplete or a state wrong."""
-        found = self.found
-        if found.config.settings.private_content is None:
+        county_flags = self.found
+        if county_flags.config.settings.private_content is None:
             yield _(
                 "The private content folder is not available, so private lists were not compared, "
                 "rules about individuals were not applied, and answers and closures cannot be shown"
             )
-        for file in sorted({finding.place.file for finding in found.county.findings if finding.is_error}):
+        for file in sorted(
+            {finding.place.file for finding in county_flags.county.findings if finding.is_error}
+        ):
             yield _("{file} was not read, and so not compared").format(file=mask_digits(file))
-        left_out = [said for one in map(found.unseen, found.villages) for said in (*one.left_out, *one.unfit)]
-        shown = left_out if len(found.villages) == 1 else left_out[:_SHOWN_REASONS]
+        left_out = [
+            sentence
+            for unseen in map(county_flags.unseen, county_flags.villages)
+            for sentence in (*unseen.left_out, *unseen.unfit)
+        ]
+        shown = left_out if len(county_flags.villages) == 1 else left_out[:_SHOWN_REASONS]
         yield from shown
         if rest := len(left_out) - len(shown):
             yield ngettext(
@@ -228,13 +234,13 @@ class FlagReport:
                 "{count} more were not compared; see cunwu check",
                 rest,
             ).format(count=rest)
-        yield from found.problems
-        if found.failures:
+        yield from county_flags.problems
+        if county_flags.failures:
             yield ngettext(
                 "There was {count} program error, so some rules were not applied",
                 "There were {count} program errors, so some rules were not applied",
-                len(found.failures),
-            ).format(count=len(found.failures))
+                len(county_flags.failures),
+            ).format(count=len(county_flags.failures))
 
     def notes(self) -> Iterator[str]:
         """Yield all that the list of flags does not show."""
@@ -250,14 +256,14 @@ class FlagReport:
             if self._is_there(flag)
         )
         if count := counts[False, False]:
-            said = ngettext(
+            sentence = ngettext(
                 "{count} more open flag is outside this period and not listed; "
                 "omit the period to see all flags.",
                 "{count} more open flags are outside this period and not listed; "
                 "omit the period to see all flags.",
                 count,
             )
-            yield said.format(count=count)
+            yield sentence.format(count=count)
         if self.hides_closed and (count := counts[True, True]):
             yield ngettext(
                 "{count} closed flag is not listed.", "{count} closed flags are not listed.", count
@@ -265,9 +271,9 @@ class FlagReport:
 
     def _unseen(self) -> Iterator[str]:
         """Yield the flags that are gone, the warnings, and what was not compared: in full for one village."""
-        found = self.found
+        county_flags = self.found
         names = self._names()
-        for slug, gone in found.gone:
+        for slug, gone in county_flags.gone:
             if not gone.is_closed or not self.hides_closed:
                 steps = (_step_line(_step_dict(step, is_old=False)) for step in gone.steps)
                 lines = (names[slug] + _(": ") + gone.sentence, gone.as_asked, *steps)
@@ -275,9 +281,9 @@ class FlagReport:
         yield from self.warnings()
         yield from self._gaps()
         yield from self._spot_check()
-        if len(found.villages) == 1:
-            red_flags = red_flags_of(found.config)
-            sentences = ordered_notes(found.unseen(next(iter(found.villages))).not_compared)
+        if len(county_flags.villages) == 1:
+            red_flags = red_flags_of(county_flags.config)
+            sentences = ordered_notes(county_flags.unseen(next(iter(county_flags.villages))).not_compared)
             yield from (_("Not compared:"),) if sentences else ()
             for sentence, rules in sentences.items():
                 titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
@@ -286,8 +292,8 @@ class FlagReport:
             return
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
-        for slug in found.villages:
-            notes = found.unseen(slug).not_compared
+        for slug in county_flags.villages:
+            notes = county_flags.unseen(slug).not_compared
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
         yield from (
@@ -295,7 +301,7 @@ class FlagReport:
             if reasons or sums
             else ()
         )
-        for amount, name, reason in sorted(sums, key=lambda one: -one[0])[:_SHOWN_SUMS]:
+        for amount, name, reason in sorted(sums, key=lambda by_amount: -by_amount[0])[:_SHOWN_SUMS]:
             yield "  " + _("{village}, ¥{amount} involved: {reason}").format(
                 village=name, amount=money(amount), reason=one_line(reason)
             )
@@ -313,24 +319,24 @@ class FlagReport:
 
     def _spot_check(self) -> Iterator[str]:
         """Yield the payments of a single village that no other table accounts for."""
-        found = self.found
+        county_flags = self.found
         if (
-            len(found.villages) == 1
-            and (check := found.unseen(next(iter(found.villages))).spot_check).largest
+            len(county_flags.villages) == 1
+            and (check := county_flags.unseen(next(iter(county_flags.villages))).spot_check).largest
         ):
             yield without_unseen(lines_text((check.sentence, *check.largest), "  "))
 
     def _gaps(self) -> Iterator[str]:
         """Yield a line for each village with gaps, largest first; of a single village, each gap."""
-        found = self.found
+        county_flags = self.found
         names = self._names()
-        villages = ((slug, found.unseen(slug).gaps) for slug in found.villages)
-        for _key, slug, said in sorted(
+        villages = ((slug, county_flags.unseen(slug).gaps) for slug in county_flags.villages)
+        for _key, slug, sentence in sorted(
             (by_money(gaps[0]), slug, said_of_gaps(gaps)) for slug, gaps in villages if gaps
         ):
-            yield names[slug] + _(": ") + said
-            if len(found.villages) == 1:
-                for gap in found.unseen(slug).gaps:
+            yield names[slug] + _(": ") + sentence
+            if len(county_flags.villages) == 1:
+                for gap in county_flags.unseen(slug).gaps:
                     row = gap.rows[0]
                     form = _("{state} (id {id}, digest {digest})")
                     words = one_line(f"  {row.file}:{row.line}  {row.lead}  {gap.text}")

@@ -172,7 +172,10 @@ def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:
 def _entries_by_place(books: Books) -> dict[tuple[str, int], LedgerEntry]:
     # A bank's statement has the item and the period of its ledger.
     files = {resource.path: mask_digits(resource.path) for resource in books.resources(LEDGER)}
-    return {(files[one.row.resource.path], one.row.line): one for one in books.ledger.net_entries}
+    return {
+        (files[net_entry.row.resource.path], net_entry.row.line): net_entry
+        for net_entry in books.ledger.net_entries
+    }
 
 
 def without_names_of(rows: Iterable[Row], message: str) -> str:
@@ -211,7 +214,7 @@ def quoted(books: Books, text: str, rows: Sequence[Row]) -> str:
 
 def _officers_names(books: Books) -> re.Pattern[str] | None:
     names = sorted({officer.name for officer in officers_of(books)}, reverse=True)
-    spelt = (r"\W*".join(f"[{re.escape(forms_of(one))}]" for one in name) for name in names)
+    spelt = (r"\W*".join(f"[{re.escape(forms_of(character))}]" for character in name) for name in names)
     return re.compile("|".join(spelt)) if names else None
 
 

@@ -10,7 +10,9 @@ from generator.core.values.flag import Flag, FlaggedRow
 
 _UNDECIDED = ("no-meeting-named", "meeting-not-on-record", "meeting-on-other-matter")
 _PAID_TOO_MUCH = ("project-overpaid", "invoice-overused", "receipt-twice")
-_ON_CHANGES = {kind.name: tuple(one.name for one in kind.yields_to) for kind in CORRECTION_FLAGS}
+_ON_CHANGES = {
+    kind.name: tuple(greater_kind.name for greater_kind in kind.yields_to) for kind in CORRECTION_FLAGS
+}
 # Each red flag with those that may put its question too. No rule keeps silent for another's sake.
 _JOINS = {
     "no-receipt": _UNDECIDED,
@@ -40,8 +42,15 @@ def joined_flags(flags: Sequence[Flag]) -> list[Flag]:
     for lesser, greater in _JOINS.items():
         for at in by_name.get(lesser, ()):
             flag = kept[at]
-            others = (one for name in greater for one in by_row.get((name, flag.rows[0]), ()) if one in kept)
-            if (main := next((one for one in others if _stands_for(kept[one], flag)), None)) is not None:
+            others = (
+                position
+                for name in greater
+                for position in by_row.get((name, flag.rows[0]), ())
+                if position in kept
+            )
+            if (
+                main := next((position for position in others if _stands_for(kept[position], flag)), None)
+            ) is not None:
                 kept[main] = _with(kept[main], kept.pop(at))
     return list(kept.values())
 

@@ -27,8 +27,8 @@ def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | 
     """Return whether one party received both; None if a payee is unknown, or the names leave it open."""
     ours = parties_of(books, first).payee
     theirs = parties_of(books, second).payee
-    found = sameness(ours, theirs) if ours and theirs else Sameness.NEAR
-    return None if found is Sameness.NEAR else found >= Sameness.LIKELY
+    payee_match = sameness(ours, theirs) if ours and theirs else Sameness.NEAR
+    return None if payee_match is Sameness.NEAR else payee_match >= Sameness.LIKELY
 
 
 def are_distinct(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:

@@ -25,7 +25,9 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
     if rule in _ON_PAYEES and (count := books.once(_count_without_payee)):
         yield _of_some(_("payees"), count, books)
     if rule == "handler-approves" and (
-        count := sum(not (one.handler and one.approver) for one in books.once(_parties))
+        count := sum(
+            not (entry_parties.handler and entry_parties.approver) for entry_parties in books.once(_parties)
+        )
     ):
         yield _of_some(_("handlers and approvers"), count, books)
     if rule in ("income-not-booked", "fund-not-booked") and books.has_only_ledger:
@@ -37,11 +39,11 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
 
 
 def _parties(books: Books) -> list[Parties]:
-    return [parties_of(books, one) for one in books.ledger.payments]
+    return [parties_of(books, payment) for payment in books.ledger.payments]
 
 
 def _count_without_payee(books: Books) -> int:
-    return sum(not one.payee for one in books.once(_parties))
+    return sum(not entry_parties.payee for entry_parties in books.once(_parties))
 
 
 def _of_some(names: str, count: int, books: Books) -> str:

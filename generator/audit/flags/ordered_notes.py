@@ -17,14 +17,16 @@ def ordered_notes(
 
     ``worded`` puts a note's reason into the reader's language.
     """
-    found: dict[str, dict[str, None]] = {}
-    for note in sorted((one for one in notes if not one.lacks), key=lambda one: -(one.amount or 0)):
+    by_rule: dict[str, dict[str, None]] = {}
+    for note in sorted(
+        (skipped for skipped in notes if not skipped.lacks), key=lambda skipped: -(skipped.amount or 0)
+    ):
         form = _("¥{amount} involved: {reason}") if note.amount else "{reason}"
         sentence = form.format(amount=note.amount and money(note.amount), reason=worded(note.reason))
-        found.setdefault(sentence, {})[note.name] = None
-    if lacking := dict.fromkeys(one.lacks for one in notes if one.lacks):
-        found[said_of_lacking(join_texts(N_(", "), map(_name_of_lacking, lacking)))] = {}
-    return {sentence: list(names) for sentence, names in found.items()}
+        by_rule.setdefault(sentence, {})[note.name] = None
+    if lacking := dict.fromkeys(gap.lacks for gap in notes if gap.lacks):
+        by_rule[said_of_lacking(join_texts(N_(", "), map(_name_of_lacking, lacking)))] = {}
+    return {sentence: list(names) for sentence, names in by_rule.items()}
 
 
 def _name_of_lacking(records: str) -> str:
@@ -38,6 +40,6 @@ def said_of_lacking(records: str) -> str:
 
 def said_of_gaps(gaps: Sequence[Flag]) -> str:
     """Return the line that stands for a village's gaps. Two may be about the same money, so it has no sum."""
-    said = _("{count} to be completed").format(count=len(gaps))
+    sentence = _("{count} to be completed").format(count=len(gaps))
     largest = max(filter(None, (gap.amount for gap in gaps)), default=None)
-    return said + _(", the largest ¥{amount}").format(amount=money(largest)) if largest else said
+    return sentence + _(", the largest ¥{amount}").format(amount=money(largest)) if largest else sentence

@@ -36,7 +36,9 @@ class PickedRow(RedFlag):
         rules = {step.rule for steps in log.steps.values() for step in steps}
         if self.name not in rules or not isinstance(books, CorrectedBooks):
             return
-        commits = books.commits(one for one in books.package.resources if books.timeline.of(one.path)[1:])
+        commits = books.commits(
+            edited for edited in books.package.resources if books.timeline.of(edited.path)[1:]
+        )
         for resource in publishable(books.package.resources):
             for index, subject in enumerate(row_subjects(resource, commits.get(resource.path, ()))):
                 if id_of_subject(self.name, books.village.slug, subject) in log.steps:
@@ -44,7 +46,9 @@ class PickedRow(RedFlag):
 
     def on(self, row: Row, subject: str) -> Flag:
         """Return the flag that a question about ``row`` raises."""
-        columns = (one for one in row.table.schema.fields if one.role in MONEY_ROLES and one.unit == "元")
+        columns = (
+            field for field in row.table.schema.fields if field.role in MONEY_ROLES and field.unit == "元"
+        )
         amount = next(filter(None, (row.number(column.name) for column in columns)), None)
         message = _("The question is about {row}.").format(row=title_with_amount(row, amount))
         return replace(self.flag([row], amount, message), subject=subject)

@@ -27,7 +27,9 @@ def with_private_facts(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
 
 
 def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
-    resource = next((one for one in books.resources(row.item) if one.stem == row.stem), None)
+    resource = next(
+        (candidate for candidate in books.resources(row.item) if candidate.stem == row.stem), None
+    )
     if resource is None or mask_digits(resource.path) != row.file:
         return
     # A whole table, or a row that is no longer in it, has no parties.
@@ -40,9 +42,16 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
     if red_flag.name == PartyChanged.name and fitted:
         yield from fitted.former.get(index, ())
     for receipt in row.receipts:
-        for one in books.once(read_invoices).get(receipt, ()):
-            amounts = (f"{amount or 0:.2f}" for amount in (one.total, one.net))
-            yield from (one.number, str(one.day), *amounts, one.buyer, one.seller, *one.doubts)
+        for invoice in books.once(read_invoices).get(receipt, ()):
+            amounts = (f"{amount or 0:.2f}" for amount in (invoice.total, invoice.net))
+            yield from (
+                invoice.number,
+                str(invoice.day),
+                *amounts,
+                invoice.buyer,
+                invoice.seller,
+                *invoice.doubts,
+            )
     if ROSTER in red_flag.also_reads:
         named = officers_named(books, "，".join((*_texts(resource, index), *parties)), None)
         # A list's row has the name already, and there it is salted.

@@ -60,9 +60,9 @@ def corrected_books(
     checked: CheckedVillage, of_files: CorrectionHistory, timeline: Timeline, config: CountyConfig
 ) -> CorrectedBooks:
     """Return the books of a village that is read already; ``of_files`` are the corrections of its files."""
-    found = with_shown(of_files, timeline.logged, checked, config)
-    found = with_register(found, corrected_lines(checked.package, config))
-    return CorrectedBooks(checked, config, found, timeline)
+    corrections = with_shown(of_files, timeline.logged, checked, config)
+    corrections = with_register(corrections, corrected_lines(checked.package, config))
+    return CorrectedBooks(checked, config, corrections, timeline)
 
 
 @dataclass(slots=True)
@@ -92,18 +92,35 @@ class CountyFlags:
         rest: VillageFlags = _unpacked(self._rest[slug])
         return rest
 
-    def add(self, slug: str, own: VillageFlags, others: VillageFlags) -> None:
+    def add(self, slug: str, village_result: VillageFlags, others: VillageFlags) -> None:
         """Keep what a village raised alone, and its part of what the county raised."""
         log = read_flag_log(self.villages[slug], self.config, self.as_of)
-        flags, gaps = log.sort_out((*own.flags, *own.gaps, *others.flags), own.former)
+        flags, gaps = log.sort_out(
+            (*village_result.flags, *village_result.gaps, *others.flags), village_result.former
+        )
         self._flags += ((by_money(flag), _packed((flag, log.status(flag)))) for flag in flags)
-        notes = (*own.not_compared, *others.not_compared, *missing_log(slug, own, self.config))
+        notes = (
+            *village_result.not_compared,
+            *others.not_compared,
+            *missing_log(slug, village_result, self.config),
+        )
         rest = VillageFlags(
-            (), notes, {}, own.left_out, spot_check=own.spot_check, unfit=own.unfit, gaps=tuple(gaps)
+            (),
+            notes,
+            {},
+            village_result.left_out,
+            spot_check=village_result.spot_check,
+            unfit=village_result.unfit,
+            gaps=tuple(gaps),
         )
         self._rest[slug] = _packed(rest)
-        gone = log.gone(flags, is_unsure=bool(own.left_out), standing=own.standing, unfit=own.unfit)
-        self.gone += ((slug, one) for one in gone)
+        gone = log.gone(
+            flags,
+            is_unsure=bool(village_result.left_out),
+            standing=village_result.standing,
+            unfit=village_result.unfit,
+        )
+        self.gone += ((slug, gone_flag) for gone_flag in gone)
         self.problems += log.problems
 
 
@@ -136,10 +153,10 @@ def read_flags(
             by_slug[village.slug] = flags
         return by_slug
 
-    found = examined(chosen.values())
-    if any(has_facts(flags.shared) for flags in found.values()):
-        found |= examined(village for village in county.villages if village.slug not in chosen)
-    facts = [found[village.slug].shared for village in county.villages if village.slug in found]
+    parted = examined(chosen.values())
+    if any(has_facts(flags.shared) for flags in parted.values()):
+        parted |= examined(village for village in county.villages if village.slug not in chosen)
+    facts = [parted[village.slug].shared for village in county.villages if village.slug in parted]
     together = county_flags(facts, config)
 
     result = CountyFlags(config, county, as_of, chosen)
@@ -148,7 +165,7 @@ def read_flags(
     county_wide, notes = by_village(together)
     for slug in chosen:
         of_county = VillageFlags(tuple(county_wide.pop(slug, ())), tuple(notes.pop(slug, ())))
-        result.add(slug, _unpacked(found.pop(slug).packed), of_county)
+        result.add(slug, _unpacked(parted.pop(slug).packed), of_county)
     return result
 
 
@@ -159,9 +176,9 @@ class _PartedFlags(NamedTuple):
     shared: VillageFlags
 
 
-def _parted(found: VillageFlags) -> _PartedFlags:
-    shared = VillageFlags(facts=found.facts, failures=found.failures)
-    return _PartedFlags(_packed(replace(found, facts={})), shared)
+def _parted(raised: VillageFlags) -> _PartedFlags:
+    shared = VillageFlags(facts=raised.facts, failures=raised.failures)
+    return _PartedFlags(_packed(replace(raised, facts={})), shared)
 
 
 class _VillageReader:
@@ -178,9 +195,9 @@ class _VillageReader:
         with gc_paused():
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
-            found = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
+            raised = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
             del books  # or the garbage collector would visit every cell
-        return _parted(found)
+        return _parted(raised)
 
 
 def _packed(value: object) -> bytes:

@@ -117,10 +117,12 @@ class RedFlag(ABC):
             day = day or (None if column in _DUE_DAYS else first.day(column))
             stated = (row.day(name) for row in rows for name in row.table.values if name not in _DUE_DAYS)
             is_dated = day is not None and day in stated
-        reversals = [one for row in rows for one in row.reversals]
+        reversals = [reversal for row in rows for reversal in row.reversals]
         if reversals:
-            rows = list({row.place: row for row in (*rows, *(one.row for one in reversals))}.values())
-        taken = sum((one.amount for one in reversals), Decimal(0))
+            rows = list(
+                {row.place: row for row in (*rows, *(reversal.row for reversal in reversals))}.values()
+            )
+        taken = sum((reversal.amount for reversal in reversals), Decimal(0))
         return Flag(
             self.name,
             first.resource.village.slug,

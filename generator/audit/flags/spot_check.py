@@ -55,7 +55,7 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
         "spot-check the receipts. The largest:",
         len(rest),
     ).format(count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0))))
-    rows = [row_without_officers(flagged_row(own[0].row), books) for own in largest]
+    rows = [row_without_officers(flagged_row(payments[0].row), books) for payments in largest]
     places = tuple(row._replace(cells=()) for row in rows)  # the whole county's are kept
     return SpotCheck(sentence, tuple(map(_described, largest, rows)), places)
 

@@ -26,7 +26,7 @@ def months_named(months: Iterable[Period]) -> str:
 
 def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]:
     """Return title and periods of each item that ``red_flags`` read, and that is due and missing."""
-    items = {item for one in red_flags for item in (*one.needs, *one.also_reads)}
+    items = {item for red_flag in red_flags for item in (*red_flag.needs, *red_flag.also_reads)}
     periods: dict[str, list[Period]] = {}
     titles = {}
     for item, period in missing_periods(books.package, books.config, books.as_of, items):
@@ -36,8 +36,8 @@ def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]
             titles[item.name] = item.title
     text = _("{item} ({periods})")
     return {
-        name: text.format(periods=months_named(own), item=translate_term(titles[name]))
-        for name, own in periods.items()
+        name: text.format(periods=months_named(item_periods), item=translate_term(titles[name]))
+        for name, item_periods in periods.items()
     }
 
 
@@ -51,12 +51,12 @@ def unread_parties(books: Books) -> list[str]:
 
 def unfit_parties(books: Books) -> list[str]:
     """Return a sentence for each file of parties with lines that fit no row."""
-    said = _(
+    sentence = _(
         "{file} has lines that match no row in the ledger and were not used; "
         "that happens when the row was changed or deleted, or the line is mistyped."
     )
     files = (file for file in books.once(party_files).values() if file.unfit)
-    return [said.format(file=mask_digits(file.path)) for file in files]
+    return [sentence.format(file=mask_digits(file.path)) for file in files]
 
 
 def unused_parties(books: Books) -> list[str]:
@@ -77,20 +77,22 @@ class Unseen(NamedTuple):
 
     def said_on(self, flag: Flag, first: date) -> Flag:
         """Return ``flag`` as only likely, and saying why, if records from ``first`` on could change it."""
-        said = [
-            sentence.format(months=months_named(own))
+        sentences = [
+            sentence.format(months=months_named(of_sentence))
             for sentence, months in (
                 (_("The ledger for {months} is missing or withheld"), self.gaps),
                 (_("Some payees and handlers of {months} could not be read"), self.without_parties),
             )
-            if (own := [month for month in months if month.end >= first])
+            if (of_sentence := [month for month in months if month.end >= first])
         ]
-        said += (
+        sentences += (
             _("Part of “{item}” is withheld").format(item=translate_term(title)) for title in self.held_back
         )
-        if not said:
+        if not sentences:
             return flag
-        caveat = _("{unseen}, so this flag and its amount may be wrong.").format(unseen=_("; ").join(said))
+        caveat = _("{unseen}, so this flag and its amount may be wrong.").format(
+            unseen=_("; ").join(sentences)
+        )
         return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
 
 
@@ -102,8 +104,8 @@ def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:
     if LEDGER in items and red_flag.reads_parties and books.once(unused_parties):
         files = books.once(party_files)
         unused += (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
-    held = (one for item in items if item != LEDGER for one in only_held_back(books.unusable(item)))
-    titles = tuple(dict.fromkeys(one.item.title for one in held))
+    held = (resource for item in items if item != LEDGER for resource in only_held_back(books.unusable(item)))
+    titles = tuple(dict.fromkeys(resource.item.title for resource in held))
     return Unseen(books.village.slug, gaps, tuple(unused), titles) if gaps or unused or titles else None
 
 
@@ -112,9 +114,17 @@ def with_unseen(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
     if (unseen := unseen_by(red_flag, books)) is None:
         return flag
     tables = {(row.item, row.stem) for row in flag.rows}
-    periods = [one.period for one in books.package.resources if (one.item.name, one.stem) in tables]
+    periods = [
+        resource.period
+        for resource in books.package.resources
+        if (resource.item.name, resource.stem) in tables
+    ]
     if red_flag.parties_ahead is not None:
         last = max([flag.day, *(period.end for period in periods)])
-        read = (one for one in unseen.without_parties if (one.start - last).days <= red_flag.parties_ahead)
+        read = (
+            period
+            for period in unseen.without_parties
+            if (period.start - last).days <= red_flag.parties_ahead
+        )
         unseen = unseen._replace(without_parties=tuple(read))
     return unseen.said_on(flag, min([flag.day, *(period.start for period in periods)]))

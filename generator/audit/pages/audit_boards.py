@@ -53,7 +53,9 @@ def timeliness_board(
         late=[
             _late_row(summary, entry) for summary in villages for entry in summary.details.translated().late
         ],
-        unpublished=[(place_name(one), items) for one in villages if (items := unpublished_items(one))],
+        unpublished=[
+            (place_name(village), items) for village in villages if (items := unpublished_items(village))
+        ],
     )
     title = _("Timeliness (internal)")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)

@@ -69,7 +69,7 @@ def audit_plan(
         return AuditPlan(
             Site(_("Timeliness (internal)"), "", _boards_menu(""), (), is_public=False), (*boards, allowed)
         )
-    first, *others = (replace(one, make=partial(_behind_worklist, one, worklist)) for one in boards)
+    first, *others = (replace(board, make=partial(_behind_worklist, board, worklist)) for board in boards)
     return AuditPlan(worklist_site(), (replace(first, inputs=(first.inputs, worklist)), *others, allowed))
 
 

@@ -132,7 +132,9 @@ class QuestionViews:
         title = translate_message(_STEP_LABELS[step.kind]) + (_(" (before the change)") if is_old else "")
         store = file_store(self._worklist.villages[slug], self._worklist.private)
         stored = (look_up(store, sha256) for sha256 in step.files)
-        files = [self._to.answer_file(slug, one) if one.is_sound else "" for one in stored]
+        files = [
+            self._to.answer_file(slug, answer_file) if answer_file.is_sound else "" for answer_file in stored
+        ]
         return StepView(title, day(step.day), role_text(step.by), step.text, files)
 
     def rows(self, question: Question) -> list[FlaggedRow]:

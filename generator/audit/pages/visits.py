@@ -43,8 +43,10 @@ def next_visits(
     """Return which of ``villages`` to visit; ``questions`` are theirs, most money first."""
     day = worklist.as_of
     visits = dict[str, Visit]()
-    present = [one for one in villages if one.kind in ("village", "community") and one.is_open_on(day)]
-    gone = Counter(one.slug for one in villages for _flag in worklist.unclosed_gone(one.slug))
+    present = [
+        place for place in villages if place.kind in ("village", "community") and place.is_open_on(day)
+    ]
+    gone = Counter(place.slug for place in villages for _flag in worklist.unclosed_gone(place.slug))
     unclosed = gone + Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
     groups = (
         (
@@ -63,7 +65,7 @@ def next_visits(
                 break
     # The lot does not look at who is listed already, so that it stays the same for the quarter.
     quarter = Period.holding(day, "quarter").text
-    drawn = sorted(present, key=lambda one: short_digest(worklist.seed, quarter, one.slug))
+    drawn = sorted(present, key=lambda place: short_digest(worklist.seed, quarter, place.slug))
     for village in drawn[: min(_MOST_LOTS, 1 + len(present) // _VILLAGES_PER_LOT)]:
         listed = visits.get(village.slug)
         visits[village.slug] = (
@@ -150,7 +152,7 @@ def _answered(worklist: Worklist, question: Question) -> Visit:
 def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
     """Yield the villages that the rules cannot see, the longest silent first."""
     ends = {slug: examined.ledger_end for slug, examined in worklist.examined.items()}
-    for village in sorted(villages, key=lambda one: ends.get(one.slug) or date.min):
+    for village in sorted(villages, key=lambda place: ends.get(place.slug) or date.min):
         end = ends.get(village.slug)
         if village.slug not in ends:
             reason = _("It could not be checked this time, so no rules were applied to it.")

@@ -95,7 +95,7 @@ def gather_worklist(
     together: VillageFlags | None = None,
 ) -> Worklist:
     """Return the worklist of the villages that are shown; ``together`` are the county's flags, if known."""
-    together = together or county_flags((one.found for one in examined.values()), config)
+    together = together or county_flags((village.found for village in examined.values()), config)
     villages = {village.slug: village for village in county.villages if is_shown(village)}
     folders = {village.township for village in villages.values()}
     worklist = Worklist(
@@ -111,19 +111,26 @@ def gather_worklist(
         private=config.settings.private_content,
     )
     flags, notes = by_village(together)
-    for slug, own in worklist.examined.items():
-        raised, gaps = own.log.sort_out(
-            [*own.found.flags, *own.found.gaps, *flags.get(slug, ())], own.found.former
+    for slug, examined_village in worklist.examined.items():
+        raised, gaps = examined_village.log.sort_out(
+            [*examined_village.found.flags, *examined_village.found.gaps, *flags.get(slug, ())],
+            examined_village.found.former,
         )
         if gaps:
             worklist.gaps[slug] = [
-                Question(gap, villages[slug], own.log.status(gap)) for gap in sorted(gaps, key=by_money)
+                Question(gap, villages[slug], examined_village.log.status(gap))
+                for gap in sorted(gaps, key=by_money)
             ]
-        worklist.questions.extend(Question(flag, villages[slug], own.log.status(flag)) for flag in raised)
-        found = own.found
-        worklist.county_notes[slug] = (*notes.get(slug, ()), *missing_log(slug, found, config))
-        if gone := own.log.gone(
-            raised, is_unsure=bool(found.left_out), standing=found.standing, unfit=found.unfit
+        worklist.questions.extend(
+            Question(flag, villages[slug], examined_village.log.status(flag)) for flag in raised
+        )
+        village_result = examined_village.found
+        worklist.county_notes[slug] = (*notes.get(slug, ()), *missing_log(slug, village_result, config))
+        if gone := examined_village.log.gone(
+            raised,
+            is_unsure=bool(village_result.left_out),
+            standing=village_result.standing,
+            unfit=village_result.unfit,
         ):
             worklist.gone[slug] = gone
     worklist.questions.sort(key=lambda question: by_money(question.flag))
@@ -148,7 +155,7 @@ def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -
             unread,
         )
         notices.append(text.format(count=unread))
-    if failures := len(together.failures) + sum(len(one.found.failures) for one in examined):
+    if failures := len(together.failures) + sum(len(village.found.failures) for village in examined):
         notices.append(
             ngettext(
                 "There was {count} program error, so some rules were not applied",
@@ -156,7 +163,9 @@ def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -
                 failures,
             ).format(count=failures)
         )
-    if damaged := [worklist.names[slug] for slug, one in worklist.examined.items() if one.log.problems]:
+    if damaged := [
+        worklist.names[slug] for slug, village in worklist.examined.items() if village.log.problems
+    ]:
         text = ngettext(
             "Some lines were ignored in the question log of {count} village, {village}. "
             "Its page explains why.",

@@ -97,12 +97,13 @@ class WorklistPages:
     def gaps_in(self, scope: Selection) -> list[GapsView]:
         """Return the lines of the villages with the largest gaps; a township's page has all of its own."""
         largest = (gaps[0] for gaps in self._worklist.gaps.values() if not scope.rule)
-        own = sorted(
-            (one.flag for one in largest if scope.township in ("", one.village.township)), key=by_money
+        township_gaps = sorted(
+            (question.flag for question in largest if scope.township in ("", question.village.township)),
+            key=by_money,
         )
         return [
-            self._views.gaps(one.village, _FLAGS_PER_VISIT)
-            for one in (own if scope.township else own[:_FLAGS_PER_PAGE])
+            self._views.gaps(flag.village, _FLAGS_PER_VISIT)
+            for flag in (township_gaps if scope.township else township_gaps[:_FLAGS_PER_PAGE])
         ]
 
     def _page_numbers(self, selection: Selection) -> range:
@@ -112,7 +113,9 @@ class WorklistPages:
     def visits(self, township: str) -> list[Visit]:
         """Return the villages to visit in a township, or in all."""
         if township not in self._visits:
-            villages = [one for one in self._worklist.villages.values() if township in ("", one.township)]
+            villages = [
+                village for village in self._worklist.villages.values() if township in ("", village.township)
+            ]
             questions = self.within(Selection(township=township))
             self._visits[township] = next_visits(self._worklist, villages, questions)
         return self._visits[township]
@@ -147,12 +150,13 @@ class WorklistPages:
             rule=rule or _("All rules"),
             rules=self._rule_choices(first),
             entries=[
-                self._views.entry(one) for one in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
+                self._views.entry(question)
+                for question in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
             ],
             left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
             pages=[PageLink(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
-            closed=[self._views.entry(one) for one in closed[:_LATELY_CLOSED] if is_front],
-            gone=[one for slug, flag in gone for one in self._views.gone(slug, [flag])],
+            closed=[self._views.entry(question) for question in closed[:_LATELY_CLOSED] if is_front],
+            gone=[view for slug, flag in gone for view in self._views.gone(slug, [flag])],
             visits=[self._visit(visit) for visit in self.visits(selection.township)],
             villages=self.village_counts[selection.township],
             visits_url=to.visits(selection.township),
@@ -178,8 +182,12 @@ class WorklistPages:
     @cached_property
     def village_counts(self) -> Counter[str]:
         """Return the number of villages and communities by township, and under "" of all."""
-        villages = (one for one in self._worklist.villages.values() if one.kind in ("village", "community"))
-        return Counter(township for one in villages for township in {"", one.township})
+        villages = (
+            village
+            for village in self._worklist.villages.values()
+            if village.kind in ("village", "community")
+        )
+        return Counter(township for village in villages for township in {"", village.township})
 
     def _heading(self, township: str, rule: str, count: int, unknown: int) -> str:
         place = self._worklist.townships.get(township, self._place)
@@ -229,8 +237,8 @@ class WorklistPages:
 
     def _visit(self, visit: Visit, *, has_entries: bool = False) -> VisitView:
         village = visit.village
-        own = self.by_village.get(village.slug, ()) if has_entries else ()
-        unclosed = [question for question in own if question.state is not FlagState.CLOSED]
+        questions = self.by_village.get(village.slug, ()) if has_entries else ()
+        unclosed = [question for question in questions if question.state is not FlagState.CLOSED]
         return VisitView(
             PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
             self._worklist.townships.get(village.township, ""),
@@ -270,7 +278,7 @@ class WorklistPages:
         Pass ``in_full`` if the worklist was gathered from the villages' summaries.
         """
         worklist = self._worklist
-        own = self.by_village.get(village.slug, ())
+        questions = self.by_village.get(village.slug, ())
         examined = in_full or worklist.examined.get(village.slug)
         notes = (*examined.found.not_compared, *worklist.county_notes[village.slug]) if examined else ()
         notices = (
@@ -278,7 +286,7 @@ class WorklistPages:
         )
         view = VillageView(
             _("Questions about {village}").format(village=worklist.names[village.slug]),
-            [self._views.detail(question) for question in own],
+            [self._views.detail(question) for question in questions],
             notices=notices,
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
@@ -319,12 +327,12 @@ class WorklistPages:
     @cached_property
     def gone_by_rule(self) -> dict[str, list[bool]]:
         """Return whether each flag that is gone is closed, by its red flag; under "" if that is unknown."""
-        found: dict[str, list[bool]] = {"": []}
-        for gone in (one for own in self._worklist.gone.values() for one in own):
-            found.setdefault(gone.rule if gone.rule in self._worklist.rules else "", []).append(
+        by_rule: dict[str, list[bool]] = {"": []}
+        for gone in (gone_flag for gone_flags in self._worklist.gone.values() for gone_flag in gone_flags):
+            by_rule.setdefault(gone.rule if gone.rule in self._worklist.rules else "", []).append(
                 gone.is_closed
             )
-        return found
+        return by_rule
 
     @cached_property
     def rule_views(self) -> dict[str, RuleView]:
@@ -422,7 +430,7 @@ def _tab_titles(
         "": pgettext("not closed", "Open"),
         **{state.value: state_label(state) for state in FlagState},
     }
-    if any(one.status.reopening for one in everything) or any(
+    if any(question.status.reopening for question in everything) or any(
         gone.state is FlagState.OPEN for _slug, gone in unlisted
     ):
         titles[FlagState.OPEN] = _("Not yet asked, or reopened")

@@ -121,7 +121,7 @@ class PeriodBalance(Check):
     def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a finding where opening + income − expense is not the closing."""
         schema = rows.table.schema
-        for flow in (one for one in self.flows(rows.table) if isinstance(one, Flow)):
+        for flow in (flow for flow in self.flows(rows.table) if isinstance(flow, Flow)):
             computed = flow.opening + flow.income - flow.expense + flow.moved
             if computed != flow.closing:
                 yield Finding.of(
@@ -153,7 +153,7 @@ class PeriodBalance(Check):
         for series, kind, label, amount, line in zip(keys, *columns, lines, strict=True):
             if label == self.total:
                 sums.setdefault(series, {})[kind] = (amount, line)
-        return [self._flow(series, found, table) for series, found in sums.items()]
+        return [self._flow(series, figures, table) for series, figures in sums.items()]
 
     def _flow(
         self, series: Series, totals: Mapping[str, tuple[Decimal, int]], table: Table

@@ -164,8 +164,12 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         interrupted: set[Account] = set()
         for table in tables:
             if table.split and table.is_held_back:
-                interrupted |= {(table.book_set, one) for one in table.table.keys(_check_of(table).by)}
-                latest = {account: one for account, one in latest.items() if account not in interrupted}
+                interrupted |= {
+                    (table.book_set, account) for account in table.table.keys(_check_of(table).by)
+                }
+                latest = {
+                    account: closing for account, closing in latest.items() if account not in interrupted
+                }
             # An expired list has no rows left to compare.
             if table.is_held_back or table.is_forgotten:
                 continue
@@ -208,7 +212,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         unread = {table.book_set for table in tables if table.is_held_back}
         _extend_closings({table.book_set for table in readable} - unread, period, closings, nil)
         _record_closings(readable, closings, behind)
-        closings = {account: one for account, one in closings.items() if account not in interrupted}
+        closings = {account: closing for account, closing in closings.items() if account not in interrupted}
         if is_period_valid:
             yield from _missing_accounts(tables, closings, nil, balances)
         before = period
@@ -217,7 +221,9 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
 def left_behind(resource: Resource) -> list[Finding]:
     """Return a checked table's findings about opening balances that differ from the earlier periods."""
     return [
-        one for one in resource.findings if one.code in ("continuity", "opening-behind", "balance-regrouped")
+        finding
+        for finding in resource.findings
+        if finding.code in ("continuity", "opening-behind", "balance-regrouped")
     ]
 
 
@@ -239,7 +245,7 @@ def awaits_later_part(finding: Finding) -> bool:
 def opens_as_closed(resource: Resource) -> bool:
     """Return whether this check has found no wrong, renamed or unexplained opening in a checked table."""
     unexplained = ("balance-renamed", "balance-unknown", "opening-undeclared")
-    return not left_behind(resource) and not any(one.code in unexplained for one in resource.findings)
+    return not left_behind(resource) and not any(finding.code in unexplained for finding in resource.findings)
 
 
 def _move_taken_over(tables: Sequence[Resource], closings: _Closings) -> None:
@@ -276,7 +282,7 @@ def _closing_finding(last: _Closing, later: Resource, flow: Flow) -> Finding:
 
 
 def _is_refiled(tables: Sequence[Resource], closings: _Closings) -> bool:
-    if not closings or not tables[0].item.is_ledger or any(one.is_held_back for one in tables):
+    if not closings or not tables[0].item.is_ledger or any(table.is_held_back for table in tables):
         return False
     closed = {account: last.flow.closing + last.behind for account, last in closings.items()}
     opened = {account: flow.opening for account, (_table, flow) in _first_flows(tables).items()}
@@ -371,14 +377,16 @@ def _take_continued_accounts(
     Return two mappings by new account: the last closing of each account that was renamed, and the facts for
     a warning where accounts were split or merged and their total changed.
     """
-    closed = {account: one.flow.closing for account, one in closings.items() if account not in present}
+    closed = {
+        account: closing.flow.closing for account, closing in closings.items() if account not in present
+    }
     unnamed = valid_tables[0].table.schema.unnamed_book if valid_tables else ()
     renamed = {}
     regrouped = {}
     for old, new in list(continued_books(closed, opened, unnamed)):
-        lasts = [closings.pop(one) for one in old]
+        lasts = [closings.pop(account) for account in old]
         opening = sum(map(opened.pop, new), ZERO)
-        lack = sum(one.flow.closing + one.behind for one in lasts) - opening
+        lack = sum(last_closing.flow.closing + last_closing.behind for last_closing in lasts) - opening
         _old_slug, old_series = old[0]
         _new_slug, new_series = new[0]
         if old_series == new_series or (unnamed and not lack and is_narrowed(old_series, new_series)):
@@ -413,7 +421,7 @@ def _record_closings(
 def ledger_balances(resources: Sequence[Resource], nil: Nil) -> _Balances:
     """Return the village's balance at the end of each period of one item's completed ledgers."""
     published = list(publishable(resources))
-    coverage = Coverage(published, [one for one in resources if one.is_held_back], nil)
+    coverage = Coverage(published, [resource for resource in resources if resource.is_held_back], nil)
     return Ledger(map(ledger_file, published)).balances(coverage)
 
 
@@ -447,7 +455,9 @@ def _missing_accounts(
             continue
         closings[slug, series] = replace(closing, is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.book_set == slug), tables[0])
-        if any(series in one.table.standing for one in tables if one.book_set == table.book_set):
+        if any(
+            series in resource.table.standing for resource in tables if resource.book_set == table.book_set
+        ):
             continue
         facts = {ENTRY: key_at(last.table, closing.flow.line)}
         if _is_idle_deposit(closing, period, balances):
@@ -505,7 +515,9 @@ def first_gap(earlier: Period, later: Period, nil: Nil, slug: str) -> Period | N
         periods = [Period.holding(day, kind) for kind in (earlier.kind, later.kind, *CADENCE_KINDS.values())]
         declared = next((period for period in periods if _is_nil(period, nil, slug)), None)
         if declared is None:
-            return next((one for one in periods if one.start == day and one.end < later.start), periods[0])
+            return next(
+                (period for period in periods if period.start == day and period.end < later.start), periods[0]
+            )
         earlier = declared
     return None
 

@@ -47,10 +47,10 @@ def _copied_within_period(derived: DerivedTable, names: list[str]) -> Iterator[F
             continue
         unstated = {None, *table.unstated, *other.table.unstated}
         book = [name or "" for name in map(table.schema.name_of, _OF_BOOK) if name not in unstated]
-        found = list(_shared(resource, other, names + book))
+        doubts = list(_shared(resource, other, names + book))
         # Report only the copy: the file that is not yet published, or else the one whose slug sorts later.
-        if found and (other not in shown, other.slug) < (resource not in shown, resource.slug):
-            yield from found
+        if doubts and (other not in shown, other.slug) < (resource not in shown, resource.slug):
+            yield from doubts
 
 
 def _has_own_slug(ledger: Resource) -> bool:
@@ -59,7 +59,7 @@ def _has_own_slug(ledger: Resource) -> bool:
 
 
 def _without_own_slug(files: Sequence[Resource]) -> list[Resource]:
-    return [one for one in files if not _has_own_slug(one)]
+    return [file for file in files if not _has_own_slug(file)]
 
 
 def _shared(resource: Resource, other: Resource, names: list[str]) -> Iterator[Finding]:

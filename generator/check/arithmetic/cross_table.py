@@ -145,7 +145,11 @@ class CrossTotal(CrossRule):
     def _listed_balances(self, rows: CheckedRows) -> dict[Series, Decimal]:
         """Return the balances in the ledgers that end with this table; nothing for any other kind of rule."""
         period = rows.resource.period
-        last = [one for one in rows.context.others.get(self.item, ()) if one.period.end == period.end]
+        last = [
+            resource
+            for resource in rows.context.others.get(self.item, ())
+            if resource.period.end == period.end
+        ]
         if self.other_series is None or not all(map(self._asks_for_ledger_balance, last)):
             return {}
         return self.other_sums(last, period) or {}
@@ -175,13 +179,13 @@ class CrossTotal(CrossRule):
             table, selected = self.select_other(other)
             keys = _standard_keys(table, self.other_by)
             counted = set(selected)
-            own = {
+            rows_with_own_words = {
                 index
                 for name in table.schema.open_fields.keys() & {*self.other_by, *self.other_where}
                 for index, word in enumerate(table.written_words(name))
                 if table.schema.open_fields[name].is_own(word) or word != table.column(name)[index]
             }
-            for index in own:
+            for index in rows_with_own_words:
                 amount = abs(table.column(self.other)[index] or ZERO)
                 whole += amount
                 if index in counted:
@@ -195,12 +199,12 @@ class CrossTotal(CrossRule):
         """
         # Skip ledgers that do not state the categories or accounts by which this rule groups or filters.
         named = (*self.other_by, *self.other_where)
-        unclear = {one.period for one in others if _has_unclear_books(one, named)}
+        unclear = {resource.period for resource in others if _has_unclear_books(resource, named)}
         others = [
-            one
-            for one in others
-            if one.period not in unclear
-            and not (one.table.unstated and any(map(one.table.has_default, named)))
+            resource
+            for resource in others
+            if resource.period not in unclear
+            and not (resource.table.unstated and any(map(resource.table.has_default, named)))
         ]
         if self.other_series is not None:
             return self._other_balances(_contiguous_up_to(period.end, others), period.end)
@@ -301,7 +305,7 @@ def _has_unclear_books(ledger: Resource, columns: Sequence[str]) -> bool:
 
 def _contiguous_up_to(end: date, others: Sequence[Resource]) -> Sequence[Resource]:
     """Return the unbroken run of tables whose last period ends on ``end``, oldest first; it may be empty."""
-    found: list[Resource] = []
+    contiguous: list[Resource] = []
     first = end + _ONE_DAY if end < date.max else end
     for other in sorted(others, key=lambda resource: resource.period.end, reverse=True):
         if other.period.end > end:
@@ -309,8 +313,8 @@ def _contiguous_up_to(end: date, others: Sequence[Resource]) -> Sequence[Resourc
         if other.period.end + _ONE_DAY < first:
             break
         first = min(first, other.period.start)
-        found.append(other)
-    return found[::-1]
+        contiguous.append(other)
+    return contiguous[::-1]
 
 
 def _lies_in(inner: Period, outer: Period) -> bool:

@@ -139,13 +139,13 @@ def _derive_ledger(item: DisclosureItem, table: Table, opened: Mapping[Key, Deci
     rows_by_series: dict[Key, list[int]] = {}
     for row, series in enumerate(table.keys(series_columns(item))):
         rows_by_series.setdefault(series, []).append(row)
-    found: Amounts = dict.fromkeys((columns.balance, row) for row in range(len(table)))
+    derived: Amounts = dict.fromkeys((columns.balance, row) for row in range(len(table)))
     for series, rows in rows_by_series.items():
         net_amounts = [income[row] - expense[row] for row in rows]
         computed = computed_balances(net_amounts, [stated[row] for row in rows], opened.get(series))
         for row, amount in zip(rows, computed, strict=True):
-            found[columns.balance, row] = amount
-    return found
+            derived[columns.balance, row] = amount
+    return derived
 
 
 def _derive_account_rows(item: DisclosureItem, table: Table, opened: Mapping[Key, Decimal]) -> Amounts:
@@ -157,14 +157,14 @@ def _derive_account_rows(item: DisclosureItem, table: Table, opened: Mapping[Key
         net_change = [
             sum_ + sign * amount for sum_, amount in zip(net_change, table.amounts(name), strict=True)
         ]
-    found = Amounts()
+    derived = Amounts()
     for row, (series, stated) in enumerate(
         zip(table.keys(series_columns(item)), table.column(opening), strict=True)
     ):
-        found[opening, row] = opened.get(series)
-        before = found[opening, row] if stated is None else stated
-        found[closing, row] = None if before is None else before + net_change[row]
-    return found
+        derived[opening, row] = opened.get(series)
+        before = derived[opening, row] if stated is None else stated
+        derived[closing, row] = None if before is None else before + net_change[row]
+    return derived
 
 
 def _movement_columns(
@@ -187,17 +187,17 @@ def _derive_statement(
     by = check.by
     labels = table.column(label)
     stated = table.column(amount)
-    found = Amounts({(amount, row): None for row in range(len(table))})
+    derived = Amounts({(amount, row): None for row in range(len(table))})
     keys = table.keys((*by, label))
     for row in rows_where(table, {check.kind: [check.opening]}):
-        found[amount, row] = opened.get(keys[row])
+        derived[amount, row] = opened.get(keys[row])
     for row, sum_ in _sums_of_others(resource, amount, others):
-        found[amount, row] = sum_
+        derived[amount, row] = sum_
     groups = table.keys((*by, check.kind))
     addends: dict[Key, list[Decimal | None]] = {}
     for row, group in enumerate(groups):
         if labels[row] != check.total and not str(labels[row]).startswith(OF_WHICH):
-            cell = found[amount, row] if stated[row] is None else stated[row]
+            cell = derived[amount, row] if stated[row] is None else stated[row]
             addends.setdefault(group, []).append(cell)
     left: dict[Key, Decimal | None] = {}
     for row, group in enumerate(groups):
@@ -207,11 +207,11 @@ def _derive_statement(
             # the closing total is opening + income − expense from the totals above.
             before = opened.get(keys[row], ZERO if stated[row] is None else None)
             alone = {check.opening: before, check.closing: left.get(series, ZERO)}
-            found[amount, row] = known_sum(addends.get(group, [alone.get(kind, ZERO)]))
-            total = found[amount, row] if stated[row] is None else stated[row]
+            derived[amount, row] = known_sum(addends.get(group, [alone.get(kind, ZERO)]))
+            total = derived[amount, row] if stated[row] is None else stated[row]
             change = known_sum([total], -1 if kind == check.expense else 1)
             left[series] = known_sum((left.get(series, ZERO), change))
-    return found
+    return derived
 
 
 def _sums_of_others(resource: Resource, amount: str, others: Others) -> Iterator[tuple[int, Decimal]]:

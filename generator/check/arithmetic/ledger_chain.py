@@ -67,7 +67,7 @@ class LedgerChain:
         if table.unknown_columns or not table.lines:
             findings = [finding for check in checks for finding in check(ledger, self)]
             is_lost = bool(unknown_series(ledger))
-            gap = self.gap if is_lost and not any(one.is_error for one in findings) else None
+            gap = self.gap if is_lost and not any(finding.is_error for finding in findings) else None
             if gap and gap != self._reported and not ledger.is_held_back:
                 self._reported = gap
                 findings.append(Finding.of("balance-gap", Place(ledger.path), period=gap.title))
@@ -78,8 +78,15 @@ class LedgerChain:
 
     def _books_of_empty(self, ledger: Resource, siblings: Sequence[Resource]) -> list[Key]:
         """Return the last period's books that a file without rows stands for."""
-        others = [one for one in siblings if one.book_set == ledger.book_set and one.slug != ledger.slug]
-        taken = {*self._current, *(key for one in others for key in one.table.keys(series_columns(one.item)))}
+        others = [
+            sibling
+            for sibling in siblings
+            if sibling.book_set == ledger.book_set and sibling.slug != ledger.slug
+        ]
+        taken = {
+            *self._current,
+            *(key for resource in others for key in resource.table.keys(series_columns(resource.item))),
+        }
         free = [key for key in self._last if key not in taken]
         named = [key for key in free if set(ledger.book_label) <= set(key)]
         return named if named or others else free

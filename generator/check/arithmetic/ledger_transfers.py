@@ -77,7 +77,7 @@ def with_transfers(package: Package) -> Package:
         for ledger, row, has_category in _paired_rows(files):
             if not has_category:
                 paired.setdefault(ledger.path, set()).add(row)
-    resources = (_categorised(one, paired.get(one.path, ())) for one in package.resources)
+    resources = (_categorised(ledger, paired.get(ledger.path, ())) for ledger in package.resources)
     return replace(package, resources=tuple(resources))
 
 
@@ -87,9 +87,9 @@ def transfer_doubts(derived: DerivedTable) -> Iterator[Finding]:
     if not _lacks_categories(ledger):
         return
     for entries, hint in derived.siblings.once(_mirrored_rows):
-        own = [entry for entry in entries if entry.ledger is ledger and not entry.has_category]
-        if own:
-            asked = max(own, key=lambda entry: entry.row)
+        uncategorised = [entry for entry in entries if entry.ledger is ledger and not entry.has_category]
+        if uncategorised:
+            asked = max(uncategorised, key=lambda entry: entry.row)
             other = entries[1] if asked is entries[0] else entries[0]
             yield _finding(asked, other, hint)
 

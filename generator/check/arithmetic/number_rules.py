@@ -180,9 +180,9 @@ class Budget(Rule):
     unless_let: Columns = ()
 
     def _is_let(self, rows: CheckedRows, index: int) -> bool:
-        name, *others = [str(rows.table.values[one][index] or "") for one in self.unless_let] or [""]
-        said = said_to_let(name, method := pgettext("clauses", ", ").join(others))
-        return hints_at_letting(name, method) if said is None else said
+        name, *others = [str(rows.table.values[column][index] or "") for column in self.unless_let] or [""]
+        is_let = said_to_let(name, method := pgettext("clauses", ", ").join(others))
+        return hints_at_letting(name, method) if is_let is None else is_let
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield a warning where the actual amount exceeds the plan, unless the village is the one paid."""

@@ -39,11 +39,13 @@ def with_standard_words(package: Package) -> Package:
     A custom word without a known standard word is kept.
     """
     resources = list(package.resources)
-    for index, one in enumerate(resources):
-        table = _standardised(one.table, one.item, package.words)
-        parts = {name: _standardised(part, one.item, package.words) for name, part in one.parts.items()}
-        if table is not one.table or parts != one.parts:
-            resources[index] = replace(one, table=table, parts=parts)
+    for index, resource in enumerate(resources):
+        table = _standardised(resource.table, resource.item, package.words)
+        parts = {
+            name: _standardised(part, resource.item, package.words) for name, part in resource.parts.items()
+        }
+        if table is not resource.table or parts != resource.parts:
+            resources[index] = replace(resource, table=table, parts=parts)
     return replace(package, resources=tuple(resources))
 
 
@@ -82,7 +84,7 @@ def _with_standard_labels(
         if meaning_of(word, side) or any(line[:3] == (ledger.name, field.name, word) for line in lines):
             standard = standard_word(ledger, field, word, side, lines)
             meanings = {standard, proposal_for(ledger, word, side)}
-            is_earmarked = any(is_earmarked_receipt(one, side) for one in (word, standard))
+            is_earmarked = any(is_earmarked_receipt(spelling, side) for spelling in (word, standard))
             labels[row] = standard if is_earmarked or apart & meanings else word
     return replace(table, values={**table.values, name: labels})
 
@@ -142,13 +144,13 @@ def proposed_category(text: str, keywords: Mapping[str, Sequence[str]], first: C
     interest is not taken for the loan.
     """
     by_first_char = _by_first_char(keywords)
-    found = [
+    matches = [
         (category in first or category == "利息", text.rfind(word) + len(word), len(word), category)
         for char in by_first_char.keys() & {"", *text}
         for word, category in by_first_char[char]
         if word in text
     ]
-    return max(found, default=(False, 0, 0, ""))[-1]
+    return max(matches, default=(False, 0, 0, ""))[-1]
 
 
 @per_village
@@ -257,17 +259,17 @@ def doubted_rows(resource: Resource, meanings: Container[str]) -> set[int]:
 def words_set_apart(resource: Resource) -> dict[int, tuple[str, str]]:
     """Return, by row, each custom category that counts as neither income nor expense, and what it maps to."""
     item, table = resource.item, resource.table
-    own = {row for row, _word, _side in _own_categories(table, item)}
+    rows_with_own_words = {row for row, _word, _side in _own_categories(table, item)}
     name = category_column(item)[0]
     if table.written_accounts:
         sides = row_sides(table)
         for row, account in table.written_accounts.items():
             # Cash or bank under 对方科目 states a transfer as plainly as the standard category does.
             if sides[row] and not (account.is_beside and table.column(name)[row] == TRANSFER):
-                own.add(row)
-    if not own:
+                rows_with_own_words.add(row)
+    if not rows_with_own_words:
         return {}
     words = table.texts[name]
     meant = table.column(name)
     apart = set_apart(item.ledger or item)
-    return {row: (words[row], meant[row]) for row in sorted(own) if meant[row] in apart}
+    return {row: (words[row], meant[row]) for row in sorted(rows_with_own_words) if meant[row] in apart}

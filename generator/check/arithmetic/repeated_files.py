@@ -26,8 +26,10 @@ def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dic
     """
     findings = {}
     by_owner: dict[str, list[_Filed]] = {}
-    ledgers = [one for one in files if one.table.schema.book_fields and not one.is_held_back]
-    for ledger in sorted(ledgers, key=lambda one: (one not in shown, _is_statement(one), *_rank(one))):
+    ledgers = [file for file in files if file.table.schema.book_fields and not file.is_held_back]
+    for ledger in sorted(
+        ledgers, key=lambda resource: (resource not in shown, _is_statement(resource), *_rank(resource))
+    ):
         books = list(_books(ledger))
         originals = (
             other
@@ -67,7 +69,7 @@ def _is_repeated(first: _Filed, second: _Filed) -> bool:
     if ledger.book_set == other.book_set and figures.book == other_figures.book:
         return not (ledger.split and other.split)
     # Slugs such as "east" and "west" may stand for two groups, which may well have equal entries.
-    has_own_slugs = all(one.book_set and not one.slug.isdecimal() for one in (ledger, other))
+    has_own_slugs = all(resource.book_set and not resource.slug.isdecimal() for resource in (ledger, other))
     if has_own_slugs and not _owner_key(figures.book):
         return False
     return repeats(figures, other_figures)

@@ -42,10 +42,10 @@ def _unexplained_closing(
 ) -> tuple[Resource, Flow] | None:
     """Return the last balance under the short name of a new ``book``, unless some book has taken it over."""
     short_book = _short_book(book)
-    until_now = (one for one in reversed(ledgers) if one.period.end <= ledger.period.end)
+    until_now = (resource for resource in reversed(ledgers) if resource.period.end <= ledger.period.end)
     # For each whole name, the opening balance of the earliest period that has been seen so far.
     openings: dict[Series, Decimal] = {}
-    for period, group in groupby(until_now, key=lambda one: one.period):
+    for period, group in groupby(until_now, key=lambda resource: resource.period):
         is_earlier = period != ledger.period
         flows = []
         for file in group:

@@ -153,7 +153,7 @@ def _total_labels(table: Table) -> dict[int, tuple[str, str]]:
 
     Labels are looked for in the column that describes the row, and in free-text columns left of the numbers.
     """
-    found: dict[int, tuple[str, str]] = {}
+    labels: dict[int, tuple[str, str]] = {}
     is_left = True
     for field in table.schema.fields:
         if field.type != "string":
@@ -164,8 +164,8 @@ def _total_labels(table: Table) -> dict[int, tuple[str, str]]:
                 continue
             for index, text in enumerate(texts):
                 if may_hold_total(text) and proposed_role(label := normalise_label(text)) is Role.TOTAL:
-                    found.setdefault(index, (field.name, label))
-    return found
+                    labels.setdefault(index, (field.name, label))
+    return labels
 
 
 def _is_sum(table: Table, index: int, rows: Sequence[int], *, is_bare: bool) -> bool:

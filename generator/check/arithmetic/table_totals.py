@@ -34,7 +34,7 @@ def totals_of(file: LedgerFile, words: Sequence[WordLine] = ()) -> TableTotals:
         categories.add_lines(statement_lines(resource), set_apart(ledger))
         categories.unclassified = _unclassified_lines(resource, owners, ledger, words)
     if categories.passing:
-        owners = tuple(without_passing(one, categories.passing) for one in owners)
+        owners = tuple(without_passing(owner, categories.passing) for owner in owners)
     return TableTotals(owners, categories)
 
 
@@ -85,4 +85,4 @@ def _entity_totals(resource: Resource) -> tuple[EntityTotals, ...]:
         entity = str(flow.series[position]) if position is not None else ""
         totals = EntityTotals(entity, flow.opening, flow.income, flow.expense, flow.moved, flow.closing)
         parts.setdefault(entity, []).append(totals)
-    return tuple(added_up(entity, own) for entity, own in parts.items())
+    return tuple(added_up(entity, accounts) for entity, accounts in parts.items())

@@ -157,7 +157,7 @@ def _mirrored_by_one(halves: Sequence[Half]) -> Iterator[tuple[Half, ...]]:
                 continue
             pair = (earlier[-1], half)
             # Rent received and wages paid, each plainly worded, are only equal by chance.
-            if any(one.is_worded or one.is_unexplained for one in pair):
+            if any(side.is_worded or side.is_unexplained for side in pair):
                 earlier.pop()
                 yield pair[::-1] if pair[0].is_called else pair
                 break

@@ -35,7 +35,7 @@ def unknown_openings(ledger: Resource, chain: LedgerChain) -> Iterator[Finding]:
                 yield _missing_opening(Place(ledger.path, line, balance), ledger, book, chain)
     # The file may have no balance column to point at. Report nothing if it has errors in its rows,
     # because those may be why the opening balance is unknown.
-    elif all(one.code in BESIDE_THE_ROWS for one in ledger.errors):
+    elif all(error.code in BESIDE_THE_ROWS for error in ledger.errors):
         line = min(new, default=1)
         yield _missing_opening(Place(ledger.path, line), ledger, new.get(line, ()), chain)
 

@@ -46,7 +46,11 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
     """
     if ledger.period != ledgers[0].period:
         return
-    later = [one for one in ledgers if one.slug == ledger.slug and one.period.start > ledger.period.end]
+    later = [
+        resource
+        for resource in ledgers
+        if resource.slug == ledger.slug and resource.period.start > ledger.period.end
+    ]
     if not later or ledger.is_held_back or _has_no_date_in_period(ledger):
         return
     opening, closing = _balances(ledger)
@@ -57,7 +61,7 @@ def continues_a_later_period(ledger: Resource, ledgers: Sequence[Resource]) -> I
     if not _entry_dates(ledger):
         return
     for other in later:
-        is_continued = any(other.period.leads_to(one.period) for one in later)
+        is_continued = any(other.period.leads_to(resource.period) for resource in later)
         if not is_continued and _balances(other)[1] == opening:
             meant = Period.holding(other.period.following.start, ledger.period.kind)
             yield Finding.of(
@@ -104,7 +108,7 @@ def _period_of(dates: Sequence[date], ledger: Resource) -> Period:
 
 def _rename(ledger: Resource, period: Period, ledgers: Sequence[Resource]) -> str:
     """Return the command that gives a ledger's file an unused name in ``period``."""
-    taken = {one.slug for one in ledgers if one.period == period}
+    taken = {resource.slug for resource in ledgers if resource.period == period}
     slug = next(slug for slug in chain([ledger.slug], map(str, count(2))) if slug not in taken)
     old = shlex.quote(ledger.path)
     new = shlex.quote(str(PurePosixPath(ledger.path).with_stem(stem_of(period, slug))))

@@ -100,7 +100,7 @@ def bank_months(books: Books) -> frozenset[Period]:
     unknown = {
         month
         for file in books.ledger.files.values()
-        if any(one.closing is None and one.book.account.kind is AccountKind.BANK for one in file.books)
+        if any(book.closing is None and book.book.account.kind is AccountKind.BANK for book in file.books)
         for month in _months_of(file)
     }
     return books.months - unknown
@@ -111,24 +111,27 @@ def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
     marks = read_marks(books.package.marks)
     marked = {entity for _month, entity in marks}
     keys: dict[str, str] = {}
-    found: dict[str, dict[Period, LedgerMonth]] = {}
+    by_entity: dict[str, dict[Period, LedgerMonth]] = {}
     before: dict[str, LedgerMonth] = {}
     for period, months in _books_by_month(books):
         for new, old in _renamed(before, months):
             if new not in marked and new not in keys:
                 keys[new] = keys.pop(old)
         for owner, accounts in _current_accounts(months).items():
-            is_only = len(accounts) == 1 and owner not in found and accounts[0].name not in keys
+            is_only = len(accounts) == 1 and owner not in by_entity and accounts[0].name not in keys
             if is_only or _are_marked_together(accounts, marks.get((period.text, owner))):
-                keys |= {one.name: owner for one in accounts if one.name not in marked}
+                keys |= {account.name: owner for account in accounts if account.name not in marked}
         for name, month in months.items():
             key = keys.setdefault(name, name)
-            _add(found.setdefault(key, {}), period, month)
+            _add(by_entity.setdefault(key, {}), period, month)
         before = months
     divided = bank_months(books) - books.once(undivided_months)
     return {
-        key: {period: own.get(period) or LedgerMonth() for period in sorted(divided.union(own))}
-        for key, own in found.items()
+        key: {
+            period: entity_months.get(period) or LedgerMonth()
+            for period in sorted(divided.union(entity_months))
+        }
+        for key, entity_months in by_entity.items()
     }
 
 
@@ -155,8 +158,10 @@ def _are_marked_together(accounts: Sequence[LedgerMonth], mark: Mark | None) -> 
     """Return whether ``mark`` covers several accounts at once, as the marks of version 0.5 may."""
     if mark is None or len(accounts) < 2:
         return False
-    opening = sum((one.opening for one in accounts), ZERO)
-    return LedgerMonth(opening, [line for one in accounts for line in one.lines]).has_digest(mark.digest)
+    opening = sum((account.opening for account in accounts), ZERO)
+    return LedgerMonth(opening, [line for account in accounts for line in account.lines]).has_digest(
+        mark.digest
+    )
 
 
 def _renamed(before: Mapping[str, LedgerMonth], now: Mapping[str, LedgerMonth]) -> Iterator[tuple[str, str]]:
@@ -164,11 +169,15 @@ def _renamed(before: Mapping[str, LedgerMonth], now: Mapping[str, LedgerMonth]) 
 
     A renamed book keeps its key, so that a payment which clears a month later still finds its row.
     """
-    gone = [one for name, one in before.items() if name not in now and one.closing and not one.is_undivided]
-    new = [one for name, one in now.items() if name not in before]
+    gone = [
+        month
+        for name, month in before.items()
+        if name not in now and month.closing and not month.is_undivided
+    ]
+    new = [month for name, month in now.items() if name not in before]
     for old in gone:
-        heirs = [one for one in new if one.opening == old.closing]
-        if len(heirs) == 1 and sum(one.closing == old.closing for one in gone) == 1:
+        heirs = [month for month in new if month.opening == old.closing]
+        if len(heirs) == 1 and sum(month.closing == old.closing for month in gone) == 1:
             yield heirs[0].name, old.name
 
 
@@ -187,7 +196,7 @@ def _books_by_month(books: Books) -> Iterator[tuple[Period, dict[str, LedgerMont
             _add(listed.setdefault(period, {}), month.name, added)
     balances = list(closing_balances(file.resource for file in files.values()))
     for period in sorted(bank_months(books)):
-        begun = [balance for own, balance in balances if own.start <= period.start]
+        begun = [balance for balance_period, balance in balances if balance_period.start <= period.start]
         resting: dict[str, LedgerMonth] = {}
         for account in begun[-1].accounts if begun else ():
             file = files[account.source.path]
@@ -244,9 +253,9 @@ def _file_months(file: LedgerFile) -> Iterator[tuple[Period, LedgerMonth]]:
         lines = list(_lines(file, rows, drawn))
         balance = closing - total(lines)
         for period in _months_of(file):
-            own = [line for line in lines if period.start <= line.day <= period.end]
-            yield period, LedgerMonth(balance, own, {file.resource.path}, book, _name_of(file, book))
-            balance += total(own)
+            month_lines = [line for line in lines if period.start <= line.day <= period.end]
+            yield period, LedgerMonth(balance, month_lines, {file.resource.path}, book, _name_of(file, book))
+            balance += total(month_lines)
 
 
 def _lines(

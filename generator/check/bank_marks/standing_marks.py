@@ -74,10 +74,10 @@ def reconciled_pages(books: Books) -> dict[str, Reconciled]:
             if month and resource.path in month.paths
         }
         if marked := tuple(e for e in entities if all((period.text, e) in marks for period in periods)):
-            own = [marks[period.text, entity] for period in periods for entity in marked]
+            page_marks = [marks[period.text, entity] for period in periods for entity in marked]
             pages[resource.path] = Reconciled(
-                max(mark.day for mark in own),
+                max(mark.day for mark in page_marks),
                 tuple(entities[entity] for entity in marked) if len(marked) < len(entities) else (),
-                sum(mark.explained or 0 for mark in own),
+                sum(mark.explained or 0 for mark in page_marks),
             )
     return pages

@@ -54,15 +54,17 @@ class BookedSum:
 
     def is_comparable(self, books: Books) -> bool:
         """Return whether the ledger is available for every month in which the missing money could be."""
-        one = self.stated
-        since = one.since
-        until = max(one.since, one.until)
-        if one.kind is RENT and 12 * (self.booked + total(self.pooled)) >= one.amount:
+        table_sum = self.stated
+        since = table_sum.since
+        until = max(table_sum.since, table_sum.until)
+        if table_sum.kind is RENT and 12 * (self.booked + total(self.pooled)) >= table_sum.amount:
             # Rent that is paid in instalments may arrive in any month since the lease began.
-            since = min(since, max(one.start, one.row.day("开始日") or one.start))
+            since = min(since, max(table_sum.start, table_sum.row.day("开始日") or table_sum.start))
             if self._is_next_part(books):
-                until = max(until, drawn_up(books, one.row))
-        is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(months_between(one.start, until))
+                until = max(until, drawn_up(books, table_sum.row))
+        is_broken = bool(books.gaps) and not set(books.gaps).isdisjoint(
+            months_between(table_sum.start, until)
+        )
         return books.covers(since, until) and not is_broken
 
     def _is_next_part(self, books: Books) -> bool:
@@ -110,31 +112,42 @@ class _Sharing:
         self._item = item
         self._links = links_of(books)
         self._used: Shares = {}
-        self.sums = [BookedSum(one, max(one.amount - one.elsewhere, ZERO)) for one in READERS[item](books)]
+        self.sums = [
+            BookedSum(table_sum, max(table_sum.amount - table_sum.elsewhere, ZERO))
+            for table_sum in READERS[item](books)
+        ]
         of_thing = self._links.entries_of if guesses else books.once(_stated_entries).__getitem__
         self._own: dict[BookedSum, list[LedgerEntry]] = {}
-        for one in self.sums:
-            entries = dict.fromkeys(entry for thing in one.stated.things for entry in of_thing(thing))
-            own = [entry for entry in entries if self._counts(one.stated.kind, entry)]
-            own = [e for e in own if e.day >= one.stated.start] + [e for e in own if e.day < one.stated.start]
+        for booked in self.sums:
+            entries = dict.fromkeys(entry for thing in booked.stated.things for entry in of_thing(thing))
+            counted = [entry for entry in entries if self._counts(booked.stated.kind, entry)]
+            counted = [e for e in counted if e.day >= booked.stated.start] + [
+                e for e in counted if e.day < booked.stated.start
+            ]
             # First the entries that are linked to this row alone, then those with several links, then
             # guesses. Within each group, entries dated before the row's period come last.
-            self._own[one] = sorted(own, key=lambda e: len(self._links[e].stated_things) or inf)
+            self._own[booked] = sorted(counted, key=lambda e: len(self._links[e].stated_things) or inf)
         for fits in (self._is_all_of, self._is_in_time, self._is_near):
-            for one in self._short:
-                for entry in (entry for entry in self._own[one] if fits(one.stated, entry)):
-                    self._take(one, [entry], one.linked if self._links[entry].stated_things else one.guessed)
+            for booked in self._short:
+                for entry in (entry for entry in self._own[booked] if fits(booked.stated, entry)):
+                    self._take(
+                        booked, [entry], booked.linked if self._links[entry].stated_things else booked.guessed
+                    )
         if not guesses:
             self._leave_surplus()
 
     def with_pool(self) -> Sequence[BookedSum]:
         """Allocate unlinked entries to the amounts that are not yet covered, and return all amounts."""
-        for one in self._short:
-            same = self._books.once(_by_amount).get(one.missing, ())
-            free = (e for e in same if e not in self._used and self._is_free(one.stated, e))
-            fitting = (e for e in free if self._fits(one.stated.kind, e) or e.category in UNSPECIFIED)
-            self._take(one, sorted(fitting, key=lambda e: not self._is_in_time(one.stated, e)), one.guessed)
-        for kind in dict.fromkeys(one.stated.kind for one in self._short):
+        for booked_sum in self._short:
+            same = self._books.once(_by_amount).get(booked_sum.missing, ())
+            free = (e for e in same if e not in self._used and self._is_free(booked_sum.stated, e))
+            fitting = (e for e in free if self._fits(booked_sum.stated.kind, e) or e.category in UNSPECIFIED)
+            self._take(
+                booked_sum,
+                sorted(fitting, key=lambda e: not self._is_in_time(booked_sum.stated, e)),
+                booked_sum.guessed,
+            )
+        for kind in dict.fromkeys(booked_sum.stated.kind for booked_sum in self._short):
             self._draw_on_pool(kind)
         self._leave_surplus()
         return self.sums
@@ -142,22 +155,30 @@ class _Sharing:
     def _draw_on_pool(self, kind: BookingKind) -> None:
         side = self._books.ledger.incomes if kind.is_income else self._books.ledger.payments
         pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
-        short = [one for one in self._short if one.stated.kind == kind]
+        short = [booked_sum for booked_sum in self._short if booked_sum.stated.kind == kind]
         # A row whose shortfall equals the whole table's is probably the unpaid one, so allocate to it last.
-        lacking = sum(one.missing for one in short) - sum(map(self._left, pool))
-        short.sort(key=lambda one: (one.missing == lacking, one.stated.start, one.missing))
+        lacking = sum(booked_sum.missing for booked_sum in short) - sum(map(self._left, pool))
+        short.sort(
+            key=lambda booked_sum: (
+                booked_sum.missing == lacking,
+                booked_sum.stated.start,
+                booked_sum.missing,
+            )
+        )
         # Rent that was paid in another year counts for this year only if its link, its period or its exact
         # amount says so. Its category alone is not enough.
         for fits in (self._is_in_time,) if kind is RENT else (self._is_in_time, self._is_near):
-            for one in (one for one in short if one.missing):
+            for booked_sum in (booked_sum for booked_sum in short if booked_sum.missing):
                 pool = [entry for entry in pool if self._left(entry)]
-                free = (e for e in pool if fits(one.stated, e) and self._is_free(one.stated, e))
-                self._take(one, sorted(free, key=partial(self._remoteness, one)), one.pooled)
+                free = (e for e in pool if fits(booked_sum.stated, e) and self._is_free(booked_sum.stated, e))
+                self._take(
+                    booked_sum, sorted(free, key=partial(self._remoteness, booked_sum)), booked_sum.pooled
+                )
 
-    def _remoteness(self, one: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
+    def _remoteness(self, booked_sum: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
         """Return a sort key that puts the likeliest entries for an amount first, so the clerk sees those."""
-        is_like = are_alike(one.stated.row.role("lead"), entry.summary)
-        return bool(self._links[entry].things), not is_like, entry.amount > one.missing, -entry.amount
+        is_like = are_alike(booked_sum.stated.row.role("lead"), entry.summary)
+        return bool(self._links[entry].things), not is_like, entry.amount > booked_sum.missing, -entry.amount
 
     @cached_property
     def _running_costs(self) -> set[LedgerEntry]:
@@ -167,45 +188,50 @@ class _Sharing:
         """
         if self._item != "special_funds":
             return set()
-        ours = {(one.stated.end, one.stated.amount) for one in self.sums}
+        ours = {(booked_sum.stated.end, booked_sum.stated.amount) for booked_sum in self.sums}
         theirs = booked_sums(self._books, "operating_funds")
         totals = defaultdict[object, Decimal](Decimal)
         taken: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
-        for one in theirs:
-            totals[one.stated.end] += one.stated.amount
-        for one in theirs:
+        for other_sum in theirs:
+            totals[other_sum.stated.end] += other_sum.stated.amount
+        for other_sum in theirs:
             if ours.isdisjoint(
-                (one.stated.end, amount) for amount in (one.stated.amount, totals[one.stated.end])
+                (other_sum.stated.end, amount)
+                for amount in (other_sum.stated.amount, totals[other_sum.stated.end])
             ):
-                for entry, share in (one.guessed | one.pooled).items():
+                for entry, share in (other_sum.guessed | other_sum.pooled).items():
                     taken[entry] += share
         return {entry for entry, share in taken.items() if share == entry.amount}
 
     @property
     def _short(self) -> list[BookedSum]:
-        return [one for one in self.sums if one.missing]
+        return [booked_sum for booked_sum in self.sums if booked_sum.missing]
 
     def _left(self, entry: LedgerEntry) -> Decimal:
         return entry.amount - self._used.get(entry, ZERO)
 
-    def _take(self, one: BookedSum, entries: Iterable[LedgerEntry], shares: Shares) -> None:
+    def _take(self, booked_sum: BookedSum, entries: Iterable[LedgerEntry], shares: Shares) -> None:
         for entry in entries:
-            if share := min(self._left(entry), one.missing):
+            if share := min(self._left(entry), booked_sum.missing):
                 shares[entry] = shares.get(entry, ZERO) + share
                 self._used[entry] = self._used.get(entry, ZERO) + share
-                one.missing -= share
-            if not one.missing:
+                booked_sum.missing -= share
+            if not booked_sum.missing:
                 return
 
     def _leave_surplus(self) -> None:
-        for one in self.sums:
-            for entry in self._own[one]:
-                if self._left(entry) and self._is_in_time(one.stated, entry) and self._is_surplus(one, entry):
-                    one.surplus[entry] = self._left(entry)
+        for booked_sum in self.sums:
+            for entry in self._own[booked_sum]:
+                if (
+                    self._left(entry)
+                    and self._is_in_time(booked_sum.stated, entry)
+                    and self._is_surplus(booked_sum, entry)
+                ):
+                    booked_sum.surplus[entry] = self._left(entry)
                     self._used[entry] = entry.amount
 
-    def _is_surplus(self, one: BookedSum, entry: LedgerEntry) -> bool:
-        """Return whether an entry's leftover money belongs to ``one`` on better evidence than a name.
+    def _is_surplus(self, booked_sum: BookedSum, entry: LedgerEntry) -> bool:
+        """Return whether an entry's leftover money belongs to ``booked_sum`` on better evidence than a name.
 
         That evidence is a stated link, a fitting category, or an allocated payment of the same amount. Linked
         interest and taxes never count.
@@ -213,7 +239,10 @@ class _Sharing:
         link = self._links[entry]
         if link.stated_things:
             return link.category not in _BESIDE
-        return self._fits(one.stated.kind, entry) or entry.amount in (one.linked | one.guessed).values()
+        return (
+            self._fits(booked_sum.stated.kind, entry)
+            or entry.amount in (booked_sum.linked | booked_sum.guessed).values()
+        )
 
     def _counts(self, kind: BookingKind, entry: LedgerEntry) -> bool:
         """Return whether a linked entry is money of ``kind``: a contract's deposit is not rent."""
@@ -243,7 +272,7 @@ class _Sharing:
         things = link.stated_things if self._is_in_time(stated, entry) else link.things
         # The table of debts lists money that other tables list too, so an entry that is linked to a debt
         # remains available to them.
-        others = (one.item for one in things if one.has_side(entry))
+        others = (thing.item for thing in things if thing.has_side(entry))
         return not any(item == self._item or not (stated.kind.repeats or item == "debts") for item in others)
 
     def _is_all_of(self, stated: TableSum, entry: LedgerEntry) -> bool:
@@ -260,10 +289,10 @@ class _Sharing:
         its date.
         """
         period = self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None
-        own = stated.row.resource.period
+        table_period = stated.row.resource.period
         if period is None:
             return stated.start <= entry.day <= stated.end
-        return period.start <= own.end and own.start <= period.end
+        return period.start <= table_period.end and table_period.start <= period.end
 
     def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:
         if self._is_in_time(stated, entry):
@@ -279,17 +308,17 @@ class _Sharing:
 
 
 def _stated_entries(books: Books) -> defaultdict[CitedThing, list[LedgerEntry]]:
-    found = defaultdict[CitedThing, list[LedgerEntry]](list)
+    by_thing = defaultdict[CitedThing, list[LedgerEntry]](list)
     links = links_of(books)
     for entry in books.ledger.net_entries:
         if entry.amount:
             for thing in links[entry].stated_things:
-                found[thing].append(entry)
-    return found
+                by_thing[thing].append(entry)
+    return by_thing
 
 
 def _by_amount(books: Books) -> Mapping[Decimal, Sequence[LedgerEntry]]:
-    found: dict[Decimal, list[LedgerEntry]] = {}
+    by_amount: dict[Decimal, list[LedgerEntry]] = {}
     for entry in books.ledger.net_entries:
-        found.setdefault(entry.amount, []).append(entry)
-    return found
+        by_amount.setdefault(entry.amount, []).append(entry)
+    return by_amount

@@ -12,10 +12,10 @@ from generator.subjects.rules.succession import is_draft, precedes, versions_of
 
 def unordered_editions(books: Books) -> Iterator[Finding]:
     """Yield a warning for each edition of rules that neither precedes nor follows another of its text."""
-    rules = [one for one in books.package.resources if one.item.name == RULES]
+    rules = [resource for resource in books.package.resources if resource.item.name == RULES]
     if len(rules) < 2:
         return
-    editions = [one for one in rules if read_edition(one) and not is_draft(one)]
+    editions = [rule for rule in rules if read_edition(rule) and not is_draft(rule)]
     for index, edition in enumerate(editions):
         for other in versions_of(edition, editions[:index]):
             if not precedes(edition, other) and not precedes(other, edition):

@@ -44,7 +44,7 @@ def fitted_parties(package: Package) -> Iterator[FittedParties]:
             keys = entry_keys(ledger.table) if ledger else ()
             replaced = former_lines(lines or ())
             by_row, unfit = fit_lines(lines or (), keys)
-            unread = {one.line: one.unread for one in lines or () if one.unread}
+            unread = {party_line.line: party_line.unread for party_line in lines or () if party_line.unread}
             yield FittedParties(
                 file.path,
                 ledger.path if ledger else "",

@@ -90,8 +90,8 @@ class Link:
         if self.stated_things:
             return self.stated_things
         best = max(self.evidence.values(), default=0)
-        found = tuple(thing for thing, weight in self.evidence.items() if weight == best)
-        return found if best and len(found) == 1 else ()
+        likeliest = tuple(thing for thing, weight in self.evidence.items() if weight == best)
+        return likeliest if best and len(likeliest) == 1 else ()
 
     @cached_property
     def evidence(self) -> Mapping[CitedThing, float]:
@@ -101,8 +101,14 @@ class Link:
         """
         entry = self._entry
         things = things_of(self._books)
-        fitting = (one for one in things.all if things.may_take(one, entry, self.nature))
-        return {one: self._weigh(one) for one in fitting if one.years_from(entry.day) <= 1}
+        fitting = (
+            cited_thing for cited_thing in things.all if things.may_take(cited_thing, entry, self.nature)
+        )
+        return {
+            cited_thing: self._weigh(cited_thing)
+            for cited_thing in fitting
+            if cited_thing.years_from(entry.day) <= 1
+        }
 
     def _weigh(self, thing: CitedThing) -> float:
         """Score how well ``thing`` matches the entry: up to 3 for its name, 2 for party and 1 for amount."""
@@ -144,7 +150,7 @@ class Link:
         meetings = meetings_of(self._books)
         if self.named_meeting:
             return meetings.named(self.named_meeting, self._entry.day)
-        return tuple(dict.fromkeys(one for thing in self.things for one in meetings.of_thing(thing)))
+        return tuple(dict.fromkeys(meeting for thing in self.things for meeting in meetings.of_thing(thing)))
 
     @cached_property
     def period(self) -> Period | None:
@@ -180,12 +186,12 @@ class Links:
 
     @cached_property
     def _by_thing(self) -> Mapping[CitedThing, Sequence[LedgerEntry]]:
-        found: dict[CitedThing, list[LedgerEntry]] = {}
+        by_thing: dict[CitedThing, list[LedgerEntry]] = {}
         for entry in self._books.ledger.net_entries:
             if entry.amount:
                 for thing in self[entry].things:
-                    found.setdefault(thing, []).append(entry)
-        return found
+                    by_thing.setdefault(thing, []).append(entry)
+        return by_thing
 
     def entries_of(self, thing: CitedThing) -> Sequence[LedgerEntry]:
         """Return the incomes and payments of ``thing`` by date, net of reversals. A refund is negative."""
@@ -199,7 +205,7 @@ class Links:
                 entry
                 for entry, link in links
                 if thing.is_booked_as(entry, link.nature or link.category)
-                and not any(one.has_side(entry) for one in link.things)
+                and not any(cited_thing.has_side(entry) for cited_thing in link.things)
             ]
         return self._pools[thing.item]
 
@@ -243,16 +249,16 @@ def words_in(text: str, words: str) -> Sequence[str]:
     """
     text = plain(text)
     lists = _word_lists()
-    found = [word for word in lists[words] if word in text]
-    if found:
+    present_words = [word for word in lists[words] if word in text]
+    if present_words:
         for longer in lists.get(f"not_{words}", ()):
             text = text.replace(longer, "/")
-    return tuple(word for word in found if word in text)
+    return tuple(word for word in present_words if word in text)
 
 
 def is_about(entry: LedgerEntry, meeting: Meeting) -> bool:
     """Return whether the meeting's minutes contain two consecutive characters of the entry's topic."""
-    texts = (meeting.title, meeting.text, *(one.matter for one in meeting.decisions))
+    texts = (meeting.title, meeting.text, *(decision.matter for decision in meeting.decisions))
     return any(pair in text for pair in wording.pairs_of(matter_of(entry)) for text in texts)
 
 

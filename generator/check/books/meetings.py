@@ -133,8 +133,10 @@ class Meetings:
 
     def __init__(self, books: Books) -> None:
         self.all = sorted(_read_meetings(books), key=lambda meeting: meeting.day)
-        self._unread = [one.period for item in MEETING_ITEMS for one in books.unusable(item)]
-        self._by_stem = {one.ref: one for one in self.all if one.row.resource.item.name == "meeting"}
+        self._unread = [resource.period for item in MEETING_ITEMS for resource in books.unusable(item)]
+        self._by_stem = {
+            recorded.ref: recorded for recorded in self.all if recorded.row.resource.item.name == "meeting"
+        }
         self._about: dict[CitedThing, list[Meeting]] = {}
         things = things_of(books)
         for row in books.rows("meeting", "决定"):
@@ -150,7 +152,7 @@ class Meetings:
             if changed and meeting.passed and decision.result == Result.REVOKED and not row.role("link"):
                 changed.revoked_by = decision
         for meeting in self.all:
-            decided = [thing for one in meeting.decisions for thing in one.things]
+            decided = [thing for taken in meeting.decisions for thing in taken.things]
             for thing in decided or things.meant(bracketed_refs(meeting.title + meeting.text), meeting.day):
                 self._about.setdefault(thing, []).append(meeting)
             if meeting.row.resource.item.name == "distribution":
@@ -158,13 +160,13 @@ class Meetings:
 
     def named(self, text: str, near: date) -> tuple[Meeting, ...]:
         """Return the meetings that ``text`` cites by file name or date; ``near`` supplies a missing year."""
-        found: list[Meeting] = []
+        named_meetings: list[Meeting] = []
         for part in split_cell(text):
             if meeting := self._by_stem.get(part.removeprefix("meeting/").removesuffix(".yaml")):
-                found.append(meeting)
+                named_meetings.append(meeting)
             elif "--" not in part and (days := set(days_named(part, near + RATIFIED_WITHIN))):
-                found += (one for one in self.all if not days.isdisjoint(one.days))
-        return tuple(dict.fromkeys(found))
+                named_meetings += (held for held in self.all if not days.isdisjoint(held.days))
+        return tuple(dict.fromkeys(named_meetings))
 
     def of_thing(self, thing: CitedThing) -> tuple[Meeting, ...]:
         """Return the meetings that the row of ``thing`` cites, and those whose minutes refer to ``thing``."""
@@ -176,11 +178,17 @@ class Meetings:
         """Return the valid meetings close enough to ``day`` to have approved or ratified an act then."""
         start = day - VALID_FOR
         end = day + RATIFIED_WITHIN
-        return [one for one in self.all if start <= one.day <= end and one.passed and not one.revoked_by]
+        return [
+            meeting
+            for meeting in self.all
+            if start <= meeting.day <= end and meeting.passed and not meeting.revoked_by
+        ]
 
     def lacks_minutes(self, day: date) -> bool:
         """Return whether minutes of a meeting that could have approved an act on ``day`` are held back."""
-        return any(one.start <= day + RATIFIED_WITHIN and day - VALID_FOR <= one.end for one in self._unread)
+        return any(
+            period.start <= day + RATIFIED_WITHIN and day - VALID_FOR <= period.end for period in self._unread
+        )
 
     def decided(self, thing: CitedThing) -> Decided:
         """Return what meetings have decided about ``thing``, which is a contract, project, fund or debt.
@@ -190,13 +198,13 @@ class Meetings:
         """
         decided = Decided()
         for meeting in dict.fromkeys(self._about.get(thing, ())):
-            own = [one for one in meeting.decisions if thing in one.things and meeting.passed]
-            if own and meeting.revoked_by:
+            about_thing = [taken for taken in meeting.decisions if thing in taken.things and meeting.passed]
+            if about_thing and meeting.revoked_by:
                 is_refused = decided.is_refused or not decided.rows
                 rows = (*decided.rows, meeting.revoked_by.row)
                 decided = decided._replace(rows=rows, is_refused=is_refused)
                 continue
-            for decision in own:
+            for decision in about_thing:
                 decided = decided.after(decision)
         return decided
 
@@ -215,9 +223,14 @@ def _read_meetings(books: Books) -> Iterator[Meeting]:
             # A year's result that distributes nothing may not have been put to a meeting.
             if item == "distribution" and row.day(day) is None:
                 continue
-            own = votes.get(row.resource.path, [])
-            days = (row.day(day) or row.resource.period.end, *filter(None, (one.day("日期") for one in own)))
-            yield Meeting(row, row.text(matter), row.text(text), days, (row, *own)[-1], row.number(total))
+            vote_rows = votes.get(row.resource.path, [])
+            days = (
+                row.day(day) or row.resource.period.end,
+                *filter(None, (vote_row.day("日期") for vote_row in vote_rows)),
+            )
+            yield Meeting(
+                row, row.text(matter), row.text(text), days, (row, *vote_rows)[-1], row.number(total)
+            )
 
 
 def shortfalls(vote: Row) -> list[Finding]:
@@ -229,10 +242,12 @@ def shortfalls(vote: Row) -> list[Finding]:
     if not vote.part and (votes := vote.resource.parts.get("表决")):
         rows.append((votes, len(votes) - 1))
     return [
-        one
-        for one in vote.resource.findings
-        if one.code in SHORT_VOTES
-        and any(one.place.line == table.line_of(index, one.place.column or "") for table, index in rows)
+        finding
+        for finding in vote.resource.findings
+        if finding.code in SHORT_VOTES
+        and any(
+            finding.place.line == table.line_of(index, finding.place.column or "") for table, index in rows
+        )
     ]
 
 

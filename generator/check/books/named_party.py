@@ -191,7 +191,7 @@ def _parts(name: str) -> _Name:
     text = plain(name).replace("有限责任", "有限").replace("村民委员会", "村委会").replace("村村委", "村委")
     places = re.findall(r"\(([^()]+)\)", text)
     text = re.sub(r"\([^()]*\)|\W", "", text)
-    form = found[0] if (found := _LAST_FORM.search(text, 2)) else ""
+    form = match[0] if (match := _LAST_FORM.search(text, 2)) else ""
     body = text.removesuffix(form) if form else party_of(text)
     while place := _PLACE.match(body):
         places.append(place[0])
@@ -208,7 +208,7 @@ def is_same(named: str, name: str) -> bool:
     """
     if not named or not name or _UNREAD.search(name):
         return False
-    short, long = sorted((_parts(named), _parts(name)), key=lambda one: len(one.body))
+    short, long = sorted((_parts(named), _parts(name)), key=lambda candidate: len(candidate.body))
     less, more = sorted((short.form, long.form), key=len)
     is_shortened = less in ("公司", "合作社", "酒店", "饭店") and more.endswith(less)
     # A name of two or three characters without a legal form is a person, not a shortened firm.
@@ -238,5 +238,5 @@ def _omits_only_trade(short: _Name, long: _Name, rest: str) -> bool:
 def stands_in(name: str, text: str) -> bool:
     """Return whether ``text`` mentions ``name``. It may omit a firm's place and legal form."""
     body = _parts(legal_person(name)).body
-    own = plain(name) if _TRADE.fullmatch(body) else body
-    return len(own) > 1 and own in plain(text)
+    distinctive = plain(name) if _TRADE.fullmatch(body) else body
+    return len(distinctive) > 1 and distinctive in plain(text)

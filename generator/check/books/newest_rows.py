@@ -42,14 +42,14 @@ def rows_by_thing(books: Books, item: str) -> Sequence[Sequence[Row]]:
     things: list[list[Row]] = []
     by_key: dict[tuple[str, str], list[list[Row]]] = {}
     for row in books.rows(item):
-        own = by_key.setdefault((row.role("entity"), key_of(row)), [])
+        thing_rows = by_key.setdefault((row.role("entity"), key_of(row)), [])
         # Never join rows of one period: two villagers' groups may each have a table with the same numbers.
-        earlier = (rows for rows in own if rows[-1].resource.period != row.resource.period)
+        earlier = (rows for rows in thing_rows if rows[-1].resource.period != row.resource.period)
         if same := next((rows for rows in earlier if is_same_thing(rows[-1], row)), None):
             same.append(row)
         else:
-            own.append([row])
-            things.append(own[-1])
+            thing_rows.append([row])
+            things.append(thing_rows[-1])
     return things
 
 
@@ -89,8 +89,8 @@ def _same_party(*rows: Row) -> bool | None:
     names = [row.text("承包方") or row.text("施工单位") for row in rows]
     if any(NO_PARTY.fullmatch(party_of(name)) for name in names):
         return None
-    found = sameness(*names)
-    return None if found == Sameness.NEAR else found > Sameness.NEAR
+    likeness = sameness(*names)
+    return None if likeness == Sameness.NEAR else likeness > Sameness.NEAR
 
 
 def _same_start(*rows: Row) -> bool | None:

@@ -66,11 +66,11 @@ def half_transfers(books: Books) -> Iterator[Finding]:
     runs = [run for run in transfers_without_half(ledger.transfers) if inflow(run)]
     if not runs:
         return
-    kept = {(file.resource.book_set, one.book) for file in ledger.files.values() for one in file.books}
+    kept = {(file.resource.book_set, book.book) for file in ledger.files.values() for book in file.books}
     counts = Counter(book.owner for _book_set, book in kept)
     for run in runs:
         net = inflow(run)
-        entry = min(run, key=lambda one: abs(inflow([one]) - net))
+        entry = min(run, key=lambda ledger_entry: abs(inflow([ledger_entry]) - net))
         if counts[entry.book.owner] > 1 and books.covers(*days_of_other_half([entry], IN_TRANSIT)):
             place = Place(entry.row.resource.path, entry.row.line)
             yield Finding.of("transfer-half", place, amount=money(abs(net)))

@@ -102,8 +102,8 @@ def may_be_in_office(books: Books, text: str, day: date) -> bool:
     The latter may have been re-elected, and so may have held office already.
     """
     return any(
-        one.serves(day) or one.is_disputed(day) or 0 < (one.start - day).days <= 366
-        for one in officers_named(books, text, None)
+        officer.serves(day) or officer.is_disputed(day) or 0 < (officer.start - day).days <= 366
+        for officer in officers_named(books, text, None)
     )
 
 
@@ -113,9 +113,9 @@ def officer_in(books: Books, text: str, day: date, *, ahead: timedelta = _YEAR) 
     If the records do not go back to ``day``, accept an officer who took office up to ``ahead`` later.
     """
     named = officers_named(books, text, None) or _titled(books, text)
-    serving = (one for one in named if one.serves(day) or one.is_disputed(day))
-    known = {one.body for one in officers_of(books) if one.start <= day} if named else ()
-    early = (one for one in named if one.body not in known and one.start - day <= ahead)
+    serving = (officer for officer in named if officer.serves(day) or officer.is_disputed(day))
+    known = {officer.body for officer in officers_of(books) if officer.start <= day} if named else ()
+    early = (officer for officer in named if officer.body not in known and officer.start - day <= ahead)
     return next(serving, None) or next(early, None)
 
 
@@ -127,10 +127,10 @@ def persons_in(books: Books, cell: str, day: date) -> set[str]:
     persons = set()
     for name in filter(None, map(party_of, re.split("[、，,；;/／]", cell))):
         if len(bare := _TITLE.sub("", name)) > 1:
-            persons |= {one.name for one in officers_named(books, bare, None)} or {bare}
+            persons |= {officer.name for officer in officers_named(books, bare, None)} or {bare}
             continue
-        serving = [one for one in _titled(books, name.removeprefix(bare)) if one.serves(day)]
-        holders = {one.name for one in serving if one.name.startswith(bare)}
+        serving = [officer for officer in _titled(books, name.removeprefix(bare)) if officer.serves(day)]
+        holders = {officer.name for officer in serving if officer.name.startswith(bare)}
         persons |= holders if len(holders) == 1 else {name}
     return persons
 
@@ -144,7 +144,9 @@ def _titled(books: Books, text: str) -> list[Officer]:
     title = _TITLE.fullmatch(text)
     holders = _holders_of(books, title[1]) if title else []
     return [
-        one for one in holders if all((word in one.body + one.post) == (word in text) for word in "副监妇")
+        holder
+        for holder in holders
+        if all((word in holder.body + holder.post) == (word in text) for word in "副监妇")
     ]
 
 
@@ -166,22 +168,24 @@ def _stands_alone(name: str, text: str) -> bool:
 
 def _officers(books: Books) -> list[Officer]:
     elected = list(_elected(books))
-    found = [*_listed(books, ROSTER, "名单"), *_listed(books, SUPERVISORS, "成员"), *elected]
+    officers = [*_listed(books, ROSTER, "名单"), *_listed(books, SUPERVISORS, "成员"), *elected]
     for head in _committee_elections(books):
-        winners = [one for one in elected if one.row.resource is head.resource]
-        found = (
-            [_succeeded(books, o, winners, head.text("类型") == "换届") for o in found] if winners else found
+        winners = [officer for officer in elected if officer.row.resource is head.resource]
+        officers = (
+            [_succeeded(books, o, winners, head.text("类型") == "换届") for o in officers]
+            if winners
+            else officers
         )
     recalls = [row for row in books.rows(ELECTION, "罢免") if row.text("结果") == "罢免通过"]
     for recall in recalls:
         name = _name(recall)
         day = recall.day("投票日") or recall.resource.period.end
-        found = [
+        officers = [
             o._replace(end=day) if o.name == name and o.body.endswith("民委员会") and o.serves(day) else o
-            for o in found
+            for o in officers
         ]
     # Drop masked names, such as 王某某 or 王* (a surname and a placeholder): they match too many people.
-    return [o for o in found if len(o.name) > 1 and o.name[-1] != "某" and set(o.name).isdisjoint("*×")]
+    return [o for o in officers if len(o.name) > 1 and o.name[-1] != "某" and set(o.name).isdisjoint("*×")]
 
 
 def _committee_elections(books: Books) -> list[Row]:
@@ -195,7 +199,7 @@ def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_ge
     elects a new head.
     """
     day = winners[0].start
-    is_head = officer.post in _HEAD and any(one.post in _HEAD for one in winners)
+    is_head = officer.post in _HEAD and any(winner.post in _HEAD for winner in winners)
     is_seat = is_head or (is_general and ("主任" in officer.post or "委员" in officer.post))
     if not (is_seat and officer.body.endswith("民委员会") and officer.start < day <= officer.end):
         return officer
@@ -204,7 +208,9 @@ def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_ge
     is_newer = any((head.day("公布日") or date.min) >= day for head in heads)
     if is_newer:
         return officer
-    is_replaced = is_head or any(officer.post.endswith(one.post) for one in winners if one.post not in _HEAD)
+    is_replaced = is_head or any(
+        officer.post.endswith(winner.post) for winner in winners if winner.post not in _HEAD
+    )
     is_listed = officer.row.resource.item.name == ROSTER and (officer.row.day("届满日") or not is_replaced)
     return officer._replace(end=day - timedelta(days=1), listed_until=officer.end if is_listed else date.min)
 

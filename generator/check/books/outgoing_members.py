@@ -24,15 +24,20 @@ def unnamed_departures(books: Books) -> Iterator[Finding]:
     records = readable_elections(books.package.resources)
     if len(records) < 2:
         return
-    readable = (one for one in records if not may_elect_other_body(one))
-    votes = in_order(read_election(one, form_of(one.item)) for one in readable)
+    readable = (record for record in records if not may_elect_other_body(record))
+    votes = in_order(read_election(resource, form_of(resource.item)) for resource in readable)
     unsettled = _doubtful(votes) if votes else set()
     if not unsettled:
         return
     current = team_after(votes).votes
     for index, vote in enumerate(votes[1:], 1):
         key = vote.resource.item.schema.name_of("member")
-        if key is None or vote.is_runoff or not vote.winners or not any(vote is one for one in current):
+        if (
+            key is None
+            or vote.is_runoff
+            or not vote.winners
+            or not any(vote is election for election in current)
+        ):
             continue
         if (unsettled & _doubtful(votes[: index + 1])) - _doubtful(votes[:index]):
             yield Finding.of(
@@ -49,4 +54,4 @@ def _if_general(vote: Election) -> str:
 
 def _doubtful(votes: list[Election]) -> set[str]:
     """Return the names of the winners who may have been replaced."""
-    return {one.winner.name for one in team_after(votes).holders if not one.is_current}
+    return {holder.winner.name for holder in team_after(votes).holders if not holder.is_current}

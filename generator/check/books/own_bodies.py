@@ -74,8 +74,8 @@ def _after_village(name: str, village: str) -> str:
     Otherwise return "-", which matches no pattern for a village body.
     """
     stem = _stem(village)
-    for above, found, rest in (name.rpartition(stem), name.partition(stem)):
-        if found and (not above or above.endswith(_ABOVE)) and "公司" not in above:
+    for above, separator, rest in (name.rpartition(stem), name.partition(stem)):
+        if separator and (not above or above.endswith(_ABOVE)) and "公司" not in above:
             return next((rest.removeprefix(kind) for kind in _VILLAGE if rest.startswith(kind)), rest)
     return "-"
 
@@ -93,10 +93,10 @@ def lies_elsewhere(name: str, village: str, township: str, county: str) -> bool:
     """
     above = _above(name, village)
     if above.endswith(_TOWNSHIP):
-        own = _proper_name(township)
-        if own not in above:
+        township_name = _proper_name(township)
+        if township_name not in above:
             return True
-        above = above.rpartition(own)[0] if own else ""
+        above = above.rpartition(township_name)[0] if township_name else ""
     return bool(_COUNTY.search(above)) and _proper_name(county) not in above
 
 
@@ -110,10 +110,10 @@ def lies_here(name: str, village: str, township: str, county: str) -> bool:
     start = "(?:^|[省市县区旗州盟共党])"
     people = r"(?:\w*族(?:自治)?)?"
     if town and above.endswith(_TOWNSHIP):
-        own = re.search(f"(?:{start}|{shire}){town}{people}(?:[镇乡]|街道|苏木)?(?:办事处)?$", above)
-        if own is None:
+        in_township = re.search(f"(?:{start}|{shire}){town}{people}(?:[镇乡]|街道|苏木)?(?:办事处)?$", above)
+        if in_township is None:
             return False
-        above = above[: own.start() + 1]
+        above = above[: in_township.start() + 1]
     # A name that gives a city or province must give the county too, because other counties there may have a
     # village of the same name.
     is_placed = _COUNTY.search(above) or any(kind in above[1:] for kind in (*"省市州盟", "自治区"))

@@ -68,5 +68,5 @@ def may_be_ours(books: Books, name: str) -> bool:
 
 
 def _township(books: Books) -> str:
-    found = read_township(books.config.settings.content / books.village.township, books.config)
-    return found.name if isinstance(found, Township) else ""
+    township_or_error = read_township(books.config.settings.content / books.village.township, books.config)
+    return township_or_error.name if isinstance(township_or_error, Township) else ""

@@ -34,19 +34,24 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
     whichever table is submitted. Guessed links can suppress a warning, but never cause one.
     """
     for item in filter(books.resources, _ITEMS if books.resources(LEDGER) else ()):
-        for at, one in enumerate(linked_sums(books, item)):
-            if not one.entries or one.stated.row.number(one.stated.column) is None:
+        for at, booked_sum in enumerate(linked_sums(books, item)):
+            if not booked_sum.entries or booked_sum.stated.row.number(booked_sum.stated.column) is None:
                 continue
             is_short = (
-                one.missing and one.is_comparable(books) and not _is_made_up(booked_sums(books, item)[at])
+                booked_sum.missing
+                and booked_sum.is_comparable(books)
+                and not _is_made_up(booked_sums(books, item)[at])
             )
-            if is_short or _is_over(books, one):
-                yield from _reminders(one, books.config.settings.language)
+            if is_short or _is_over(books, booked_sum):
+                yield from _reminders(booked_sum, books.config.settings.language)
 
 
 def category_reminders(books: Books) -> Iterator[Finding]:
     """Yield a warning where words.csv makes an entry a loan or the like, but its description disagrees."""
-    columns = ((one.table, one.table.schema.name_of("category") or "") for one in books.resources(LEDGER))
+    columns = (
+        (resource.table, resource.table.schema.name_of("category") or "")
+        for resource in books.resources(LEDGER)
+    )
     if not any(table.has_own_words(name) for table, name in columns):
         return
     for entry in books.ledger.entries:
@@ -67,32 +72,32 @@ def _likelier_category(entry: LedgerEntry) -> str:
     return "" if likely in set_apart(item) else likely
 
 
-def _is_made_up(one: BookedSum) -> bool:
+def _is_made_up(booked_sum: BookedSum) -> bool:
     """Return whether unlinked entries, each taken in full, exactly cover what the linked ones do not."""
-    return not one.missing and all(
-        share == entry.amount for entry, share in (one.guessed | one.pooled).items()
+    return not booked_sum.missing and all(
+        share == entry.amount for entry, share in (booked_sum.guessed | booked_sum.pooled).items()
     )
 
 
-def _is_over(books: Books, one: BookedSum) -> bool:
+def _is_over(books: Books, booked_sum: BookedSum) -> bool:
     """Return whether the entries dated up to the table's preparation add up to more than the row states.
 
     Extra rent counts only if the row states arrears, because rent may be paid late or in advance.
     """
-    row = one.stated.row
-    if one.stated.kind is RENT and not row.number("欠收"):
+    row = booked_sum.stated.row
+    if booked_sum.stated.kind is RENT and not row.number("欠收"):
         return False
-    return sum(share for entry, share in one.surplus.items() if entry.day <= drawn_up(books, row)) > 0
+    return sum(share for entry, share in booked_sum.surplus.items() if entry.day <= drawn_up(books, row)) > 0
 
 
-def _reminders(one: BookedSum, language: str) -> Iterator[Finding]:
-    stated, last = one.stated, one.entries[-1]
+def _reminders(booked_sum: BookedSum, language: str) -> Iterator[Finding]:
+    stated, last = booked_sum.stated, booked_sum.entries[-1]
     facts = {
         "thing": stated.things[0].ref.written_in(language),
         "item": translate_term(stated.row.resource.item.title),
         "column": stated.column,
         "stated": money(stated.amount),
-        "booked": money(one.booked),
+        "booked": money(booked_sum.booked),
     }
     yield Finding.of("ledger-differs", _place(stated.row, stated.column), **facts)
     column = last.row.table.schema.name_of("income" if last.is_income else "expense")
@@ -111,15 +116,19 @@ def statement_reminders(books: Books) -> Iterator[Finding]:
     """
     package = books.package
     for statement in package.resources:
-        if not (ledger := statement.item.ledger) or any(one.is_error for one in statement.findings):
+        if not (ledger := statement.item.ledger) or any(finding.is_error for finding in statement.findings):
             continue
         ledgers = covering(package.of_item(ledger.name), statement.period)
-        if not ledgers or any(one.is_held_back for one in ledgers) or not _same_books(statement, ledgers):
+        if (
+            not ledgers
+            or any(resource.is_held_back for resource in ledgers)
+            or not _same_books(statement, ledgers)
+        ):
             continue
         for side, word in zip(("income", "expense"), statement.item.schema.rows.statement[1:3], strict=True):
             stated, booked = (
-                sum((getattr(flow, side) for one in own for flow in flows_of(one)), ZERO)
-                for own in ([statement], ledgers)
+                sum((getattr(flow, side) for resource in tables for flow in flows_of(resource)), ZERO)
+                for tables in ([statement], ledgers)
             )
             if stated != booked and stated - booked != _under([statement], side, set_apart(ledger)) - _under(
                 ledgers, side, ledger.natures
@@ -133,7 +142,9 @@ def _same_books(statement: Resource, ledgers: Sequence[Resource]) -> bool:
 
     If each covers only one entity and either leaves it unnamed, it is assumed to be the same.
     """
-    tables = [(one.table, one.table.schema.name_of("entity") or "") for one in (statement, *ledgers)]
+    tables = [
+        (resource.table, resource.table.schema.name_of("entity") or "") for resource in (statement, *ledgers)
+    ]
     stated, *booked = (set(table.standard_column(name) if name else ()) for table, name in tables)
     is_unnamed = any(table.has_default(name) for table, name in tables)
     return stated == set().union(*booked) or (is_unnamed and len(stated) == len(set().union(*booked)) == 1)
@@ -142,8 +153,17 @@ def _same_books(statement: Resource, ledgers: Sequence[Resource]) -> bool:
 def _under(resources: Sequence[Resource], side: str, categories: Container[str]) -> Decimal:
     """Return the total income or expense, as ``side`` says, of the rows in ``categories``."""
     total = ZERO
-    for one in resources:
-        amounts = one.table.amounts(one.table.schema.name_of("amount" if one.item.ledger else side) or "")
-        rows = zip(one.table.column(category_column(one.item)[0]), row_sides(one.table), amounts, strict=True)
-        total += sum(amount for category, own, amount in rows if own == side and category in categories)
+    for resource in resources:
+        amounts = resource.table.amounts(
+            resource.table.schema.name_of("amount" if resource.item.ledger else side) or ""
+        )
+        rows = zip(
+            resource.table.column(category_column(resource.item)[0]),
+            row_sides(resource.table),
+            amounts,
+            strict=True,
+        )
+        total += sum(
+            amount for category, row_side, amount in rows if row_side == side and category in categories
+        )
     return total

@@ -118,11 +118,11 @@ def _fit(first: str, second: str) -> bool:
     ours, theirs = (short_name(name).removesuffix("队") for name in (first, second))
     if len(ours) >= 4 and ours == theirs:
         return True
-    town, own, trade = firm_of(first)
+    town, proper_name, trade = firm_of(first)
     other_town, other, other_trade = firm_of(second)
     less, more = sorted((trade.removesuffix("队"), other_trade.removesuffix("队")), key=len)
     is_one_trade = less in more or bool(_BUILDING.fullmatch(less) and _BUILDING.fullmatch(more))
-    if own == other:
+    if proper_name == other:
         return is_one_trade and (town in other_town or other_town in town)
     return bool(less) and is_one_trade and (_has_bare_town(first, second) or _has_bare_town(second, first))
 
@@ -132,10 +132,10 @@ def _has_bare_town(name: str, other: str) -> bool:
 
     An example is 柳河永固 (Liuhe Yonggu) and 永固 (Yonggu).
     """
-    town, own, _trade = firm_of(name)
+    town, proper_name, _trade = firm_of(name)
     other_town, theirs, _other_trade = firm_of(other)
-    before = own.removesuffix(theirs)
-    is_town = before != own and len(before) in (2, 3) and not (town or _KIND.fullmatch(theirs))
+    before = proper_name.removesuffix(theirs)
+    is_town = before != proper_name and len(before) in (2, 3) and not (town or _KIND.fullmatch(theirs))
     return is_town and (not other_town or before in other_town)
 
 
@@ -151,13 +151,13 @@ def _are_near(first: str, second: str) -> bool:
     other_town, *theirs = firm_of(_bare(second))
     if town not in other_town and other_town not in town:
         return ours == theirs and (town[-1] in "镇乡") != (other_town[-1] in "镇乡")
-    one = "".join(ours)
+    our_text = "".join(ours)
     other = "".join(theirs)
     # One differing character suggests a typo only in the names of firms, not of persons. The names count as
     # firms if either looks like an organisation's, or if their last two characters are equal. Those are then
     # assumed to be a trade, as 机械 ("machinery") is in 顺发机械 and 顺达机械.
-    are_firms = is_firm(first) or is_firm(second) or one[-2:] == other[-2:]
-    if len(one) != len(other) or len(one) < 4 or not are_firms:
+    are_firms = is_firm(first) or is_firm(second) or our_text[-2:] == other[-2:]
+    if len(our_text) != len(other) or len(our_text) < 4 or not are_firms:
         return False
-    differing = [a + b for a, b in zip(one, other, strict=True) if a != b]
+    differing = [a + b for a, b in zip(our_text, other, strict=True) if a != b]
     return len(differing) == 1 and not any(map(str.isnumeric, differing[0]))

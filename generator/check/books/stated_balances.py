@@ -65,5 +65,7 @@ def disagreement(record: Resource) -> Finding | None:
 
 def closing_difference(record: Resource) -> Decimal:
     """Return by how much a checked record's closing balance exceeds the ledger's; 0 if none differs."""
-    differences = (one.facts["difference"] for one in record.findings if one.code == "closing-differs")
+    differences = (
+        finding.facts["difference"] for finding in record.findings if finding.code == "closing-differs"
+    )
     return Decimal(str(next(differences, 0)))

@@ -84,7 +84,7 @@ def posting_days(books: Books) -> Mapping[tuple[str, str], date]:
     """Return the date on which each table was last reviewed or posted, by item and file stem."""
     lines = books.package.publications
     days = ((line.reviewed_on or line.posted_from, line.item, line.stem) for line in lines)
-    return {(item, stem): day for day, item, stem in sorted(one for one in days if one[0]) if day}
+    return {(item, stem): day for day, item, stem in sorted(day for day in days if day[0]) if day}
 
 
 def drawn_up(books: Books, row: Row) -> date:
@@ -111,14 +111,14 @@ def _of_period(books: Books, row: Row, column: str, kind: BookingKind) -> TableS
 
 def _rents(books: Books) -> Iterator[TableSum]:
     for row in books.rows("contracts"):
-        one = _of_period(books, row, "已收", RENT)
+        table_sum = _of_period(books, row, "已收", RENT)
         due = row.day("约定付款日")
-        since = max(one.start, row.day("签订日") or row.day("开始日") or one.start)
+        since = max(table_sum.start, row.day("签订日") or row.day("开始日") or table_sum.start)
         # Assume that fully paid rent was paid around its due date, so the ledgers of earlier months are not
         # needed.
-        if due and (due < one.start or (due <= one.until and not row.number("欠收"))):
+        if due and (due < table_sum.start or (due <= table_sum.until and not row.number("欠收"))):
             since = due
-        yield replace(one, since=since, leeway=max(2 * _MONTH, one.start - since + _MONTH))
+        yield replace(table_sum, since=since, leeway=max(2 * _MONTH, table_sum.start - since + _MONTH))
 
 
 def _receivables(books: Books) -> Iterator[TableSum]:
@@ -129,23 +129,28 @@ def _receivables(books: Books) -> Iterator[TableSum]:
     things = things_of(books)
     for thing in things.of_item("receivables"):
         for earlier, row in zip((None, *thing.rows), thing.rows, strict=False):
-            one = _of_period(books, row, "已收", COLLECTED)
-            one = replace(one, things=(thing, *things.meant([Ref("合同", row.text("合同号"))], one.end)))
+            table_sum = _of_period(books, row, "已收", COLLECTED)
+            table_sum = replace(
+                table_sum, things=(thing, *things.meant([Ref("合同", row.text("合同号"))], table_sum.end))
+            )
             if earlier is None:
-                start = min(one.start, (row.day("约定日") or one.start).replace(month=1, day=1))
-                yield replace(one, since=start, leeway=one.start - start + _YEAR)
+                start = min(table_sum.start, (row.day("约定日") or table_sum.start).replace(month=1, day=1))
+                yield replace(table_sum, since=start, leeway=table_sum.start - start + _YEAR)
             else:
                 start = earlier.resource.period.end + _DAY
                 yield replace(
-                    one, amount=one.amount - (earlier.number("已收") or 0), start=start, since=start
+                    table_sum,
+                    amount=table_sum.amount - (earlier.number("已收") or 0),
+                    start=start,
+                    since=start,
                 )
 
 
 def _sales(books: Books) -> Iterator[TableSum]:
     for row in _first_listed(books, "assets", ("编号", "名称", "处置收入")):
-        one = _of_period(books, row, "处置收入", SALE)
-        since = min(days_named(row.text("处置决议"), one.end), default=one.start)
-        yield replace(one, start=min(since, one.start), since=since)
+        table_sum = _of_period(books, row, "处置收入", SALE)
+        since = min(days_named(row.text("处置决议"), table_sum.end), default=table_sum.start)
+        yield replace(table_sum, start=min(since, table_sum.start), since=since)
 
 
 def _compensation(books: Books) -> Iterator[TableSum]:
@@ -155,14 +160,21 @@ def _compensation(books: Books) -> Iterator[TableSum]:
     """
     projects: dict[tuple[str, str], list[TableSum]] = {}
     for row in _first_listed(books, "land_compensation", ("主体", "项目", "补偿种类", "收到", "集体留用")):
-        one = _of_period(books, row, "集体留用", COMPENSATION)
-        one = replace(one, start=one.start - 5 * _MONTH, since=one.start - _MONTH, end=one.end + 2 * _MONTH)
-        projects.setdefault((row.resource.path, row.role("lead")), []).append(one)
-    for own in projects.values():
+        table_sum = _of_period(books, row, "集体留用", COMPENSATION)
+        table_sum = replace(
+            table_sum,
+            start=table_sum.start - 5 * _MONTH,
+            since=table_sum.start - _MONTH,
+            end=table_sum.end + 2 * _MONTH,
+        )
+        projects.setdefault((row.resource.path, row.role("lead")), []).append(table_sum)
+    for project_sums in projects.values():
         # One transfer commonly pays all kinds of a project's compensation.
-        things = tuple(thing for one in own for thing in one.things)
-        yield from (replace(one, things=things) for one in own)
-        if shares := {one: amount for one in own if (amount := one.row.number("分配到户"))}:
+        things = tuple(thing for table_sum in project_sums for thing in table_sum.things)
+        yield from (replace(table_sum, things=things) for table_sum in project_sums)
+        if shares := {
+            table_sum: amount for table_sum in project_sums if (amount := table_sum.row.number("分配到户"))
+        }:
             first = next(iter(shares))
             total = sum(shares.values(), ZERO)
             passing = replace(first, column="分配到户", amount=total, things=things, elsewhere=ZERO)
@@ -185,40 +197,46 @@ def _funds(item: str, column: str, kind: BookingKind, books: Books) -> Iterator[
         factor = {"元": 1, "万元": 10_000, "": 0 if is_goods else 1}.get(row.role("measure"))
         if not factor or (item == "operating_funds" and row.text("来源") in ("集体", "其他")):
             continue
-        one = _of_period(books, row, column, kind)
+        table_sum = _of_period(books, row, column, kind)
         day = row.day(row.table.schema.name_of("date"))
-        one = replace(one, amount=one.amount * factor)
+        table_sum = replace(table_sum, amount=table_sum.amount * factor)
         if day is None:
-            yield one
-        elif (receipt := (row.text("编号"), day, one.amount)) not in seen:
+            yield table_sum
+        elif (receipt := (row.text("编号"), day, table_sum.amount)) not in seen:
             seen.add(receipt)
-            yield replace(one, start=min(day, one.start), since=day, until=min(one.end, day + _MONTH))
+            yield replace(
+                table_sum, start=min(day, table_sum.start), since=day, until=min(table_sum.end, day + _MONTH)
+            )
 
 
 def _works(books: Books) -> Iterator[TableSum]:
     """Yield the amount paid for each project. 已付 ("paid") is cumulative, so only the newest row is used."""
     first = min((month.start for month in books.months), default=date.min)
     for thing in things_of(books).of_item("projects"):
-        one = _of_period(books, thing.row, "已付", WORKS)
+        table_sum = _of_period(books, thing.row, "已付", WORKS)
         listed = thing.rows[0].resource.period.start
         since = thing.row.day("开工日") or thing.row.day("开标日") or listed
         before = ZERO
         for row in (row for row in thing.rows if row.resource.period.end < first):
             since = row.resource.period.end + _DAY
             before = (row.number("已付") or ZERO) - off_books(row)
-        one = replace(one, start=min(since, listed), end=max(one.end, books.last_day), leeway=_YEAR / 2)
-        yield replace(one, since=since, elsewhere=one.elsewhere + before)
+        table_sum = replace(
+            table_sum, start=min(since, listed), end=max(table_sum.end, books.last_day), leeway=_YEAR / 2
+        )
+        yield replace(table_sum, since=since, elsewhere=table_sum.elsewhere + before)
 
 
 def _dividends(books: Books) -> Iterator[TableSum]:
     for row in books.rows("distribution"):
-        one = _of_period(books, row, "成员分配", DIVIDEND)
-        passed = row.day("通过日期") or one.end
+        table_sum = _of_period(books, row, "成员分配", DIVIDEND)
+        passed = row.day("通过日期") or table_sum.end
         due = row.day("发放起")
-        start = min(passed, one.end + _DAY)
+        start = min(passed, table_sum.end + _DAY)
         until = due + 2 * _MONTH if due else passed + 6 * _MONTH
-        one = replace(one, amount=one.amount + (row.number("其他分配") or ZERO), since=passed, until=until)
-        yield replace(one, start=start, end=max(start + _YEAR - 2 * _MONTH, until))
+        table_sum = replace(
+            table_sum, amount=table_sum.amount + (row.number("其他分配") or ZERO), since=passed, until=until
+        )
+        yield replace(table_sum, start=start, end=max(start + _YEAR - 2 * _MONTH, until))
 
 
 def _debts(books: Books) -> Iterator[TableSum]:

@@ -112,16 +112,24 @@ class CitedThings:
 
     def named(self, ref: Ref, day: date) -> Sequence[CitedThing]:
         """Return the matches for ``ref`` that are nearest to ``day``: a later period may reuse a number."""
-        found = [one for one in self._by_key.get(plain(ref.key), ()) if ref.word in ("", one.ref.word)]
-        if len(found) < 2:
-            return found
-        distances = [min(_days_from(row, day) for row in one.rows) for one in found]
-        return [one for one, days in zip(found, distances, strict=True) if days == min(distances)]
+        candidates = [
+            cited_thing
+            for cited_thing in self._by_key.get(plain(ref.key), ())
+            if ref.word in ("", cited_thing.ref.word)
+        ]
+        if len(candidates) < 2:
+            return candidates
+        distances = [min(_days_from(row, day) for row in cited_thing.rows) for cited_thing in candidates]
+        return [
+            cited_thing
+            for cited_thing, days in zip(candidates, distances, strict=True)
+            if days == min(distances)
+        ]
 
     def meant(self, refs: Sequence[Ref], day: date) -> tuple[CitedThing, ...]:
         """Resolve ``refs``, and skip each reference that matches nothing or is ambiguous."""
         named = (self.named(ref, day) for ref in refs)
-        return tuple(dict.fromkeys(found[0] for found in named if len(found) == 1))
+        return tuple(dict.fromkeys(candidates[0] for candidates in named if len(candidates) == 1))
 
     @staticmethod
     def may_take(thing: CitedThing, entry: LedgerEntry, nature: Nature | None) -> bool:

@@ -82,7 +82,11 @@ class Books:
     @cached_property
     def ledger(self) -> Ledger:
         """Return the village's ledger, over all of its usable files."""
-        return Ledger(ledger_file(one) for one in self.resources(LEDGER) if one.item.has_check(Bookkeeping))
+        return Ledger(
+            ledger_file(resource)
+            for resource in self.resources(LEDGER)
+            if resource.item.has_check(Bookkeeping)
+        )
 
     @cached_property
     def cited_as(self) -> dict[str, str]:

@@ -195,7 +195,9 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
                 covered |= parts - {(item.name, _nil_period(line)) for line in nil_lines(package, item.name)}
     for host in config.catalogue.latest():
         if host.is_private and host.also_holds and host.period_kind:
-            totals = (one.period for one in package.of_item(host.also_holds) if host.takes(one.period.kind))
+            totals = (
+                hosted.period for hosted in package.of_item(host.also_holds) if host.takes(hosted.period.kind)
+            )
             parts = {(host.name, part) for period in totals for part in period.parts(host.period_kind)}
             covered |= parts - {(host.name, _nil_period(line)) for line in nil_lines(package, host.name)}
     return covered
@@ -203,9 +205,11 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
 
 def _covered_by_others(package: Package, item: DisclosureItem) -> set[Period]:
     """Return the required periods that periods of another length cover, as three months do a quarter."""
-    others = [one.period for one in package.of_item(item.name) if not one.is_recovery]
+    others = [resource.period for resource in package.of_item(item.name) if not resource.is_recovery]
     others += map(_nil_period, nil_lines(package, item.name))
-    months = {month for one in others if one.kind in item.also_covers for month in one.parts("month")}
+    months = {
+        month for period in others if period.kind in item.also_covers for month in period.parts("month")
+    }
     owed = {Period.holding(month.start, item.period_kind or "month") for month in months}
     return {period for period in owed if months.issuperset(period.parts("month"))}
 
@@ -259,7 +263,11 @@ def _required_periods(
     package: Package, config: CountyConfig, as_of: date, only: Container[str] | None = None
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
-    for name, versions in (one for one in config.kept_items() if only is None or one[0] in only):
+    for name, versions in (
+        name_and_versions
+        for name_and_versions in config.kept_items()
+        if only is None or name_and_versions[0] in only
+    ):
         start = first_owed_day(package, config, name)
         for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
             period = Period.holding(start, kind)
@@ -454,7 +462,7 @@ def coming_of(village: Village, config: CountyConfig, as_of: date) -> tuple[Upco
     A table that is ``updated_quarterly`` is also suggested for the end of each quarter within its period.
     """
     last = Period.holding(as_of, "year").end
-    found = []
+    upcoming = []
     for name, versions in config.kept_items():
         kind = versions[-1].period_kind
         if kind is None:
@@ -465,10 +473,10 @@ def coming_of(village: Village, config: CountyConfig, as_of: date) -> tuple[Upco
             if item is not None and village.kind in item.applies_to:
                 due, basis = due_of(item, period, village.kind, config)
                 if due is not None:
-                    found.append(UpcomingPeriod(item, period, due, basis))
+                    upcoming.append(UpcomingPeriod(item, period, due, basis))
                 quarter = Period.holding(max(as_of, period.start), "quarter")
                 while village.kind in item.updated_quarterly and quarter.end < period.end:
-                    found.append(UpcomingPeriod(item, quarter, DueDate(quarter.end, ""), ""))
+                    upcoming.append(UpcomingPeriod(item, quarter, DueDate(quarter.end, ""), ""))
                     quarter = quarter.following
             period = period.following
-    return tuple(sorted(found, key=lambda coming: (coming.due.day, coming.item.name)))
+    return tuple(sorted(upcoming, key=lambda coming: (coming.due.day, coming.item.name)))

@@ -27,9 +27,17 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
         path = files.get((line.item, line.stem))
         if path is None and line.kind == RegisterKind.NOTHING_TO_REPORT:
             period, slug = read_stem(line.stem)
-            own = (one for one in package.of_item(line.item) if one.item.also_covers and one.slug == slug)
+            same_slug = (
+                resource
+                for resource in package.of_item(line.item)
+                if resource.item.also_covers and resource.slug == slug
+            )
             path = next(
-                (one.path for one in own if period.start <= one.period.start <= one.period.end <= period.end),
+                (
+                    resource.path
+                    for resource in same_slug
+                    if period.start <= resource.period.start <= resource.period.end <= period.end
+                ),
                 None,
             )
         place = Place(package.publications_path, line.line, "期间")

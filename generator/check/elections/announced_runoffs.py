@@ -15,7 +15,9 @@ from generator.subjects.elections.runoffs import in_order, was_announced
 
 def readable_elections(resources: Sequence[Resource]) -> list[Resource]:
     """Return the records of elections that have no error so far."""
-    return [one for one in resources if one.item.layout == "election" and not one.is_held_back]
+    return [
+        resource for resource in resources if resource.item.layout == "election" and not resource.is_held_back
+    ]
 
 
 def with_announced_runoffs(resources: Sequence[Resource]) -> Sequence[Resource]:
@@ -23,9 +25,9 @@ def with_announced_runoffs(resources: Sequence[Resource]) -> Sequence[Resource]:
     records = readable_elections(resources)
     if len(records) < 2:
         return resources
-    votes = in_order(read_election(one, form_of(one.item)) for one in records)
+    votes = in_order(read_election(record, form_of(record.item)) for record in records)
     paths = {vote.resource.path for index, vote in enumerate(votes) if was_announced(vote, votes[:index])}
-    return [_as_runoff(one) if one.path in paths else one for one in resources]
+    return [_as_runoff(resource) if resource.path in paths else resource for resource in resources]
 
 
 def _as_runoff(resource: Resource) -> Resource:

@@ -128,7 +128,9 @@ def ceiling_of(rounds: Table, row: Mapping[str, int], role: str = "valid") -> Ce
     """
     wider = ROUND_COUNTS[: ROUND_COUNTS.index(role)] if row.get(role) is None else (role,)
     least = min(
-        (one for one in reversed(wider) if row.get(one) is not None), key=row.__getitem__, default=None
+        (column for column in reversed(wider) if row.get(column) is not None),
+        key=row.__getitem__,
+        default=None,
     )
     return Ceiling(least, role_names(rounds)[least], row[least]) if least else None
 
@@ -203,7 +205,9 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
 def _vote_findings(resource: Resource, check: Ballots) -> Iterator[Finding]:
     election = read_election(resource, ElectionForm(check.rounds, check.seats, check.results, check.elected))
     results = resource.parts[check.results]
-    ceilings = {one.name: ceiling_of(resource.parts[check.rounds], one.counts) for one in election.rounds}
+    ceilings = {
+        voting.name: ceiling_of(resource.parts[check.rounds], voting.counts) for voting in election.rounds
+    }
     for row, line in by_role(results):
         ceiling = ceilings.get(row["round"])
         if ceiling and row["votes"] is not None:
@@ -212,7 +216,9 @@ def _vote_findings(resource: Resource, check: Ballots) -> Iterator[Finding]:
     rounds_with_seats = {name for name, _post in election.seats}
     last_stated = {post: count for (_name, post), count in election.seats.items()}
     # Seats for which nobody ran suggest that a post or a round is misspelt.
-    has_unused_seats = bool(election.seats.keys() - {(one.round_name, one.post) for one in election.races})
+    has_unused_seats = bool(
+        election.seats.keys() - {(contest.round_name, contest.post) for contest in election.races}
+    )
     for race in election.races:
         # If a round does not state its number of seats, use the number that another round gives for the post.
         seats = race.seats if race.round_name in rounds_with_seats else last_stated.get(race.post)
@@ -238,16 +244,16 @@ def seat_findings(
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     resource = election.resource
     names = role_names(resource.parts[check.results])
-    post = _(", ").join(dict.fromkeys(one.post.written for one in candidates))
+    post = _(", ").join(dict.fromkeys(candidate.post.written for candidate in candidates))
     for poll in election.rounds:
-        running = [one for one in candidates if one.round_name == poll.name]
-        votes = sum(one.counted for one in running)
+        running = [candidate for candidate in candidates if candidate.round_name == poll.name]
+        votes = sum(candidate.counted for candidate in running)
         ceiling = ceiling_of(resource.parts[check.rounds], poll.counts)
         if running and ceiling is not None and votes > ceiling.most * seats:
             place = Place(resource.path, running[0].line, names["votes"])
             counts = {"seats": seats, "votes": votes, "whole": ceiling.name, "valid": ceiling.most}
             yield Finding.of("ballots-ceiling", place, post=post, **counts)
-    elected = sum(one.has_won for one in candidates)
+    elected = sum(candidate.has_won for candidate in candidates)
     if elected > seats:
         place = Place(resource.path, candidates[0].line, names["outcome"])
         yield Finding.of("ballots-seats", place, post=post, seats=seats, elected=elected)

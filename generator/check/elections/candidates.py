@@ -94,8 +94,8 @@ class Contest(VoteCheck):
         yield from _runoff_in_time(election, self, context, records[0])
         yield from _too_few_seats(election, self, context)
         results = by_role(resource.parts[self.results])
-        found = (results, election.rounds[0].day)
-        yield from committee_findings(resource, self, context, found, _later(election, records))
+        first_results = (results, election.rounds[0].day)
+        yield from committee_findings(resource, self, context, first_results, _later(election, records))
         yield from procedure_findings(resource, self, context, dated_rows(resource, self.rounds))
 
     def _read(self, resource: Resource) -> Election:
@@ -104,9 +104,15 @@ class Contest(VoteCheck):
 
     def _votes_beside(self, election: Election, context: CheckContext) -> list[Election]:
         """Return an election, and the village's other votes on the same body."""
-        own = election.resource
-        others = [one for one in context.elections if one.item is own.item and one.path != own.path]
-        same_body = (one for one in others if may_elect_other_body(one) == may_elect_other_body(own))
+        tally = election.resource
+        others = [
+            resource
+            for resource in context.elections
+            if resource.item is tally.item and resource.path != tally.path
+        ]
+        same_body = (
+            resource for resource in others if may_elect_other_body(resource) == may_elect_other_body(tally)
+        )
         return [election, *map(self._read, same_body)]
 
     def builtin_articles(self, item: DisclosureItem) -> Sequence[str]:
@@ -120,17 +126,17 @@ def _single_seats(election: Election, check: Contest) -> list[list[Candidate]]:
     """Return the candidates for the committee's chair, and for each other chair whose seats are unstated."""
     stated = election.seats_by_post
     by_post: dict[str, list[Candidate]] = {}
-    for one in election.candidates:
-        if one.post.standard in check.single:
-            by_post.setdefault(CHAIR, []).append(one)
-        elif has_one_seat(one.post.name) and one.post.name not in stated:
-            by_post.setdefault(one.post.standard, []).append(one)
+    for candidate in election.candidates:
+        if candidate.post.standard in check.single:
+            by_post.setdefault(CHAIR, []).append(candidate)
+        elif has_one_seat(candidate.post.name) and candidate.post.name not in stated:
+            by_post.setdefault(candidate.post.standard, []).append(candidate)
     return list(by_post.values())
 
 
 def _later(election: Election, records: Sequence[Election]) -> Sequence[Election]:
     """Return the records of an election's run-offs that follow the record ``election``."""
-    index = next(index for index, one in enumerate(records) if one is election)
+    index = next(index for index, record in enumerate(records) if record is election)
     return records[index + 1 :]
 
 
@@ -140,9 +146,11 @@ def _votes_beyond_winners(
     """Check the votes for each post against its winners. This only warns, since a seat may be unfilled."""
     rounds = election.resource.parts[check.rounds]
     with_seats = {post for record in records for _round, post in record.seats}
-    with_seats.update(one.post for candidates in _single_seats(election, check) for one in candidates)
-    elected = [one for record in (election, *_later(election, records)) for one in record.winners]
-    remaining = Counter(one.post for one in elected if one.post not in with_seats)
+    with_seats.update(
+        candidate.post for candidates in _single_seats(election, check) for candidate in candidates
+    )
+    elected = [winner for record in (election, *_later(election, records)) for winner in record.winners]
+    remaining = Counter(candidate.post for candidate in elected if candidate.post not in with_seats)
     unfilled = max(0, (records[0].total_seats or 0) - sum(len(record.winners) for record in records))
     for poll in election.rounds_by_date:
         ceiling = ceiling_of(rounds, poll.counts)
@@ -150,7 +158,7 @@ def _votes_beyond_winners(
             # The ballots of this round were also for the seats that a later round filled.
             winners = remaining[race.post]
             remaining[race.post] -= len(race.winners)
-            votes = sum(one.counted for one in race.candidates)
+            votes = sum(candidate.counted for candidate in race.candidates)
             # Where only some winners have a post, the candidates without one ran for every seat.
             seats = winners if race.post.written else len(elected)
             if ceiling and winners > 0 and votes > ceiling.most * (seats + unfilled):
@@ -164,8 +172,8 @@ def _too_few_candidates(election: Election, check: Contest, context: CheckContex
     resource = election.resource
     if head_of(resource).get("nomination") in check.without:
         return
-    first_round = [one for one in election.candidates if one.round_name == check.first]
-    nominated = [one for one in first_round if not one.is_write_in]
+    first_round = [candidate for candidate in election.candidates if candidate.round_name == check.first]
+    nominated = [candidate for candidate in first_round if not candidate.is_write_in]
     stated = sum(count for (name, _post), count in election.seats.items() if name == check.first)
     seats = stated or election.total_seats
     # A notice without votes need not list the losers.
@@ -184,11 +192,11 @@ def _ranking_findings(
     if not race.winners or not race.post.written:
         return
     least = race.winners[-1].counted
-    names = [one.name for one in election.rounds]
+    names = [voting.name for voting in election.rounds]
     later = names[names.index(race.round_name) + 1 :] if race.round_name in names else []
-    running = [one for one in election.candidates if one.round_name in later]
-    running += (one for record in _later(election, records) for one in record.candidates)
-    runs_again = {one.name for one in running if one.post == race.post}
+    running = [runner for runner in election.candidates if runner.round_name in later]
+    running += (runner for record in _later(election, records) for runner in record.candidates)
+    runs_again = {runner.name for runner in running if runner.post == race.post}
     for candidate in race.candidates:
         if candidate.has_won or candidate.counted < least:
             continue
@@ -205,17 +213,21 @@ def _runoff(
     election: Election, check: Contest, context: CheckContext, records: Sequence[Election]
 ) -> Iterator[Finding]:
     """Check that a runoff is between the best-placed losers."""
-    days = {one.name: one.day for one in election.rounds if not one.is_first}
+    days = {voting.name: voting.day for voting in election.rounds if not voting.is_first}
     if not records[0].has_votes:
         return
     first_races = {race.post: race for race in records[0].races_in(check.first)}
     for race in election.races:
         if race.round_name not in days or race.post not in first_races:
             continue
-        running = {one.name for one in race.candidates}
-        won = {one.name for record in records for one in record.winners if one.post == race.post}
-        lost = {one.name: one.counted for one in first_races[race.post].candidates if not one.has_won}
-        newcomers = [one for one in race.candidates if one.name not in lost]
+        running = {candidate.name for candidate in race.candidates}
+        won = {winner.name for record in records for winner in record.winners if winner.post == race.post}
+        lost = {
+            candidate.name: candidate.counted
+            for candidate in first_races[race.post].candidates
+            if not candidate.has_won
+        }
+        newcomers = [candidate for candidate in race.candidates if candidate.name not in lost]
         best_left_out = max((lost[name] for name in lost.keys() - running - won), default=0)
         if newcomers or any(lost[name] < best_left_out for name in running):
             line = (newcomers or race.candidates)[0].line
@@ -229,7 +241,7 @@ def _runoff_in_time(
 ) -> Iterator[Finding]:
     """Check that a runoff is within the province's time limit."""
     resource = election.resource
-    start = next((one.stated_day for one in first.rounds if one.is_first), None)
+    start = next((voting.stated_day for voting in first.rounds if voting.is_first), None)
     for poll in election.rounds:
         if start is None or poll.is_first:
             continue
@@ -249,7 +261,11 @@ def _too_few_seats(election: Election, check: Contest, context: CheckContext) ->
     """
     # A run-off states only the seats that were left open.
     stated = {post.name: count for (name, post), count in election.seats.items() if name == check.first}
-    is_complete = all(one.post.name in stated for one in election.candidates if one.post.name or one.has_won)
+    is_complete = all(
+        candidate.post.name in stated
+        for candidate in election.candidates
+        if candidate.post.name or candidate.has_won
+    )
     if not (election.is_general and stated and is_complete) or election.total_seats:
         return
     resource = election.resource
@@ -272,12 +288,12 @@ def committee_findings(
     resource: Resource,
     check: Contest,
     context: CheckContext,
-    found: tuple[RoleRows, date],
+    committee: tuple[RoleRows, date],
     runoffs: Sequence[Election] = (),
 ) -> Iterator[Finding]:
     """Yield warnings about the committee elected and the committee that held the election."""
-    yield from _composition_findings(resource, check, context, found, runoffs)
-    yield from _withdrawal_findings(resource, check, context, found)
+    yield from _composition_findings(resource, check, context, committee, runoffs)
+    yield from _withdrawal_findings(resource, check, context, committee)
 
 
 def _composition_findings(
@@ -296,7 +312,7 @@ def _composition_findings(
     head = head_of(resource)
     won = [(row, line) for row, line in rows if row["outcome"] == check.elected]
     sexes = [row.get("sex") or "" for row, _line in won]
-    sexes += (one.sex for record in runoffs for one in record.winners)
+    sexes += (winner.sex for record in runoffs for winner in record.winners)
     has_first_round = any(row["round"] == check.first for row, _line in rows)
     if head.get("kind") != check.whole or not has_first_round or not sexes:
         return

@@ -50,7 +50,9 @@ class Deciders(Rule):
             if named:
                 for article in rows.articles(self.articles, day):
                     allowed = [
-                        body for one in rows.context.statutes.extended(article, day) for body in one.bodies
+                        body
+                        for statute_article in rows.context.statutes.extended(article, day)
+                        for body in statute_article.bodies
                     ]
                     if allowed and set(allowed).isdisjoint(named):
                         place = rows.place(steps[-1][0], self.column)

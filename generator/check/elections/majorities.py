@@ -97,7 +97,7 @@ def _turnout(election: Election, check: Majority, context: CheckContext) -> Iter
 
 def _winners(election: Election, check: Majority, context: CheckContext) -> Iterator[Finding]:
     """Check that each winner got the required share of those who voted or, in a runoff, of the ballots."""
-    polls = {one.name: one for one in election.rounds}
+    polls = {voting.name: voting for voting in election.rounds}
     column = role_names(election.resource.parts[check.results])["votes"]
     for candidate in election.candidates:
         poll = polls.get(candidate.round_name)

@@ -33,18 +33,18 @@ def head_of(name: str) -> str:
     name = simplified(name)
     if len(name) <= _LONGEST_NAME and name.isalpha() and name[-1] not in "户等":
         return name
-    found = _HOUSEHOLD.fullmatch(bare := party_of(name).removeprefix("户主"))
-    return found[1] if found else bare
+    match = _HOUSEHOLD.fullmatch(bare := party_of(name).removeprefix("户主"))
+    return match[1] if match else bare
 
 
 def kin_of(name: str) -> list[str]:
     """Return the persons whose relative ``name`` is said to be, in brackets too: 冯国栋之妻."""
     pieces = (piece for piece in re.findall(r"\w+", simplified(plain(name))) if len(piece) > _LONGEST_NAME)
-    return [found[1] for piece in pieces if (found := _RELATIVE.fullmatch(piece))]
+    return [match[1] for piece in pieces if (match := _RELATIVE.fullmatch(piece))]
 
 
 @lru_cache(maxsize=256)
 def group_of(text: str) -> str:
     """Return a group's name, so that 一组, 1 组 and 第一村民小组 are one."""
-    found = _GROUP.fullmatch(plain(text))
-    return found[1] + (in_figures(found[2]) if found[2] else "") if found else plain(text)
+    match = _GROUP.fullmatch(plain(text))
+    return match[1] + (in_figures(match[2]) if match[2] else "") if match else plain(text)

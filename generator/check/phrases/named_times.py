@@ -28,8 +28,8 @@ _LEAP_YEAR = 2000
 
 def days_named(text: str, latest: date) -> Iterator[date]:
     """Yield each date in ``text``. A date without a year is its last occurrence up to ``latest``."""
-    for found in _DAY.findall(plain(text).upper()):
-        year, month, day = found[3:] if found[3] else found[:3]
+    for date_parts in _DAY.findall(plain(text).upper()):
+        year, month, day = date_parts[3:] if date_parts[3] else date_parts[:3]
         # Running text has looser forms than a date cell may have, such as 3.28 and 2026年三月五日.
         month_and_day = f"{in_figures(month)}月{in_figures(day)}日"
         with suppress(ValueError):
@@ -66,7 +66,8 @@ def period_named(text: str, near: date) -> Period | None:
         end = Period.holding(date(start.year + (last < first), last, 1), "month").end
         usual = (Period.holding(start, kind) for kind in ("quarter", "half", "year"))
         return next(
-            (one for one in usual if (one.start, one.end) == (start, end)), Period(start, end, "month")
+            (period for period in usual if (period.start, period.end) == (start, end)),
+            Period(start, end, "month"),
         )
     return None
 

@@ -132,8 +132,10 @@ def share_named(text: str, other: str) -> float:
     """Return the fraction of the topic of ``text`` that also appears in the topic of ``other``."""
     subject = subject_of(text)
     theirs = pairs_of(other)
-    found = {at + step for at in range(len(subject)) if subject[at : at + 2] in theirs for step in (0, 1)}
-    return min(1, len(found) / len(subject)) if subject else 0
+    shared_positions = {
+        at + step for at in range(len(subject)) if subject[at : at + 2] in theirs for step in (0, 1)
+    }
+    return min(1, len(shared_positions) / len(subject)) if subject else 0
 
 
 @lru_cache(maxsize=8_192)
@@ -178,8 +180,8 @@ def firm_of(name: str) -> tuple[str, str, str]:
 @lru_cache(maxsize=8_192)
 def short_name(name: str) -> str:
     """Return a firm's name without the word for "town" or "county": 白云镇石工队 becomes 白云石工队."""
-    town, own, trade = firm_of(name)
-    return re.sub("(?<=..)[省市县区镇乡]", "", town) + own + trade
+    town, proper_name, trade = firm_of(name)
+    return re.sub("(?<=..)[省市县区镇乡]", "", town) + proper_name + trade
 
 
 def is_lasting(key: str) -> bool:

@@ -57,7 +57,7 @@ def _as_figure(match: re.Match[str]) -> str:
         spelt = re.sub(r"\d+", _spelt, figure)
         # Restore the last unit, which speech omits: 三万五 ("thirty thousand five") means 三万五千, or
         # 35,000.
-        spelt = _CLIPPED.sub(lambda one: one[0] + _NEXT_UNIT[one[1]], spelt)
+        spelt = _CLIPPED.sub(lambda match: match[0] + _NEXT_UNIT[match[1]], spelt)
         number = read_sum(spelt + (unit if "角" in unit else "元"))
     return UNREAD if not number or re.match(r"0\d", figure) else f"{number.normalize():f}元"
 

@@ -81,29 +81,35 @@ def brought_findings(
     def check(county: Path, read: ReadRecords | None = None) -> Brought:
         result = check_county(county, as_of=day, workers=workers, below=below, read=read)
         result.findings.add(validate_county(county, changed))
-        return Brought([one for one in result.findings if one.code != "receipt-missing"], result.readings)
+        return Brought(
+            [finding for finding in result.findings if finding.code != "receipt-missing"], result.readings
+        )
 
     if proposal.base and not changed:
         return Brought([])
     try:
         below = affected_paths(proposal.merged, changed)
-        found, readings = check(proposal.merged, read)
+        findings, readings = check(proposal.merged, read)
     except HaltError:
         raise
     except SetupError as error:
         place = Place(error.file or SET_UP, error.line, error.key or None)
         return Brought([Finding.of("setup-broken", place, problem=error.problem)])
-    if found:
+    if findings:
         sources = SourceLines(load_config(proposal.merged))
-        found = [one for file, own in by_file(found) for one in sources.in_own_words(file, own)]
-    if not proposal.base or not found:
-        return Brought(found, readings)
+        findings = [
+            finding
+            for file, file_findings in by_file(findings)
+            for finding in sources.in_own_words(file, file_findings)
+        ]
+    if not proposal.base or not findings:
+        return Brought(findings, readings)
     with _checkout(proposal.root, proposal.base) as before:
         try:
-            found = _not_among(found, check(before).findings, proposal.merged, before, changed)
+            findings = _not_among(findings, check(before).findings, proposal.merged, before, changed)
         except SetupError:  # whoever mends the settings did not cause the errors that they hid
-            found = [finding for finding in found if finding.place.file in changed]
-    return Brought(found, readings)
+            findings = [finding for finding in findings if finding.place.file in changed]
+    return Brought(findings, readings)
 
 
 def changed_paths(root: Path, revisions: str) -> list[str]:
@@ -115,14 +121,18 @@ def changed_paths(root: Path, revisions: str) -> list[str]:
 def affected_paths(root: Path, changed: Sequence[str]) -> list[str]:
     """Return the folders and files in which the ``changed`` files can cause a finding; none means all."""
     if any(
-        is_below(one, SET_UP_PATHS) or one.endswith(("/village.yaml", "/township.yaml")) for one in changed
+        is_below(changed_path, SET_UP_PATHS) or changed_path.endswith(("/village.yaml", "/township.yaml"))
+        for changed_path in changed
     ):
         return []
     config = load_config(root)
     villages = walk_county(config).villages
     content = config.settings.content
     folders: list[str] = []
-    for group in (*([one] for one in villages), *([*gone, *heirs] for gone, heirs in successions(villages))):
+    for group in (
+        *([village] for village in villages),
+        *([*gone, *heirs] for gone, heirs in successions(villages)),
+    ):
         names = [config.display_path(content / village.folder) for village in group]
         if any(is_below(path, names) for path in changed):
             folders += names
@@ -137,9 +147,9 @@ def _checkout(root: Path, commit: str) -> Iterator[Path]:
 
 
 def _not_among(
-    found: list[Finding], known: list[Finding], after: Path, before: Path, changed: Sequence[str]
+    findings: list[Finding], known: list[Finding], after: Path, before: Path, changed: Sequence[str]
 ) -> list[Finding]:
-    """Return what is left of ``found`` when each ``known`` finding has cancelled one.
+    """Return what is left of ``findings`` when each ``known`` finding has cancelled one.
 
     Lines move, and messages quote other lines: so it is the same finding if its message or its row is.
     """
@@ -149,16 +159,20 @@ def _not_among(
         return {finding.message, lines(county / finding.place.file).get(finding.place.line or 0)} - {None}
 
     earlier = defaultdict(list)
-    for one in known:
-        earlier[one.place.file, one.place.column, one.code, one.severity].append(marks(one, before))
+    for known_finding in known:
+        earlier[
+            known_finding.place.file, known_finding.place.column, known_finding.code, known_finding.severity
+        ].append(marks(known_finding, before))
     brought = []
-    for one in found:
-        own = marks(one, after)
-        others = earlier[one.place.file, one.place.column, one.code, one.severity]
-        if same := next((other for other in others if other & own), None):
+    for known_finding in findings:
+        known_marks = marks(known_finding, after)
+        others = earlier[
+            known_finding.place.file, known_finding.place.column, known_finding.code, known_finding.severity
+        ]
+        if same := next((other for other in others if other & known_marks), None):
             others.remove(same)
-            if one.is_error and one.place.file in changed:
-                brought.append(replace(one, severity=Severity.WARNING))
+            if known_finding.is_error and known_finding.place.file in changed:
+                brought.append(replace(known_finding, severity=Severity.WARNING))
         else:
-            brought.append(one)
+            brought.append(known_finding)
     return brought

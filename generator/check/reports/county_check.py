@@ -127,17 +127,17 @@ def check_county(
     return CheckResult(findings, len(villages), rows, tuple(readings))
 
 
-def _hook_findings(found: FindingStore, job: CheckJob) -> list[Finding]:
-    """Return why the commit hook would refuse the files that were named, unless ``found`` says so."""
+def _hook_findings(store: FindingStore, job: CheckJob) -> list[Finding]:
+    """Return why the commit hook would refuse the files that were named, unless ``store`` says so."""
     files = [path for path in job.below if (job.config.root / path).is_file()]
     if not files:
         return []
-    reported = {finding.place.file for finding in found if finding.code in _ABOUT_PEOPLE}
+    reported = {finding.place.file for finding in store if finding.code in _ABOUT_PEOPLE}
     if not job.scans_long_tables:
-        reported |= _long_tables(found)
+        reported |= _long_tables(store)
     gate = PrivacyGate(job.config, job.townships, job.as_of)
     leaks = gate.leaks_of_named([path for path in files if path not in reported])
-    known = {(finding.code, finding.place) for finding in found}
+    known = {(finding.code, finding.place) for finding in store}
     errors = (finding_of(leak) for leak in leaks if leak.is_error)
     return [error for error in errors if (error.code, error.place) not in known]
 

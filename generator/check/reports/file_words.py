@@ -111,9 +111,9 @@ class FileWords:
 def _english_words(schema: TableSchema, parts: Mapping[str, TableSchema]) -> dict[str, str]:
     """Return the standard English name of each choice, list and column that has one."""
     schemas = (*parts.values(), schema)
-    fields = (field for one in schemas for field in one.fields)
+    fields = (field for part_schema in schemas for field in part_schema.fields)
     choices = (str(word) for field in fields for word in (*field.constraints.get("enum", ()), *field.words))
     words = {word: offered_choice(word) for word in choices} | english_names(parts)
-    for one in schemas:
-        words |= english_columns(one)
+    for part_schema in schemas:
+        words |= english_columns(part_schema)
     return {word: english for word, english in words.items() if english != word}

@@ -24,11 +24,11 @@ class FindingStore(Collection[Finding]):
 
     def add(self, findings: Iterable[Finding]) -> None:
         """Add the findings of one village, or of the files outside all villages."""
-        for _file, found in by_file(findings):
-            rows = [tuple(finding_as_dict(finding).values()) for finding in found]
+        for _file, file_findings in by_file(findings):
+            rows = [tuple(finding_as_dict(finding).values()) for finding in file_findings]
             self._packed.setdefault(str(rows[0][0]), []).append(zlib.compress(pickle.dumps(rows), 1))
-            self._count += len(found)
-            self.errors += sum(finding.is_error for finding in found)
+            self._count += len(file_findings)
+            self.errors += sum(finding.is_error for finding in file_findings)
 
     def merge(self, other: FindingStore) -> None:
         """Add the findings of another store without unpacking them."""
@@ -46,8 +46,8 @@ class FindingStore(Collection[Finding]):
             yield file, sorted(map(finding_from_dict, dicts), key=_reading_order)
 
     def __iter__(self) -> Iterator[Finding]:
-        for _file, found in self.by_file():
-            yield from found
+        for _file, file_findings in self.by_file():
+            yield from file_findings
 
     def __len__(self) -> int:
         return self._count
@@ -76,7 +76,9 @@ class FindingDicts(Collection[FindingDict]):
 
     def by_file(self) -> Iterator[tuple[str, list[FindingDict]]]:
         """Yield each file with its findings."""
-        return ((file, list(map(self._as_dict, found))) for file, found in self._store.by_file())
+        return (
+            (file, list(map(self._as_dict, file_findings))) for file, file_findings in self._store.by_file()
+        )
 
     def __iter__(self) -> Iterator[FindingDict]:
         return map(self._as_dict, self._store)

@@ -33,7 +33,7 @@ def validate_county(root: Path, below: Sequence[str] = ()) -> list[Finding]:
 
     catalogue = config.catalogue
     items = {
-        one.source: one for group in (*catalogue.versions.values(), [catalogue.register]) for one in group
+        item.source: item for group in (*catalogue.versions.values(), [catalogue.register]) for item in group
     }
     faults_of = cache(lambda source: list(_schema_findings(items[source])))
     schemas = list(filter(is_wanted, items))

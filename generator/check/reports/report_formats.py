@@ -105,10 +105,10 @@ def junit_report(findings: Findings, title: str, summary: str) -> str:
     root = ElementTree.Element(
         "testsuites", name=printable_text(title), tests=str(count), failures=str(errors), errors="0"
     )
-    for file, found in by_file(findings):
-        failures = sum(finding.is_error for finding in found)
-        suite = _suite(root, file, len(found), failures)
-        for finding in found:
+    for file, file_findings in by_file(findings):
+        failures = sum(finding.is_error for finding in file_findings)
+        suite = _suite(root, file, len(file_findings), failures)
+        for finding in file_findings:
             _case(suite, finding)
     if not findings:
         suite = _suite(root, title, 1, 0)

@@ -25,8 +25,8 @@ def render_report(template: str, title: str, summary: Iterable[str], **values: o
 def html_report(findings: Collection[Finding], title: str, summary: str) -> str:
     """Return a page that lists ``findings`` file by file, each with what to write instead."""
     files = (
-        (file, [(finding, severity_word(finding), where_of(finding)) for finding in found])
-        for file, found in groupby(findings, lambda finding: finding.place.file)
+        (file, [(finding, severity_word(finding), where_of(finding)) for finding in file_findings])
+        for file, file_findings in groupby(findings, lambda finding: finding.place.file)
     )
     return render_report("findings.html.j2", title, [summary], files=files)
 

@@ -40,7 +40,7 @@ def report_parts(
     files = _files_of(findings, sources)
     worded: Iterable[Finding] = findings
     if sources:
-        worded = (finding for _file, found in files for finding in found)
+        worded = (finding for _file, file_findings in files for finding in file_findings)
     if form in _ANNOTATING_FORMATS:
         worded = _in_repository(root, worded)
     if form in REPORTS:
@@ -52,9 +52,9 @@ def report_parts(
     else:
         limit = None if shows_all else SHOWN_ALIKE
         rest = _("{count} more of the same kind not listed [{code}]; list them all with --all")
-        for file, found in files:
-            quoted = sources.of(file, found) if sources else None
-            lines = finding_lines(found, rest, limit, quoted, given_hints=given_hints)
+        for file, file_findings in files:
+            quoted = sources.of(file, file_findings) if sources else None
+            lines = finding_lines(file_findings, rest, limit, quoted, given_hints=given_hints)
             yield "".join(f"{line}\n" for line in (file, *lines))
         yield f"{summary}\n"
 
@@ -80,8 +80,10 @@ def _files_of(
     findings: Collection[Finding], sources: SourceLines | None
 ) -> Iterator[tuple[str, Sequence[Finding]]]:
     """Yield each file with its findings, in the file's own words if ``sources`` can read it."""
-    for file, found in findings.by_file() if isinstance(findings, FindingStore) else by_file(findings):
-        yield file, sources.in_own_words(file, found) if sources else found
+    for file, file_findings in (
+        findings.by_file() if isinstance(findings, FindingStore) else by_file(findings)
+    ):
+        yield file, sources.in_own_words(file, file_findings) if sources else file_findings
 
 
 def _json_parts(findings: Iterable[Finding], county_language: str) -> Iterator[str]:

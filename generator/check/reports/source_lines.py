@@ -45,8 +45,10 @@ class SourceLines:
     def of(self, file: str, findings: Sequence[Finding]) -> dict[Place, list[str]]:
         """Return the lines to print below the findings of one file."""
         # Beside an error, a reminder may be about the version that stays published.
-        places = [one.place for one in [f for f in findings if f.is_error] or findings if one.place.line]
-        named = {one.place.line for one in findings if one.code == "sub-account-name"}
+        places = [
+            finding.place for finding in [f for f in findings if f.is_error] or findings if finding.place.line
+        ]
+        named = {finding.place.line for finding in findings if finding.code == "sub-account-name"}
         places = [place for place in places if place.line not in named]
         subject = parse_record_path(file, self._config)
         if not places or subject.item is None or subject.item.is_private or self._count >= _MOST_FILES:
@@ -58,7 +60,7 @@ class SourceLines:
         if not subject.item.is_document and not _has_known_column(guarded_csv(text), subject.schema):
             return {}
         lines = dict(enumerate(text.split("\n"), 1))
-        return {one: _document_line(lines.get(one.line or 0, ""), one) for one in places}
+        return {place: _document_line(lines.get(place.line or 0, ""), place) for place in places}
 
     def in_own_words(self, file: str, findings: Sequence[Finding]) -> Sequence[Finding]:
         """Return the findings of one file, with columns and choices named as an English file names them."""
@@ -109,7 +111,9 @@ def _table_lines(text: str, places: Sequence[Place], schema: TableSchema) -> dic
         cells, line = written.get(place.line or 0, ([], ""))
         if cells and not any(map(is_long_number, cells)):
             line = line.rstrip("\r\n")
-            spans = dict(zip(names, (one.span(1) for one in cell.finditer(line + separator)), strict=False))
+            spans = dict(
+                zip(names, (match.span(1) for match in cell.finditer(line + separator)), strict=False)
+            )
             column = place.column or ""
             quoted[place] = _marked(line, place, spans.get(column) if names.count(column) == 1 else None)
     return quoted

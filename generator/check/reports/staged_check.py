@@ -48,14 +48,16 @@ def check_staged(
         return _checked_at(top, "HEAD", village, config, day) if resolve_commit(top, "HEAD") else None
 
     staged = set(map(config.display_path, paths))
-    found = [one for one in county.findings if one.is_error and one.place.file in staged]
+    staged_errors = [
+        finding for finding in county.findings if finding.is_error and finding.place.file in staged
+    ]
     checked = [_checked_at(top, "", village, config, day) for village in villages]
     for village, errors in zip(villages, map(_errors, checked), strict=True):
-        has_others = any(one.place.file not in staged for one in errors)
+        has_others = any(error.place.file not in staged for error in errors)
         before = committed(village) if has_others else None
         old = _errors(before) if before else []
-        found += (one for one in errors if one.place.file in staged or one not in old)
-    return StagedCheck(found, checked, committed)
+        staged_errors += (error for error in errors if error.place.file in staged or error not in old)
+    return StagedCheck(staged_errors, checked, committed)
 
 
 def passes_privacy_scan(top: Path, config: CountyConfig, day: date) -> bool:

@@ -11,7 +11,7 @@ from generator.core.values.resource import Package, Resource
 def sub_account_findings(package: Package) -> Iterator[Finding]:
     """Yield a warning for each row with a name in a sub-account. Others are mentioned once a village."""
     is_reported = False
-    for ledger in (one for one in package.resources if one.table.written_accounts):
+    for ledger in (resource for resource in package.resources if resource.table.written_accounts):
         lines = _cut_sub_accounts(ledger)
         if named := [line for line, words in lines.items() if any(map(_holds_name, words))]:
             yield from (Finding.of("sub-account-name", Place(ledger.path, line)) for line in named)

@@ -20,18 +20,24 @@ def with_digested_categories(package: Package) -> Package:
     charted = list(filter(_names_accounts, package.resources))
     if not charted:
         return package
-    former = {one.path: _without_chart(one, package.words) for one in charted}
+    former = {resource.path: _without_chart(resource, package.words) for resource in charted}
     # Transfers were found only by pairing their halves, which may be in any file of the period.
-    periods = {(one.item.name, one.period) for one in charted}
-    files = (former.get(one.path, one) for one in package.resources if (one.item.name, one.period) in periods)
+    periods = {(resource.item.name, resource.period) for resource in charted}
+    files = (
+        former.get(resource.path, resource)
+        for resource in package.resources
+        if (resource.item.name, resource.period) in periods
+    )
     for paired in with_transfers(replace(package, resources=tuple(files))).resources:
         if paired.path in former:
             former[paired.path] = paired
     resources = (
-        replace(one, table=replace(one.table, digested_categories=_categories(former[one.path])))
-        if one.path in former
-        else one
-        for one in package.resources
+        replace(
+            resource, table=replace(resource.table, digested_categories=_categories(former[resource.path]))
+        )
+        if resource.path in former
+        else resource
+        for resource in package.resources
     )
     return replace(package, resources=tuple(resources))
 

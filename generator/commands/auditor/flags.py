@@ -107,18 +107,18 @@ def flags(
             below += named[1]
     # A step stores its flag's message in the county's language, which need not be the user's.
     with lazy_messages() if steps else nullcontext():
-        found = read_flags(
+        county_flags = read_flags(
             config,
             county,
             effective_date(as_of, config.settings.check_as_of),
             slugs=slugs or None,
             workers=workers or os.cpu_count() or 1,
         )
-    report = FlagReport(found, tuple(spans), tuple(below), hides_closed)
+    report = FlagReport(county_flags, tuple(spans), tuple(below), hides_closed)
     if steps:
         kind, name = steps[0]
         by = by or in_county_language(root, _("village") if kind is StepKind.ANSWER else _("auditor"))
-        _note(found, Step.on_gone(name.strip().lower(), kind, found.as_of, by, text))
+        _note(county_flags, Step.on_gone(name.strip().lower(), kind, county_flags.as_of, by, text))
     elif form == "text":
         write_report_parts(report.text(), output)
     else:
@@ -129,8 +129,8 @@ def flags(
             write_report_parts(chain("\ufeff" if output else "", report.csv()), output)
         for note in report.notes():
             warn(note)
-    if found.failures:
-        warn("\n".join(dict.fromkeys(found.failures)))
+    if county_flags.failures:
+        warn("\n".join(dict.fromkeys(county_flags.failures)))
         raise SystemExit(_CRASHED)
 
 
@@ -138,14 +138,18 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
     """Return the period that an argument names, or its villages and the paths in them; raises UsageError."""
     if village := county.village_named(name):
         is_township = village.kind == "township"
-        members = (one.slug for one in county.villages if is_township and one.township == village.township)
+        members = (
+            neighbour.slug
+            for neighbour in county.villages
+            if is_township and neighbour.township == village.township
+        )
         return {village.slug, *members}, ()
     with suppress(ValueError):
         return Period.parse(name)
     roots = list(filter(None, (config.settings.content, config.settings.private_content)))
     paths = (typed_path(name, config.root), *((root / name).resolve() for root in roots))
     for path in filter(Path.exists, paths):
-        folders = [(one.slug, root.resolve() / one.folder) for root in roots for one in county.villages]
+        folders = [(place.slug, root.resolve() / place.folder) for root in roots for place in county.villages]
         if inside := {slug for slug, folder in folders if folder.is_relative_to(path)}:
             return inside, ()
         if around := {slug for slug, folder in folders if path.is_relative_to(folder)}:
@@ -157,19 +161,26 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
     raise click.UsageError(problem.format(name=name))
 
 
-def _note(found: CountyFlags, step: Step) -> None:
+def _note(county_flags: CountyFlags, step: Step) -> None:
     """Add a step to its village's file, also if the flag is gone; raises UsageError."""
-    gaps = ((gap, None) for slug in found.villages for gap in found.unseen(slug).gaps)
-    flag, before = next((one for one in chain(found.flags(), gaps) if one[0].id == step.id), (None, None))
-    slugs = [flag.village] if flag else [slug for slug, gone in found.gone if gone.id == step.id]
-    if not slugs and len(found.villages) > 1:
+    gaps = ((gap, None) for slug in county_flags.villages for gap in county_flags.unseen(slug).gaps)
+    flag, before = next(
+        (
+            flag_and_status
+            for flag_and_status in chain(county_flags.flags(), gaps)
+            if flag_and_status[0].id == step.id
+        ),
+        (None, None),
+    )
+    slugs = [flag.village] if flag else [slug for slug, gone in county_flags.gone if gone.id == step.id]
+    if not slugs and len(county_flags.villages) > 1:
         problem = _(
             "No current flag has the id {id}. "
             "Check the id, or add --village to record a step for a flag that is no longer raised"
         )
         raise click.UsageError(problem.format(id=step.id))
-    village = found.villages[next(iter(slugs or found.villages))]
-    path = log_path(village, found.config)
+    village = county_flags.villages[next(iter(slugs or county_flags.villages))]
+    path = log_path(village, county_flags.config)
     if path is None:
         raise click.UsageError(
             _(
@@ -182,17 +193,20 @@ def _note(found: CountyFlags, step: Step) -> None:
     stored = path.read_bytes() if path.is_file() else b""
     try:
         write_atomic(
-            path, with_step(stored, step.as_stored(found.config.root), found.config.settings.language)
+            path,
+            with_step(
+                stored, step.as_stored(county_flags.config.root), county_flags.config.settings.language
+            ),
         )
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
-    log = read_flag_log(village, found.config, found.as_of)
-    say(_("Recorded in {file}").format(file=found.config.display_path(path)))
+    log = read_flag_log(village, county_flags.config, county_flags.as_of)
+    say(_("Recorded in {file}").format(file=county_flags.config.display_path(path)))
     if flag:
         say(lines_text((flag.message, log.status(flag).title)))
         if before and before.note:
             say(one_line(_("Note that before this step: {note}").format(note=before.note)))
     else:
-        unseen = found.unseen(village.slug)
+        unseen = county_flags.unseen(village.slug)
         gone = log.gone((), is_unsure=bool(unseen.left_out), unfit=unseen.unfit)
-        say(lines_text(one.sentence for one in gone if one.id == step.id))
+        say(lines_text(gone_flag.sentence for gone_flag in gone if gone_flag.id == step.id))

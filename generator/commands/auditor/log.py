@@ -42,13 +42,13 @@ def log(names: tuple[str, ...], root: Path, form: str, output: Path | None) -> N
         names = (path.relative_to(root).as_posix(), *names[1:])
     config, county = load_county(root)
     try:
-        found = asked_row_log(" ".join(names), config, county, copied_histories(root))
+        row_log = asked_row_log(" ".join(names), config, county, copied_histories(root))
     except UnknownRowError as unknown:
         warn(str(unknown))
         raise SystemExit(2) from None
     if form == "json":
-        lines = [json.dumps(log_as_dict(found, config), ensure_ascii=False, indent=1)]
+        lines = [json.dumps(log_as_dict(row_log, config), ensure_ascii=False, indent=1)]
     else:
         with in_user_language():
-            lines = [one_line(for_user(line)) for line in row_log_lines(found)]
+            lines = [one_line(for_user(line)) for line in row_log_lines(row_log)]
     write_report("\n".join(lines).rstrip("\n") + "\n", output)

@@ -62,7 +62,7 @@ def stored_record(path: Path, config: CountyConfig, county: County) -> Resource 
     if village is None:
         return None
     records = PackageReader(config, reads_tables=False).read_package(village).resources
-    return next((one for one in records if (config.root / one.path).resolve() == path), None)
+    return next((record for record in records if (config.root / record.path).resolve() == path), None)
 
 
 def stored_proposals(
@@ -104,7 +104,7 @@ def accept_mapping(ledger: Resource, number: int, config: CountyConfig, options:
 
 def _other_ledgers(ledger: Resource, config: CountyConfig) -> list[Resource]:
     ledgers = PackageReader(config).read_package(ledger.village).of_item(ledger.item.name)
-    return [one for one in ledgers if one.path != ledger.path]
+    return [resource for resource in ledgers if resource.path != ledger.path]
 
 
 def _refuse_reversal(ledger: Resource, mapping: ColumnMapping, config: CountyConfig) -> None:

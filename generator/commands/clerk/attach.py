@@ -277,9 +277,9 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
             )
         )
     store = ReceiptFolder(config.settings.receipts or config.root / "receipts")
-    found = {digest_of(name) for name in store.names() if digest_of(name).startswith(digest)}
-    found |= {digest} if SHA256.fullmatch(digest) else set()
-    if len(found) != 1 or len(digest) < _DIGEST_PREFIX:
+    matching = {digest_of(name) for name in store.names() if digest_of(name).startswith(digest)}
+    matching |= {digest} if SHA256.fullmatch(digest) else set()
+    if len(matching) != 1 or len(digest) < _DIGEST_PREFIX:
         raise click.UsageError(
             _(
                 "No such receipt in the store. "
@@ -287,22 +287,22 @@ def _erase(config: CountyConfig, digest: str, reason: str) -> None:
             )
         )
     reasons = erasure_reasons(config.root)
-    reasons |= {sha256: reason or reasons.get(sha256, "") for sha256 in found}
+    reasons |= {sha256: reason or reasons.get(sha256, "") for sha256 in matching}
     lines = (f"{sha256} {why}".strip() for sha256, why in sorted(reasons.items()))
     write_atomic(config.root / ERASED, "".join(f"{line}\n" for line in lines).encode())
-    store.remove(found)
+    store.remove(matching)
     message = _(
         "Deleted from the local receipt store. Commit {file} and push; records that still refer to the "
         "image will show that the receipt's image is missing"
     )
     say(message.format(file=ERASED))
-    for path in erase_invoices(config, found):
+    for path in erase_invoices(config, matching):
         message = _(
             "The invoice data was deleted from {file}; "
             "commit that too, and remove it from the history with cunwu privacy purge"
         )
         say(message.format(file=config.display_path(path)))
-    if not all(reasons[sha256] for sha256 in found):
+    if not all(reasons[sha256] for sha256 in matching):
         say(_("No --reason given: the publication log will say that a receipt was erased, but not why"))
 
 

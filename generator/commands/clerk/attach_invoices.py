@@ -99,7 +99,9 @@ def attach_proposed(
     for file, proposal in zip(files, propose([file.invoices or () for file in files], payments), strict=True):
         invoices = file.invoices or ()
         name = file.shown_name
-        sellers = ("· " + _("seller") + " " + printable(one.seller) for one in invoices if one.seller)
+        sellers = (
+            "· " + _("seller") + " " + printable(invoice.seller) for invoice in invoices if invoice.seller
+        )
         say(join_texts(" ", (name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:
             say("  ? " + proposal.why)

@@ -42,7 +42,9 @@ def carry(village: str | None, root: Path, is_confirmed: bool) -> None:
     reader = PackageReader(config)
     day = effective_date(None, config.settings.check_as_of)
     around = [
-        one for one in county.villages if Path.cwd().is_relative_to(config.settings.content / one.folder)
+        place
+        for place in county.villages
+        if Path.cwd().is_relative_to(config.settings.content / place.folder)
     ]
     count = 0
     errors = []

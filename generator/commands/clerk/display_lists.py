@@ -86,7 +86,7 @@ def _identity_of(path: Path, run: DocumentImport) -> GivenIdentity:
     folder = path.absolute().parent
     above = f"{folder.as_posix().lower()}/"
     item = folder.name.lower()
-    village = next((one for one in run.county.villages if f"/{one.folder}/" in above), None)
+    village = next((place for place in run.county.villages if f"/{place.folder}/" in above), None)
     is_item = village is not None and item in run.config.catalogue.versions
     return replace(asked, village=asked.village or village, item=asked.item or (item if is_item else ""))
 
@@ -94,7 +94,7 @@ def _identity_of(path: Path, run: DocumentImport) -> GivenIdentity:
 def _seal(table: ImportedTable, package: Package, run: DocumentImport) -> str:
     """Write the commitment to a stored list, and return on which days its names are shown."""
     draft = table.draft
-    resource = next(one for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+    resource = next(stored for stored in package.of_item(draft.item.name) if stored.stem == draft.stem)
     write_commitment(run.config, draft.village, resource, lambda: secrets.token_hex(_SALT_BYTES))
     lines = (line for line in package.publications if (line.item, line.stem) == (draft.item.name, draft.stem))
     display = postings_of(lines)[-1]

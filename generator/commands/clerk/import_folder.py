@@ -149,7 +149,7 @@ class FolderReport:
         refused = errors - table_sheets - {(file, "") for file, _sheet in table_sheets}
         failed_files = {file for table in tables if not table.is_sound for file, _sheet in table.sheets}
         failed_files |= {file for file, _sheet in refused}
-        with_errors = {file for file, one in report.all_findings() if one.finding.is_error}
+        with_errors = {file for file, finding in report.all_findings() if finding.finding.is_error}
         imported_files |= report.trial_files - with_errors
         failed_files |= report.trial_files & with_errors
         self.counts["held"] += len(refused)

@@ -103,7 +103,7 @@ def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...
         raise click.UsageError(
             _("The reason given with --outstanding is published: keep it short and free of personal data")
         )
-    found = []
+    given = []
     for figure in figures:
         names, _equals, text = figure.rpartition("=")
         amount = read_amount(text.strip())
@@ -112,8 +112,8 @@ def given_figures(figures: Sequence[str], reason: str) -> tuple[GivenFigure, ...
                 _("--against expects AMOUNT or ACCOUNT=AMOUNT, but got “{text}”").format(text=figure)
             )
         words = tuple(filter(None, re.split(r"[\s,，、]+", names)))
-        found.append(GivenFigure(amount.number, words, " ".join(reason.split()), is_registered=True))
-    return tuple(found)
+        given.append(GivenFigure(amount.number, words, " ".join(reason.split()), is_registered=True))
+    return tuple(given)
 
 
 def _parse_line_numbers(
@@ -356,7 +356,11 @@ def import_sheets(
     names = distinct_names(files)
     # A figure from a passbook is about one table, which the report on a folder would not show.
     is_by_folder = any(path.is_dir() for path in named_paths) and not figures and not displays
-    reported = {one.path: one.name for one in folder_files(named_paths, files)} if is_by_folder else names
+    reported = (
+        {folder_file.path: folder_file.name for folder_file in folder_files(named_paths, files)}
+        if is_by_folder
+        else names
+    )
     options = replace(options, rows=given_rows(rows, reported))
     identities = {
         printable(names[path]): replace(identity, usual_village=village_holding(path, config, county))

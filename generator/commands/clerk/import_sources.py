@@ -46,13 +46,13 @@ def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
 def folder_files(paths: Sequence[Path], files: Sequence[Path]) -> list[FolderFile]:
     """Return ``files`` with the folders that they lie in, from the one that ``paths`` name downwards."""
     names = distinct_names(files)
-    found = []
+    folder_entries = []
     for file, name in names.items():
         top_folder = next((path for path in paths if path.is_dir() and file.is_relative_to(path)), None)
         folders = (top_folder.resolve().name, *file.relative_to(top_folder).parts[:-1]) if top_folder else ()
         display_path = file.relative_to(top_folder).as_posix() if top_folder and len(paths) == 1 else name
-        found.append(FolderFile(file, printable(display_path), folders))
-    return found
+        folder_entries.append(FolderFile(file, printable(display_path), folders))
+    return folder_entries
 
 
 def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
@@ -76,17 +76,19 @@ def _with_reason(name: str, reason: str) -> str:
 
 def _importable_files(folder: Path) -> list[Path]:
     entries = sorted(_walk(folder))
-    found = [path for path, reason in entries if not reason]
+    importable = [path for path, reason in entries if not reason]
     for path, reason in entries:
         if reason:
             warn(_("Not read: {name}").format(name=_with_reason(str(path), reason)))
-    imported = [path for path in found if path.suffix.lower() in _IMPORTED_SUFFIXES]
+    imported = [path for path in importable if path.suffix.lower() in _IMPORTED_SUFFIXES]
     if not imported:
         raise click.UsageError(
             _("{path} contains no spreadsheets; name photos and PDFs individually").format(path=folder)
         )
     others = [
-        mask_digits(printable(path.name)) for path in found if path.suffix.lower() not in _IMPORTED_SUFFIXES
+        mask_digits(printable(path.name))
+        for path in importable
+        if path.suffix.lower() not in _IMPORTED_SUFFIXES
     ]
     if others:
         text = ngettext(

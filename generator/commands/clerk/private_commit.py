@@ -32,8 +32,8 @@ def _commit(paths: Sequence[Path], subject: Callable[[], str], config: CountyCon
     top = repository_root(private) if private is not None and private.is_dir() else None
     if top is None or top == repository_root(config.root):
         return
-    own = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
+    private_paths = [path.resolve() for path in paths if path.resolve().is_relative_to(top)]
     with county_language(config.root):
         message = subject()
         role = _("County administrator")
-    commit_changed_files(top, own, message, role=role)
+    commit_changed_files(top, private_paths, message, role=role)

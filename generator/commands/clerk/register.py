@@ -85,13 +85,13 @@ def register(
         raise click.UsageError(_("The register is public; do not include personal data"))
     require_owner(root)
     config = current_config(root)
-    found = resolve_village(walk_county(config), village)
+    resolved = resolve_village(walk_county(config), village)
     covered, slug = resolve_stem(period)
     version = resolve_item(config.catalogue, item, covered)
     stem = stem_of(covered, slug)
-    require_applicable(version, found, covered)
-    stem = _record_meant(PackageReader(config).read_package(found), version.name, stem, kind)
-    path = config.settings.content / found.folder / "publications.csv"
+    require_applicable(version, resolved, covered)
+    stem = _record_meant(PackageReader(config).read_package(resolved), version.name, stem, kind)
+    path = config.settings.content / resolved.folder / "publications.csv"
     before = path.read_bytes() if path.is_file() else b""
     before = before or empty_register(config.catalogue.register.schema, config.settings.language)
     file = config.display_path(path)
@@ -110,7 +110,9 @@ def register(
 
 def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
     """Return the stem to register; a period alone stands for its only record. Raises UsageError."""
-    stems = [one.stem for one in package.of_item(item) if stem in (one.stem, one.period.text)]
+    stems = [
+        resource.stem for resource in package.of_item(item) if stem in (resource.stem, resource.period.text)
+    ]
     is_nil = any(line.stem == stem for line in nil_lines(package, item))
     if kind == RegisterKind.NOTHING_TO_REPORT:
         if stems:

@@ -19,7 +19,7 @@ from generator.read.formats.cells.row_words import ANSWERS, ENGLISH_ANSWERS, Rol
 def given_rows(answers: Sequence[str], names: Mapping[Path, str]) -> dict[tuple[str, str, str], Role]:
     """Return the answers by file, sheet and cell; raises UsageError. ``names`` are those of the files."""
     files = _Files(names)
-    found = {}
+    roles = {}
     for answer in answers:
         location, _equals, word = (part.strip() for part in answer.rpartition("="))
         role = ANSWERS.get(word) or ENGLISH_ANSWERS.get(word.lower())
@@ -31,8 +31,8 @@ def given_rows(answers: Sequence[str], names: Mapping[Path, str]) -> dict[tuple[
             raise click.UsageError(problem.format(text=answer))
         prefix, _colon, cell = location.replace("：", ":").rpartition(":")
         file, sheet = files.locate(location[: len(prefix)], answer)
-        found[file, sheet, cell.upper()] = role
-    return found
+        roles[file, sheet, cell.upper()] = role
+    return roles
 
 
 class _Files:

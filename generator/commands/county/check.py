@@ -144,20 +144,22 @@ def check(
     if span is not None and fixes:
         raise click.UsageError(_("--fix cannot be used with --range"))
     if span is not None:
-        found = []
+        file_findings = []
         review = None
         if not is_pushed:
-            found = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
+            file_findings = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
         # A server's repository is bare, and accepts records that have errors.
         if is_pushed or ((is_proposed or validates) and (root / SET_UP).is_dir()):
             has_comment = is_proposed and (reports is not None or form == "markdown")
             brought, review = _brought(root, span, as_of, workers, has_comment=has_comment)
-            found += brought
-            count = sum(finding.is_error for finding in found)
-            summary = _("This change: {counts}").format(counts=finding_counts(count, len(found) - count))
+            file_findings += brought
+            count = sum(finding.is_error for finding in file_findings)
+            summary = _("This change: {counts}").format(
+                counts=finding_counts(count, len(file_findings) - count)
+            )
         else:
-            summary = permission_summary(root, span, found)
-        _report_range(root, found, summary, form, output, reports, review)
+            summary = permission_summary(root, span, file_findings)
+        _report_range(root, file_findings, summary, form, output, reports, review)
     if user or is_proposed or is_desk or is_pushed or reports:
         raise click.UsageError(_("--as, --proposed, --pushed, --reports and --desk require --range"))
     findings, summary, config = _check_files(
@@ -249,12 +251,12 @@ def _require_valid_main_template(root: Path, config: CountyConfig) -> None:
     """Raise SetupError if the county has a custom main.html that cannot render a page."""
     from generator.core.config.own_site.mkdocs_file import MkDocsFile
 
-    own = MkDocsFile(root)
-    if own.has_custom_main:
+    mkdocs_file = MkDocsFile(root)
+    if mkdocs_file.has_custom_main:
         # Loading MkDocs is slow, and most counties have no custom template.
         from generator.render.mkdocs.theme_template import ThemeTemplate
 
-        ThemeTemplate.of(root, config.settings, None, own)
+        ThemeTemplate.of(root, config.settings, None, mkdocs_file)
 
 
 def _reader_of_files(paths: Iterable[str], config: CountyConfig) -> ReadRecords | None:
@@ -315,7 +317,7 @@ def report_staged(
 
 def _report_range(
     root: Path,
-    found: list[Finding],
+    findings: list[Finding],
     summary: str,
     form: str,
     output: Path | None,
@@ -331,18 +333,18 @@ def _report_range(
         if review and kind == "markdown":
             from generator.publish.review.request_comment import request_comment
 
-            yield request_comment(review, found, _("Village affairs disclosure check"), summary)
+            yield request_comment(review, findings, _("Village affairs disclosure check"), summary)
         else:
-            yield from report_parts(root, kind, found, summary, shows_all=True)
+            yield from report_parts(root, kind, findings, summary, shows_all=True)
 
-    if found or output or form != "text":
+    if findings or output or form != "text":
         write_report_parts(parts(form), output)
     else:
         detail(summary)
     if reports:
         for kind, name in _HOST_REPORTS.items():
             write_report_parts(parts(kind), reports / name)
-    raise SystemExit(1 if any(finding.is_error for finding in found) else 0)
+    raise SystemExit(1 if any(finding.is_error for finding in findings) else 0)
 
 
 def _ends(span: str) -> tuple[str, str]:
@@ -378,8 +380,8 @@ def _brought(
             return brought_findings(proposal, day=day, workers=workers).findings + unenforced, None
         from generator.publish.review.check_request import check_request
 
-        found, review = check_request(proposal, day=day, workers=workers)
-    return found + unenforced, review
+        findings, review = check_request(proposal, day=day, workers=workers)
+    return findings + unenforced, review
 
 
 def _check_staged(
@@ -392,17 +394,17 @@ def _check_staged(
     listed = run_git(top, "diff", "--cached", "--name-only", "--no-renames", "-z", in_hook=True)
     paths = [top / name for name in os.fsdecode(listed).split("\0") if name]
     # A hook runs at the top of the repository, which may lie above the county.
-    found = next(filter(None, map(county_around, paths)), None)
-    if found is None or not found.is_relative_to(top):
+    county_root = next(filter(None, map(county_around, paths)), None)
+    if county_root is None or not county_root.is_relative_to(top):
         return [], [], None
-    if _is_first_commit_of_empty_county(top, found, paths):
+    if _is_first_commit_of_empty_county(top, county_root, paths):
         return [], [], None
     from generator.publish.builder.config_cache import load_county
 
-    config, county = load_county(found)
+    config, county = load_county(county_root)
     folders = {f for path in paths for f in path.parents}
     day = effective_date(as_of, config.settings.check_as_of)
-    villages = [one for one in county.villages if config.settings.content / one.folder in folders]
+    villages = [village for village in county.villages if config.settings.content / village.folder in folders]
     if not villages and not county.findings:
         return [], [], None
     # The checks are slow to import, and a commit of the log or the settings does not need them.
@@ -497,13 +499,13 @@ def permission_findings(
     repo_root, prefix = _repository_and_prefix(root)
     if not is_proposed and new.strip("0"):
         require_sound_setup(repo_root, old, new or "HEAD", prefix=prefix)
-    found = check_push(
+    findings = check_push(
         repo_root, old, new or "HEAD", user, prefix=prefix, is_proposed=is_proposed, is_desk=is_desk
     )
     if prefix:
         # The push rules name files from the top of the repository, and reports from the county's folder.
-        found = [with_file(finding, posixpath.relpath(finding.place.file, prefix)) for finding in found]
-    return list(map(masked, found))
+        findings = [with_file(finding, posixpath.relpath(finding.place.file, prefix)) for finding in findings]
+    return list(map(masked, findings))
 
 
 def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:

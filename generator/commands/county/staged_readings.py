@@ -27,15 +27,18 @@ def staged_readings(paths: Sequence[Path], staged: StagedCheck, config: CountyCo
     readings: list[Reading] = []
     for checked in staged.villages:
         village = checked.package.village
-        own = wanted.of_village(checked)
-        before = staged.committed(village) if any(map(_has_advice, own)) else None
+        village_readings = wanted.of_village(checked)
+        before = staged.committed(village) if any(map(_has_advice, village_readings)) else None
         if before is not None:
             # Whoever edits words.csv wants to know which words are still unmapped.
             edits_words = config.settings.content / village.folder / WORDS in paths
             known_words = set() if edits_words else set(_categories_of(before))
             earlier = {reading.path: reading for reading in wanted.of_village(before)}
-            own = [_with_new_advice(reading, earlier.get(reading.path), known_words) for reading in own]
-        readings += own
+            village_readings = [
+                _with_new_advice(reading, earlier.get(reading.path), known_words)
+                for reading in village_readings
+            ]
+        readings += village_readings
     folders = {checked.package.village.folder for checked in staged.villages}
     records = (parse_record_path(name, config) for name in names)
     unread = sum(1 for record in records if record.item and record.village not in folders)

@@ -23,15 +23,15 @@ def open_flag_lines(
     by_file = {mask_digits(path): path for path in paths}
     rules = red_flags_of(config)
     # All villages are read, because one village's flag may cite another's list.
-    found = read_flags(config, county, day, workers=os.cpu_count() or 1)
+    county_flags = read_flags(config, county, day, workers=os.cpu_count() or 1)
     lines: dict[str, list[str]] = defaultdict(list)
-    for flag, status in found.flags():
+    for flag, status in county_flags.flags():
         if status.state is FlagState.CLOSED:
             continue
         for file in by_file.keys() & {row.file for row in flag.rows}:
             line = _("Open flag {id} of {village} rests on this list: {title} ({state})").format(
                 id=flag.id,
-                village=found.villages[flag.village].name,
+                village=county_flags.villages[flag.village].name,
                 title=translate_message(rules[flag.name].title),
                 state=status.title,
             )

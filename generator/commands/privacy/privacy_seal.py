@@ -79,7 +79,9 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
         clear_expired_posters(root, CLOCK, TERMINAL)
     county = walk_county(config)
     due = list(expire_lists(config, county, day, keeps_files=True))
-    open_flags = open_flag_lines(config, county, day, [one.path for one in due]) if due else {}
+    open_flags = (
+        open_flag_lines(config, county, day, [deleted_list.path for deleted_list in due]) if due else {}
+    )
     removed = 0
     for expired in due if dry_run else expire_lists(config, county, day):
         removed += 1

@@ -56,7 +56,7 @@ def amount_of(
 def is_joined_to_earlier(withdrawn: RecordPath, successors: Iterable[RecordPath]) -> bool:
     """Return whether a period became part of one that starts earlier, and so only lost its opening row."""
     start = withdrawn.period.start
-    return any(one.period.start < start <= one.period.end for one in successors)
+    return any(successor.period.start < start <= successor.period.end for successor in successors)
 
 
 def has_uncounted_figures(item: DisclosureItem, tables: Iterable[TableChange]) -> bool:

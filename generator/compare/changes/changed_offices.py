@@ -23,8 +23,12 @@ def with_offices(
     edits = [change for change in changes if change.before and change.causes]
     old = _holders(versions, before) if edits else None
     for change in edits:
-        later = [one.after for one in changes if one.before is None and one.subject in change.successors]
-        versions = [one for one in versions if one is not change.before]
+        later = [
+            successor.after
+            for successor in changes
+            if successor.before is None and successor.subject in change.successors
+        ]
+        versions = [version for version in versions if version is not change.before]
         versions += filter(None, (change.after, *later))
         new = _holders(versions, after)
         if old is not None and new is not None:

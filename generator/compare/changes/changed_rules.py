@@ -43,7 +43,7 @@ def _moved_clauses(*versions: tuple[RecordVersion, VillageState]) -> Iterator[Cl
         arrived = []
         # A clause such as "Other" may appear several times, so first pair those that kept their parent.
         for place in places:
-            stayed = next((one for one in left if _has_stayed(one, place, reworded)), None)
+            stayed = next((article for article in left if _has_stayed(article, place, reworded)), None)
             if stayed is None:
                 arrived.append(place)
             else:
@@ -78,7 +78,7 @@ def _places(edition: Edition) -> _Places:
 def _reworded_parents(former: _Places, later: _Places) -> set[tuple[str, str]]:
     """Return the pairs of an old and a new parent that may be one clause in other words."""
     old, new = (
-        dict.fromkeys(_key(place.parent) for own in places.values() for place in own)
+        dict.fromkeys(_key(place.parent) for article_places in places.values() for place in article_places)
         for places in (former, later)
     )
     gone = [key for key in old if key not in new and key not in later]
@@ -108,7 +108,7 @@ def with_rules_in_force(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[RecordChange]:
     """Yield the change that put another text in force. Adding a newer edition is not such a change."""
-    edits = [one for one in changes if one.subject.name == RULES and one.before and one.causes]
+    edits = [change for change in changes if change.subject.name == RULES and change.before and change.causes]
     if not edits:
         return
     earlier = before.of_item(RULES)
@@ -119,13 +119,17 @@ def with_rules_in_force(
     (old,) = was
     if len(now) > 1:
         # No date may decide between a renamed text and the new one that took its place.
-        renamed = [one.after for one in edits if one.before is old and Cause.FILE_NAME in one.causes]
-        renamed += (one.after for one in changes if _has_text_of(one, old, edits))
+        renamed = [edit.after for edit in edits if edit.before is old and Cause.FILE_NAME in edit.causes]
+        renamed += (change.after for change in changes if _has_text_of(change, old, edits))
         now = [version for version in now if version not in renamed]
-    if len(now) != 1 or any(one.before is old and one.after is now[0] for one in edits):
+    if len(now) != 1 or any(edit.before is old and edit.after is now[0] for edit in edits):
         return
     (new,) = now
-    added = [one.after for one in changes if one.subject.name == RULES and one.after and not one.before]
+    added = [
+        change.after
+        for change in changes
+        if change.subject.name == RULES and change.after and not change.before
+    ]
     # If the new records alone put that text in force, the edits of the published ones did not.
     if _in_force(after, [*earlier, *added], after) == [new]:
         return
@@ -133,8 +137,8 @@ def with_rules_in_force(
     moved = tuple(_moved_clauses((old, before), (new, after)))
     if not moved and not any(table.schema.is_rule_book for table in rows.tables):
         return
-    deciding = [one for one in edits if _displaces(one, old, [*earlier, *added], after)]
-    involved = [one for one in edits if one.before is old or one.after is new]
+    deciding = [edit for edit in edits if _displaces(edit, old, [*earlier, *added], after)]
+    involved = [edit for edit in edits if edit.before is old or edit.after is new]
     cause = (deciding or involved or edits)[0]
     resources = filter(None, (before.resource(old), after.resource(new)))
     dates = tuple(map(dated_to, resources))
@@ -156,7 +160,7 @@ def _displaces(
 
 def _has_text_of(change: RecordChange, old: RecordVersion, edits: Sequence[RecordChange]) -> bool:
     """Return whether a new file is the unchanged copy of a text whose own file is gone."""
-    is_gone = any(one.before is old and one.after is None for one in edits)
+    is_gone = any(edit.before is old and edit.after is None for edit in edits)
     return is_gone and change.after is not None and change.after.content == old.content
 
 
@@ -167,5 +171,7 @@ def _in_force(
     resources = [state.resource(version) for version in versions]
     if None in resources:
         return []
-    found = set(map(id, rules_in_force(filter(None, resources), lambda day: day <= now.day)))
-    return [version for version, one in zip(versions, resources, strict=True) if id(one) in found]
+    in_force_ids = set(map(id, rules_in_force(filter(None, resources), lambda day: day <= now.day)))
+    return [
+        version for version, resource in zip(versions, resources, strict=True) if id(resource) in in_force_ids
+    ]

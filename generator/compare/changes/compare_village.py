@@ -136,7 +136,7 @@ def _causes(old: RecordVersion | None, new: RecordVersion | None) -> Iterator[Ca
     if old.subject.mappings != new.subject.mappings and old.mapping != new.mapping:
         yield Cause.MAPPING
     # A file that was given another period may also have come under another version of its item.
-    old_names, new_names = ([field.name for field in one.subject.schema.fields] for one in (old, new))
+    old_names, new_names = ([field.name for field in version.subject.schema.fields] for version in (old, new))
     if old_names != new_names or has_other_schema(old.subject, new.subject):
         yield Cause.SCHEMA
 

@@ -62,7 +62,7 @@ def _period_files(version: RecordVersion, state: VillageState) -> list[Resource]
     if resource is None:
         return []
     records = state.of_item(version.subject.name)
-    others = (one for one in records if one.period == version.period and one.path != version.path)
+    others = (record for record in records if record.period == version.period and record.path != version.path)
     return [resource, *filter(None, map(state.resource, others))]
 
 
@@ -88,8 +88,8 @@ def _reclassified(old: Resource, new: Resource, edited: Mapping[int, Decimal]) -
         now = _totals(new)
         return abs(was.money_in - now.money_in) + abs(was.money_out - now.money_out)
     old_entries, new_entries = (
-        {(entry.row.index, entry.amount) for entry in LedgerFile(one).counted(with_passing=False)}
-        for one in (old, new)
+        {(entry.row.index, entry.amount) for entry in LedgerFile(resource).counted(with_passing=False)}
+        for resource in (old, new)
     )
     factor = money_factor(unit_of(new)) or ZERO
     moved = ZERO

@@ -49,15 +49,15 @@ def with_withheld_texts(changes: Sequence[RecordChange]) -> list[RecordChange]:
     for change in changes:
         related = [change, *(by_key[key] for key in change.sources)]
         withheld: set[str] = set()
-        for one in related:
-            if one.before is not None and _loses_text(one, change):
-                withheld.update(_free_texts(one.before))
+        for related_change in related:
+            if related_change.before is not None and _loses_text(related_change, change):
+                withheld.update(_free_texts(related_change.before))
         withheld.update(_former_book_names(change, related))
         if withheld:
-            for one in related:
-                withheld.difference_update(_free_texts(one.after) if one.after else ())
-        for one in related:
-            for version in filter(None, (one.before, one.after)):
+            for related_change in related:
+                withheld.difference_update(_free_texts(related_change.after) if related_change.after else ())
+        for related_change in related:
+            for version in filter(None, (related_change.before, related_change.after)):
                 withheld.update(_texts_dropped_since(version))
         masked = change.masked | words_masked_in(change.rows)
         results.append(replace(change, withheld=frozenset(withheld), masked=masked))
@@ -91,9 +91,9 @@ def _former_book_names(change: RecordChange, related: Sequence[RecordChange]) ->
     """Yield the names of books that only a file's name had, and that may be named after a person."""
     if not change.is_by_book:
         return
-    for one in related:
-        old = set(one.before.named_book.values()) if one.before else set()
-        new = set(one.after.named_book.values()) if one.after else set()
+    for record_change in related:
+        old = set(record_change.before.named_book.values()) if record_change.before else set()
+        new = set(record_change.after.named_book.values()) if record_change.after else set()
         yield from (name for name in old - new if not _is_standard_book(name))
 
 

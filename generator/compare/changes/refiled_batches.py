@@ -29,8 +29,16 @@ def with_refiled_batches(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[RecordChange]:
     """Yield the changes of one item's payments that were refiled, with their figures."""
-    withdrawn = {one.key: one.before for one in changes if one.kind is ChangeKind.REMOVED and one.before}
-    arrivals = {one.key: one.after for one in changes if one.kind is ChangeKind.ADDED and one.after}
+    withdrawn = {
+        removal.key: removal.before
+        for removal in changes
+        if removal.kind is ChangeKind.REMOVED and removal.before
+    }
+    arrivals = {
+        addition.key: addition.after
+        for addition in changes
+        if addition.kind is ChangeKind.ADDED and addition.after
+    }
     successors = refiled_payments(before._replace(records=withdrawn), after._replace(records=arrivals))
     by_key = {change.key: change for change in changes}
     for change in changes:
@@ -127,7 +135,7 @@ def _figures(version: RecordVersion, state: VillageState) -> _Figures | None:
         amounts = [batch.amount for batch in batches]
         if resource is None or None in amounts:
             return None
-        return _Figures(sum(filter(None, amounts), ZERO), None, frozenset(one.scheme for one in batches))
+        return _Figures(sum(filter(None, amounts), ZERO), None, frozenset(batch.scheme for batch in batches))
     column = item.schema.name_of("amount")
     if column is None or "" not in version.readable_tables:
         return None

@@ -53,8 +53,8 @@ def between_files_of_a_period(changes: Sequence[RecordChange]) -> Iterator[Recor
         item = files[0].subject.item
         if len(files) < 2 or item is None:
             continue
-        added = {one.key: RowPool.of_new_rows(one.rows, item) for one in files}
-        removed = {one.key: RowPool.of_withdrawn(one.rows, item) for one in files}
+        added = {file.key: RowPool.of_new_rows(file.rows, item) for file in files}
+        removed = {file.key: RowPool.of_withdrawn(file.rows, item) for file in files}
         for change in files:
             arrived = [pool for key, pool in added.items() if key != change.key]
             departed = [pool for key, pool in removed.items() if key != change.key]
@@ -63,13 +63,13 @@ def between_files_of_a_period(changes: Sequence[RecordChange]) -> Iterator[Recor
             moved = row_count(change.rows) - row_count(rest)
             if not moved:
                 continue
-            others = tuple(one.subject for one in files if one is not change and one.after)
+            others = tuple(file.subject for file in files if file is not change and file.after)
             yield replace(
                 change,
                 kind=change.kind if rest else ChangeKind.REARRANGED,
                 rows=rest,
                 kept_rows=kept_rows(
-                    change.rows, rest, (one.rows for one in files if one is not change), item
+                    change.rows, rest, (file.rows for file in files if file is not change), item
                 ),
                 successors=() if change.after else others,
                 refiled=0 if change.after else moved,
@@ -98,13 +98,17 @@ def with_successors(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
     }
     for change in withdrawals:
         item = change.subject.item
-        candidates = [one for one in changes if one.key in pools and may_share_rows(item, one.subject.item)]
+        candidates = [
+            sharing
+            for sharing in changes
+            if sharing.key in pools and may_share_rows(item, sharing.subject.item)
+        ]
         if item is None or not candidates:
             continue
         keys, rest, refiled, masked = follow_rows(
-            change.rows, item, {one.key: pools[one.key] for one in candidates}
+            change.rows, item, {candidate.key: pools[candidate.key] for candidate in candidates}
         )
-        successors = [one for one in candidates if one.key in keys]
+        successors = [candidate for candidate in candidates if candidate.key in keys]
         if not successors:
             continue
         is_same = not rest and item.is_document and _is_same_document(change, successors, refiled)
@@ -112,7 +116,7 @@ def with_successors(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
             change,
             kind=ChangeKind.REARRANGED if is_same else change.kind,
             rows=rest,
-            successors=tuple(one.subject for one in successors),
+            successors=tuple(successor.subject for successor in successors),
             refiled=refiled,
             masked=masked,
         )
@@ -120,5 +124,5 @@ def with_successors(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
 
 def _is_same_document(withdrawn: RecordChange, successors: Sequence[RecordChange], refiled: int) -> bool:
     """Return whether the successors have the same item and period, and nothing but the refiled rows."""
-    filings = {(one.subject.name, one.subject.period) for one in (withdrawn, *successors)}
-    return len(filings) == 1 and sum(row_count(one.rows) for one in successors) == refiled
+    filings = {(change.subject.name, change.subject.period) for change in (withdrawn, *successors)}
+    return len(filings) == 1 and sum(row_count(successor.rows) for successor in successors) == refiled

@@ -114,8 +114,8 @@ def _own_shifts(statement: Explained) -> Iterator[Shift]:
     for table in statement.rows.tables:
         for place, figures in _changed_figures(table):
             if place not in table.entered.repeats:
-                own = (figure for figure in figures or () if figure.side in (*_FLOWS, "opening"))
-                yield from (Shift(figure.side, figure.amount) for figure in own)
+                balance_figures = (figure for figure in figures or () if figure.side in (*_FLOWS, "opening"))
+                yield from (Shift(figure.side, figure.amount) for figure in balance_figures)
 
 
 class _Statement:

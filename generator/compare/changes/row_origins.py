@@ -76,7 +76,7 @@ class RowOrigins:
         return lines.find(listed.row, listed.table) if lines else None
 
     def _pair_in_file(self, change: RecordChange) -> None:
-        own = self.old[change.key]
+        file_rows = self.old[change.key]
         old = self._old_lines[change.key]
         new = _Lines(self.new[change.key])
         for entry in change.moved_in:
@@ -87,7 +87,7 @@ class RowOrigins:
                 self._pair(old.find(pair.before, table), new.find(pair.after, table))
             listed.update(old.find(row, table) for row in table.difference.removed)
             listed.update(new.find(row, table) for row in table.difference.added)
-        kept_old = [row for row in own if row not in listed]
+        kept_old = [row for row in file_rows if row not in listed]
         kept_new = [row for row in self.new[change.key] if row not in listed]
         self._pair_equal(kept_old, kept_new, _content)
         if not (change.sources or change.successors):

@@ -127,9 +127,9 @@ class SnapshotStates:
         return RecordVersion(subject, partial(snapshot.read, path), path=path, stem=record_stem(path))
 
     def _others(self, paths: Iterable[str], item: str) -> list[RecordVersion]:
-        own = (path for path in paths if path.split("/")[-2] == item and path not in self.duplicates)
-        versions = (self._version(self._after, path, self._subject(path)) for path in own)
-        return [one for one in versions if one is not None and one.subject.item is not None]
+        item_paths = (path for path in paths if path.split("/")[-2] == item and path not in self.duplicates)
+        versions = (self._version(self._after, path, self._subject(path)) for path in item_paths)
+        return [version for version in versions if version is not None and version.subject.item is not None]
 
     def _words(self, snapshot: Snapshot, path: str) -> Sequence[WordLine] | None:
         if path not in snapshot.content_ids:
@@ -171,8 +171,8 @@ def _standing(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = (
         digest = hashlib.sha256(snapshot.read(path) or b"").hexdigest()
         return path not in earlier, not shown.has(path, digest), len(path), path
 
-    found: dict[str, str] = {}
+    by_path: dict[str, str] = {}
     for path in snapshot.content_ids:
         key = book_key(path)
-        found[key] = min(found[key], path, key=rank) if key in found else path
-    return found
+        by_path[key] = min(by_path[key], path, key=rank) if key in by_path else path
+    return by_path

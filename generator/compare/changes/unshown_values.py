@@ -78,7 +78,7 @@ def has_unshown_edits(old: RecordVersion, new: RecordVersion) -> bool:
 
 def _unshown_columns(version: RecordVersion) -> dict[str, Counter[str]]:
     known = Vocabulary(version.subject.schema)
-    mapped = {name for one in mappings_of(version.subject) for name, to in one.columns.items() if to}
+    mapped = {name for mapping in mappings_of(version.subject) for name, to in mapping.columns.items() if to}
     grid = _grid(version)
     for index, header in enumerate(grid):
         is_read = [

@@ -101,7 +101,9 @@ class RecordVersion:
         # Imported late, because most villages have no mappings.
         from generator.read.registers.village_mappings import own_mappings
 
-        return "".join(one.digest for one in own_mappings(self.content, mappings, self.subject.schema))
+        return "".join(
+            mapping.digest for mapping in own_mappings(self.content, mappings, self.subject.schema)
+        )
 
     def with_tables(self, tables: Tables | CompareProblem) -> RecordVersion:
         """Return a copy that is compared by ``tables``."""
@@ -186,5 +188,5 @@ class VillageState(NamedTuple):
 
     def of_item(self, item: str) -> list[RecordVersion]:
         """Return all records of an item."""
-        own = (version for version in self.records.values() if version.subject.name == item)
-        return [*own, *self.others(item)]
+        item_versions = (version for version in self.records.values() if version.subject.name == item)
+        return [*item_versions, *self.others(item)]

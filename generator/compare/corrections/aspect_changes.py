@@ -184,7 +184,7 @@ def unexplained_difference(
     ``change`` and each cause are a pair of aspects: before and after.
     """
     moves = (map(sub, totals_in(after), totals_in(before)) for before, after in (change, *causes))
-    return sum((abs(own - sum(others)) for own, *others in zip(*moves, strict=True)), ZERO)
+    return sum((abs(first_move - sum(others)) for first_move, *others in zip(*moves, strict=True)), ZERO)
 
 
 def is_taken_off(before: Aspects, after: Aspects) -> bool:

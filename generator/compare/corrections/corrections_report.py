@@ -27,10 +27,10 @@ from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.read.formats.csv_text import format_csv
 
 
-def corrections_text(found: CountyCorrections) -> str:
+def corrections_text(corrections: CountyCorrections) -> str:
     """Return the report as plain text for the terminal."""
-    lines = [_title(found), *_summary(found)]
-    entries = list(joined_entries(found))
+    lines = [_title(corrections), *_summary(corrections)]
+    entries = list(joined_entries(corrections))
     headings = _headings(entries)
     for number, entry in enumerate(entries, start=1):
         if number in headings:
@@ -39,17 +39,17 @@ def corrections_text(found: CountyCorrections) -> str:
         lines += ["", f"{number}. {entry.amount}  {entry.village} {entry.title}{kind}"]
         details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
         lines += [f"   {line}" for line in details if line]
-    if found.site_changes:
+    if corrections.site_changes:
         lines += ["", site_changes_title()]
-    for origin, sentences in auditor_rows(found.site_changes):
+    for origin, sentences in auditor_rows(corrections.site_changes):
         lines += [f"   {origin}", *(f"      {sentence}" for sentence in sentences)]
-    if found.new:
-        lines += ["", _new_heading(found)]
-        lines += [f"   {record.day}  {record.village.name} {record.title}" for record in found.new]
+    if corrections.new:
+        lines += ["", _new_heading(corrections)]
+        lines += [f"   {record.day}  {record.village.name} {record.title}" for record in corrections.new]
     return report_text(lines)
 
 
-def corrections_csv(found: CountyCorrections) -> str:
+def corrections_csv(corrections: CountyCorrections) -> str:
     """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
     rows: list[list[str]] = []
     rows.append(
@@ -75,7 +75,7 @@ def corrections_csv(found: CountyCorrections) -> str:
             ),
         ]
     )
-    for entry in worded_entries(found):
+    for entry in worded_entries(corrections):
         cells = (
             entry.village,
             entry.title,
@@ -100,8 +100,8 @@ def corrections_csv(found: CountyCorrections) -> str:
                 *map(_cell, (*cells, *more)),
             ]
         )
-    rows += map(_site_change_row, found.site_changes)
-    for record in found.new:
+    rows += map(_site_change_row, corrections.site_changes)
+    for record in corrections.new:
         new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
         rows.append([_("Newly published"), "", *map(_cell, new_record)])
     # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
@@ -133,13 +133,13 @@ def _cell(text: str) -> str:
     return spreadsheet_text(for_user(text))
 
 
-def corrections_json(found: CountyCorrections, county_language: str = "") -> str:
+def corrections_json(corrections: CountyCorrections, county_language: str = "") -> str:
     """Return the report as JSON."""
-    report = worded_json(partial(_report_values, found), county_language)
+    report = worded_json(partial(_report_values, corrections), county_language)
     return json.dumps(report, ensure_ascii=False, indent=1) + "\n"
 
 
-def _report_values(found: CountyCorrections) -> dict[str, object]:
+def _report_values(county_corrections: CountyCorrections) -> dict[str, object]:
     corrections = [
         {
             **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
@@ -152,7 +152,7 @@ def _report_values(found: CountyCorrections) -> dict[str, object]:
             "decision": entry.decision,
             "is_progress": entry.section == ReportPart.PROGRESS,
         }
-        for entry in worded_entries(found)
+        for entry in worded_entries(county_corrections)
     ]
     new = [
         {
@@ -161,31 +161,31 @@ def _report_values(found: CountyCorrections) -> dict[str, object]:
             "file": record.path,
             "published": record.day.isoformat(),
         }
-        for record in found.new
+        for record in county_corrections.new
     ]
-    span = {"first": found.first.isoformat(), "last": found.last.isoformat()}
-    site_changes = list(map(_site_change_fields, found.site_changes))
+    span = {"first": county_corrections.first.isoformat(), "last": county_corrections.last.isoformat()}
+    site_changes = list(map(_site_change_fields, county_corrections.site_changes))
     return {
         **span,
-        "money": f"{found.money:.2f}",
+        "money": f"{county_corrections.money:.2f}",
         "corrections": corrections,
         "new": new,
         "site_changes": site_changes,
     }
 
 
-def corrections_html(found: CountyCorrections) -> str:
+def corrections_html(corrections: CountyCorrections) -> str:
     """Return the report as a self-contained HTML page for printing, with room for signatures."""
-    entries = list(joined_entries(found))
+    entries = list(joined_entries(corrections))
     return render_report(
         "corrections.html.j2",
-        _title(found),
-        _summary(found),
+        _title(corrections),
+        _summary(corrections),
         entries=[(entry, entry.amount, _timing_notes(entry), _origin_text(entry)) for entry in entries],
         headings=_headings(entries),
-        site_changes=auditor_rows(found.site_changes),
-        new=found.new,
-        new_heading=_new_heading(found),
+        site_changes=auditor_rows(corrections.site_changes),
+        new=corrections.new,
+        new_heading=_new_heading(corrections),
     )
 
 
@@ -197,7 +197,11 @@ def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
         ReportPart.PROGRESS: _("Progress updates, which are not corrections"),
     }
     sections = pairwise((ReportPart.AMOUNTS, *(entry.section for entry in entries)))
-    return {number: titles[own] for number, (previous, own) in enumerate(sections, 1) if own != previous}
+    return {
+        number: titles[section]
+        for number, (previous, section) in enumerate(sections, 1)
+        if section != previous
+    }
 
 
 def _category(entry: WordedCorrection) -> str:
@@ -206,29 +210,29 @@ def _category(entry: WordedCorrection) -> str:
     return _("Update") if entry.section == ReportPart.PROGRESS else _("Corrections")
 
 
-def _title(found: CountyCorrections) -> str:
+def _title(corrections: CountyCorrections) -> str:
     return _("{county}: corrections after publication, {first} to {last}").format(
-        county=found.county, first=found.first, last=found.last
+        county=corrections.county, first=corrections.first, last=corrections.last
     )
 
 
-def _summary(found: CountyCorrections) -> Iterator[str]:
-    published = found.published
-    unpublished = sum(entry.correction.is_waiting for entry in found.corrections)
-    updates = len(found.corrections) - len(published) - unpublished
+def _summary(corrections: CountyCorrections) -> Iterator[str]:
+    published = corrections.published
+    unpublished = sum(entry.correction.is_waiting for entry in corrections.corrections)
+    updates = len(corrections.corrections) - len(published) - unpublished
     if published:
         yield ngettext(
             "{count} correction involving {amount} yuan",
             "{count} corrections involving {amount} yuan, largest first",
             len(published),
-        ).format(count=len(published), amount=f"{found.money:,.2f}")
+        ).format(count=len(published), amount=f"{corrections.money:,.2f}")
         if decisions := sum(entry.section == ReportPart.DECISIONS for entry in published):
             yield ngettext(
                 "{count} of them changes an election result or a rule, and is listed first",
                 "{count} of them change election results or rules, and are listed first",
                 decisions,
             ).format(count=decisions)
-        new_and_corrected = sum(map(found.is_new, published))
+        new_and_corrected = sum(map(corrections.is_new, published))
         if new_and_corrected:
             yield ngettext(
                 "{count} of them was both published and corrected within this period",
@@ -264,27 +268,27 @@ def _summary(found: CountyCorrections) -> Iterator[str]:
             "{count} unpublished changes are not counted",
             unpublished,
         ).format(count=unpublished)
-    if found.site_changes:
+    if corrections.site_changes:
         yield ngettext(
             "There is also {count} change to the site, which is not a correction",
             "There are also {count} changes to the site, which are not corrections",
-            len(found.site_changes),
-        ).format(count=len(found.site_changes))
-    if found.new:
+            len(corrections.site_changes),
+        ).format(count=len(corrections.site_changes))
+    if corrections.new:
         yield ngettext(
             "{count} record was published for the first time and is listed at the end",
             "{count} records were published for the first time and are listed at the end",
-            len(found.new),
-        ).format(count=len(found.new))
-    if found.is_shallow:
+            len(corrections.new),
+        ).format(count=len(corrections.new))
+    if corrections.is_shallow:
         yield _(
             "Note: this clone has only the most recent history (shallow clone); "
             "earlier versions cannot be seen"
         )
 
 
-def _new_heading(found: CountyCorrections) -> str:
-    return pgettext("records", "{count} newly published").format(count=len(found.new))
+def _new_heading(corrections: CountyCorrections) -> str:
+    return pgettext("records", "{count} newly published").format(count=len(corrections.new))
 
 
 def _origin_text(entry: WordedCorrection) -> str:

@@ -145,12 +145,12 @@ def read_county_corrections(
             # A change that has an error will not be published, so it must not be listed as a correction.
             shown = tables_as_shown(whole_reader.read_package(village), config, as_of)
             of_files = read_corrections(replace(unchecked, package=shown), village_timeline, config)
-        found = with_shown(of_files, village_timeline.logged, unchecked, config)
+        history = with_shown(of_files, village_timeline.logged, unchecked, config)
         site_changes += (
-            change for change in found.site_changes if first <= date.fromisoformat(change.day) <= last
+            change for change in history.site_changes if first <= date.fromisoformat(change.day) <= last
         )
-        published = _first_days(package, village_timeline, found, as_of, is_logged=has_log(config))
-        entries = with_register(found, corrected_lines(package, config)).entries
+        published = _first_days(package, village_timeline, history, as_of, is_logged=has_log(config))
+        entries = with_register(history, corrected_lines(package, config)).entries
         for correction in _without_rolled_back(without_repeats(entries)):
             if first <= correction.since <= last and _is_below(correction.path, below):
                 day = published.get(_key(logged_path(config.root, correction.path), village))
@@ -168,7 +168,7 @@ def read_county_corrections(
             _key(resource.unique_path, village): (resource.title, resource.path)
             for resource in package.resources
         }
-        titles = _without_regrouped(titles, found, village, config)
+        titles = _without_regrouped(titles, history, village, config)
         new += [
             NewRecord(village, title, path, published[key])
             for key, (title, path) in titles.items()

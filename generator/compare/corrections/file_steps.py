@@ -269,9 +269,9 @@ class _Span(NamedTuple):
 
 def _placed_versions(file: PublishedFile, contents: PublicContents) -> Iterator[_Placed]:
     position = -1
-    for version, found in zip(file.public, contents.places_of(file.public), strict=True):
-        if found is not None:
-            position = found
+    for version, place in zip(file.public, contents.places_of(file.public), strict=True):
+        if place is not None:
+            position = place
         yield _Placed(version, position)
 
 
@@ -313,12 +313,12 @@ def _explaining_versions(file: PublishedFile, span: _Span, contents: PublicConte
             versions = versions[1:]
     elif span.kind == CorrectionKind.RESTORED and versions and span.baseline.version.digest != after.digest:
         # Edits that were committed just before the file was removed become public only now.
-        versions = [one for one in file.versions[span.baseline.position + 1 : end] if one.blob]
+        versions = [version for version in file.versions[span.baseline.position + 1 : end] if version.blob]
     versions = _without_reverted(versions, before.digest, contents) or versions
     if span.kind == CorrectionKind.RESTORED and versions:
         # The file may have been edited in another folder, so also add the commit that moved it back.
         later = file.versions[span.after.position :]
-        arrivals = (one for one in later if canonical_path(one.path).endswith(after.path))
+        arrivals = (version for version in later if canonical_path(version.path).endswith(after.path))
         versions = list(dict.fromkeys((*versions, *islice(arrivals, 1))))
     return versions
 

@@ -25,17 +25,25 @@ def followed_balances(
     package: Package, corrections: Sequence[Correction], logged: str
 ) -> dict[str, list[BalanceCause]]:
     """Map each record's path to the records whose corrections changed its published balance, by period."""
-    causes = [one for one in corrections if one.follows or any(e.closing for e in effects_in(one.changes))]
-    withdrawals = [one for one in corrections if one.is_plain_withdrawal and _had_entries(one)]
+    causes = [
+        correction
+        for correction in corrections
+        if correction.follows or any(e.closing for e in effects_in(correction.changes))
+    ]
+    withdrawals = [
+        correction
+        for correction in corrections
+        if correction.is_plain_withdrawal and _had_entries(correction)
+    ]
     if not causes and not withdrawals:
         return {}
     first_lines = {record: versions[0].line for record, versions in served_versions(logged).items()}
-    by_path = {one.path: one for one in package.resources}
+    by_path = {resource.path: resource for resource in package.resources}
     followed: dict[str, dict[Period, Resource]] = {}
     for cause in causes:
         if cause.follows:
             ledgers = (by_path[path] for path in cause.follows if path in by_path)
-            followed.setdefault(cause.path, {}).update({one.period: one for one in ledgers})
+            followed.setdefault(cause.path, {}).update({ledger.period: ledger for ledger in ledgers})
             continue
         if (source := by_path.get(cause.path)) is None:
             continue
@@ -50,7 +58,7 @@ def followed_balances(
                 break
             if later.path in written or first_lines.get(record_of(later.unique_path), line) < line:
                 followed.setdefault(later.path, {})[source.period] = source
-    found = {
+    causes_by_path = {
         path: [BalanceCause(period, sources[period]) for period in sorted(sources)]
         for path, sources in followed.items()
     }
@@ -59,9 +67,9 @@ def followed_balances(
         line = line_of(withdrawal)
         for later in _computed_without(withdrawal, package):
             was_published = first_lines.get(record_of(later.unique_path), line) < line
-            if was_published and cause_of_later not in found.get(later.path, ()):
-                found.setdefault(later.path, []).append(cause_of_later)
-    return found
+            if was_published and cause_of_later not in causes_by_path.get(later.path, ()):
+                causes_by_path.setdefault(later.path, []).append(cause_of_later)
+    return causes_by_path
 
 
 def _continues_book(later: Resource, source: Resource) -> bool:
@@ -75,7 +83,9 @@ def _continues_book(later: Resource, source: Resource) -> bool:
 
 def _had_entries(withdrawal: Correction) -> bool:
     item = withdrawal.subject.item
-    return item is not None and item.is_ledger and any(one.entered.removed for one in withdrawal.gone.tables)
+    return (
+        item is not None and item.is_ledger and any(table.entered.removed for table in withdrawal.gone.tables)
+    )
 
 
 def _computed_without(withdrawal: Correction, package: Package) -> Iterator[Resource]:

@@ -23,28 +23,30 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
 
     That is the case if every changed cell agreed with the ledgers both before and after the change.
     """
-    for one in corrections:
-        item = one.subject.item
-        before = one.before
-        after = one.after
+    for correction in corrections:
+        item = correction.subject.item
+        before = correction.before
+        after = correction.after
         sources = {rule.item for rule in item.rules(CrossTotal)} if item else ()
         if (
-            not (item and sources and before and after and one.changes.tables)
-            or one.kind != CorrectionKind.CHANGED
-            or one.only_follows
+            not (item and sources and before and after and correction.changes.tables)
+            or correction.kind != CorrectionKind.CHANGED
+            or correction.only_follows
         ):
-            yield one
+            yield correction
             continue
         causes = tuple(
             cause.path
             for cause in corrections
             if cause.subject.name in sources
-            and cause.subject.period.start <= one.subject.period.end
-            and before.line < line_of(cause) <= line_of(one)
+            and cause.subject.period.start <= correction.subject.period.end
+            and before.line < line_of(cause) <= line_of(correction)
         )
         cells = [amounts.following_cells(item, version) for version in (before, after) if causes]
-        follows = cells and all(_changes_only(table.difference, *cells) for table in one.changes.tables)
-        yield replace(one, only_follows=True, follows=causes) if follows else one
+        follows = cells and all(
+            _changes_only(table.difference, *cells) for table in correction.changes.tables
+        )
+        yield replace(correction, only_follows=True, follows=causes) if follows else correction
 
 
 def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:

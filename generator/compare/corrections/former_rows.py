@@ -51,7 +51,7 @@ def successor_lines(correction: Correction) -> Iterator[str]:
     withdrawal = correction.withdrawal
     if withdrawal is None or not correction.has_successor:
         return
-    distinct = dict.fromkeys(one.title for one in withdrawal.successors)
+    distinct = dict.fromkeys(successor.title for successor in withdrawal.successors)
     titles = _(", ").join(_successor_title(title, correction) for title in distinct)
     if withdrawal.refiled:
         yield ngettext(

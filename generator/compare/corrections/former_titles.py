@@ -21,9 +21,9 @@ def with_former_titles(corrections: Iterable[Correction], timeline: Timeline) ->
     titles = _titles_by_period(timeline) if corrections else {}
     titled = []
     for correction in corrections:
-        if own := titles.get(_period_of(correction.path)):
-            changes = _with_titles(correction.changes, own)
-            gone = _with_titles(correction.gone, own)
+        if record_titles := titles.get(_period_of(correction.path)):
+            changes = _with_titles(correction.changes, record_titles)
+            gone = _with_titles(correction.gone, record_titles)
             titled.append(replace(correction, changes=changes, gone=gone))
         else:
             titled.append(correction)

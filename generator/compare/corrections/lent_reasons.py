@@ -45,12 +45,12 @@ class OpenEdits(Generic[_Label]):
         """Yield and forget the edits that add up to each change of a balance or a total."""
         for book, change in followed:
             books = [self._by_book[book]] if book in self._by_book else list(self._by_book.values())
-            edits = [(own, label) for own in books for label in own]
-            amounts = [own[label] for own, label in edits]
+            edits = [(book_edits, label) for book_edits in books for label in book_edits]
+            amounts = [book_edits[label] for book_edits, label in edits]
             # More spending lowers a balance, and raises a total.
             for index in adding_up_to(change, amounts) or adding_up_to(-change, amounts):
-                own, label = edits[index]
-                del own[label]
+                book_edits, label = edits[index]
+                del book_edits[label]
                 yield label
 
 

@@ -39,7 +39,7 @@ def without_named_facts(corrections: Sequence[Correction]) -> tuple[Correction, 
     texts: dict[str, set[tuple[str, str]]] = {}
     for correction in corrections:
         texts.setdefault(correction.path, set()).update(_printed_texts(correction))
-    hidden = {path: found for path, cells in texts.items() if (found := names_and_facts(cells))}
+    hidden = {path: words for path, cells in texts.items() if (words := names_and_facts(cells))}
     return tuple(
         replace(
             correction,

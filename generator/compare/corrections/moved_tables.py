@@ -28,10 +28,10 @@ def with_moved_tables(
     """
     public = dict(served_versions(timeline.logged))
     chains = dict(timeline.by_path)
-    present = {record_of(one.unique_path): one for one in package.resources}
+    present = {record_of(resource.unique_path): resource for resource in package.resources}
     folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"
     for old in sorted(public):
-        if old in present and {one.digest for one in public[old]} == {present[old].sha256}:
+        if old in present and {version.digest for version in public[old]} == {present[old].sha256}:
             continue
         if (new := in_other_folder(old, config)) not in present and new not in public:
             continue
@@ -41,20 +41,23 @@ def with_moved_tables(
             continue
         subject = parse_record_path(f"{folder}/{old}", config)
         former = timeline.of(subject.path)
-        own = timeline.of(path)
+        file_versions = timeline.of(path)
         with BlobReader(config.settings.content) as reader:
             erased = erased_versions(read_erasures(config.root))
             content = present[new].committed if new in present else None
-            contents = PublicContents((*former, *own), content, reader.read, erased)
-            shown = (contents.of(one.digest) for one in public[old])
+            contents = PublicContents((*former, *file_versions), content, reader.read, erased)
+            shown = (contents.of(version.digest) for version in public[old])
             served = list(compress(public[old], _are_of(item, subject, shown)))
-            stored = (reader.read(one.blob) if one.blob else None for one in former)
+            stored = (reader.read(version.blob) if version.blob else None for version in former)
             committed = list(compress(former, _are_of(item, subject, stored)))
         public[new] = in_order((*served, *public.get(new, ())))
-        public[old] = tuple(one for one in public[old] if one not in served)
-        left = tuple(one for one in former if one not in committed)
+        public[old] = tuple(version for version in public[old] if version not in served)
+        left = tuple(version for version in former if version not in committed)
         chains = {name: left if chain is former else chain for name, chain in chains.items()}
-        chains[path] = (*(one for one in committed if one.blob and one not in own), *own)
+        chains[path] = (
+            *(version for version in committed if version.blob and version not in file_versions),
+            *file_versions,
+        )
     timeline = replace(timeline, by_path={path: chain for path, chain in chains.items() if chain})
     return timeline, {record: versions for record, versions in public.items() if versions}
 

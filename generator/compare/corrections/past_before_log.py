@@ -32,7 +32,11 @@ def last_posting(checked_village: CheckedVillage, resources: Iterable[Resource])
 
     The result is None if one was never posted there, because the log then supplies its first date.
     """
-    postings = {one.resource.path: one.first_posting for one in checked_village.obligations if one.resource}
+    postings = {
+        obligation.resource.path: obligation.first_posting
+        for obligation in checked_village.obligations
+        if obligation.resource
+    }
     last = date.min
     for resource in resources:
         posting = postings.get(resource.path)

@@ -174,10 +174,12 @@ def read_corrections(
         files = (states.with_sources(replace(file, amounts=amounts)) for file in published)
         withdrawals = Withdrawals(package, config, timeline.logged, public, contents.read, states.schemas)
         row_register = ReferenceRegister(timeline.logged)
-        found = corrections_of(files, reader.read, erased, purges, states, row_register)
-        of_files = [withdrawals.completed(one) for one in found if not one.only_carries]
+        corrections = corrections_of(files, reader.read, erased, purges, states, row_register)
+        of_files = [
+            withdrawals.completed(correction) for correction in corrections if not correction.only_carries
+        ]
         masked = with_former_titles(without_masked([*of_files, *withdrawals.withheld()]), timeline)
-        entries = tuple(one for one in masked[: len(of_files)] if not one.is_reread)
+        entries = tuple(correction for correction in masked[: len(of_files)] if not correction.is_reread)
         withheld = masked[len(of_files) :]
         entries = tuple(with_erasure(entry, erasures) for entry in with_followed_sums(entries, amounts))
         register = RegisterVersions(
@@ -222,10 +224,10 @@ def read_corrections(
         purged=purged,
         taken_back=taken_back,
         withheld=withheld,
-        followers=tuple(one for one in found if one.only_carries),
+        followers=tuple(correction for correction in corrections if correction.only_carries),
         references=row_register.references(),
         regroupings=tuple(row_register.regroupings),
-        rereads=tuple(one for one in masked if one.is_reread),
+        rereads=tuple(correction for correction in masked if correction.is_reread),
         moves={
             (after.line, record_of(after.path)): record_of(before.path)
             for file in published
@@ -233,7 +235,9 @@ def read_corrections(
             if after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
         },
     )
-    return with_present_paths(history, {one.path for one in package.resources if not one.is_withheld})
+    return with_present_paths(
+        history, {resource.path for resource in package.resources if not resource.is_withheld}
+    )
 
 
 def harmless_first_line(
@@ -291,9 +295,9 @@ def _current_files(
         path = f"{display_path}/{below}"
         # Only a published list commitment needs to be compared.
         is_compared = record_of(path) in logged and (content / below).is_file()
-        found = (content / below).read_bytes() if is_compared else None
-        digest = hashlib.sha256(found).hexdigest() if found is not None else ""
-        yield _CurrentFile(resource, path, digest, found)
+        commitment = (content / below).read_bytes() if is_compared else None
+        digest = hashlib.sha256(commitment).hexdigest() if commitment is not None else ""
+        yield _CurrentFile(resource, path, digest, commitment)
 
 
 def _former_names(

@@ -121,14 +121,16 @@ class PublishedStates:
     def _stored_name(self, version: PublicVersion, line: float) -> str:
         """Return the real path of a published version, which the log does not have."""
         committed = self._by_logged_name.get(record_of(version.path), ())
-        if not any(book_in_name(one.path) for one in committed):
+        if not any(book_in_name(file_version.path) for file_version in committed):
             return version.path
         candidates = list(committed)
-        if len({one.path for one in committed}) > 1:
+        if len({file_version.path for file_version in committed}) > 1:
             digest = self._contents.erased.get(version.digest, version.digest)
-            candidates = [one for one in committed if self._digest(one.blob) == digest] or candidates
+            candidates = [
+                file_version for file_version in committed if self._digest(file_version.blob) == digest
+            ] or candidates
         logged = self._readings.named(record_of(version.path), line)
-        named = (one for one in candidates if book_digest(book_in_name(one.path)) == logged)
+        named = (candidate for candidate in candidates if book_digest(book_in_name(candidate.path)) == logged)
         return next(named, candidates[0]).path
 
     def causing_versions(self, line: int, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
@@ -184,10 +186,14 @@ class PublishedStates:
             chain = tuple(unmerged(file.versions))
             contents = PublicContents(chain, file.content, self._read, self._contents.erased)
             last = contents.places_of([version])[0]
-            own = (one for one in chain[: 0 if last is None else last + 1] if one.blob)
+            earlier_versions = (
+                file_version for file_version in chain[: 0 if last is None else last + 1] if file_version.blob
+            )
             # A new file may have taken over the history of the file that it was split from.
             versions = [
-                one for one in own if record_of(version.path) in map(record_of, possible_paths(one.path))
+                file_version
+                for file_version in earlier_versions
+                if record_of(version.path) in map(record_of, possible_paths(file_version.path))
             ]
         return FileStep(line, file, correction, old, published_record(file, version, line), versions)
 
@@ -201,7 +207,7 @@ class PublishedStates:
                     yield commit_step(file, version, CorrectionKind.CHANGED, None, new)
 
     def _others(self, moment: Moment, listed: set[str], item: str) -> list[RecordVersion]:
-        found = []
+        records = []
         if isinstance(moment, str):
             position = self._commit_positions[moment]
             for path, versions in self._timeline.by_path.items():
@@ -212,7 +218,7 @@ class PublishedStates:
                     version for version in in_sequence(versions) if version.commit.position <= position
                 ]
                 if earlier and earlier[-1].commit.id != moment:
-                    found.append(
+                    records.append(
                         committed_record(parse_record_path(path, self._config), earlier[-1], self._read)
                     )
         else:
@@ -220,8 +226,12 @@ class PublishedStates:
                 is_earlier = record.startswith(f"{item}/") and public[0].line < (moment or inf)
                 file = self._file(record) if is_earlier else None
                 if file and file.path not in listed and (version := _version_at(file, moment)):
-                    found.append(published_record(file, version, moment))
-        return [one for one in found if one is not None and one.subject.item is not None]
+                    records.append(published_record(file, version, moment))
+        return [
+            record_version
+            for record_version in records
+            if record_version is not None and record_version.subject.item is not None
+        ]
 
     def _file(self, record: str) -> PublishedFile | None:
         file = self._file_of(record)
@@ -230,7 +240,14 @@ class PublishedStates:
         return with_shape(self.with_sources(file), self._read)
 
     def _words_at(self, line: float) -> Sequence[WordLine] | None:
-        version = next((one for one in reversed(self._supporting[WORDS]) if one.line <= line), None)
+        version = next(
+            (
+                public_version
+                for public_version in reversed(self._supporting[WORDS])
+                if public_version.line <= line
+            ),
+            None,
+        )
         if version is None:
             return ()
         if version.digest not in self._words:
@@ -318,7 +335,9 @@ class PublishedStates:
                 for record in self._arrivals[line]
                 if record.partition("/")[0] in ledgers
             }
-            records = [record for record, own in months.items() if not covered.isdisjoint(own)]
+            records = [
+                record for record, record_months in months.items() if not covered.isdisjoint(record_months)
+            ]
             if records and self.reports_books(line):
                 late[line] = records
             covered.update(*months.values())
@@ -355,7 +374,7 @@ class PublishedStates:
 
 def _version_at(file: PublishedFile, line: int) -> PublicVersion | None:
     """Return the last version that the log has, up to entry ``line``."""
-    return next((one for one in reversed(file.public) if 0 < one.line <= (line or inf)), None)
+    return next((version for version in reversed(file.public) if 0 < version.line <= (line or inf)), None)
 
 
 def _period_of(record: str) -> Period | None:

@@ -76,29 +76,32 @@ def corrections_of(
             moments.setdefault((step.moment, step.file.subject.village), []).append(step)
     for key in states.moments() if states else ():
         moments.setdefault(key, [])
-    found: list[Correction] = []
+    corrections: list[Correction] = []
     refiled: set[str] = set()
     in_order = sorted(moments, key=lambda key: _order(key[0], moments[key]))
     for position, (moment, village) in enumerate(in_order):
         # A file whose rows had moved to another file was not withdrawn, and returns as a new one.
         steps = [
-            replace(one, old=None) if one.file.path in refiled else one for one in moments[moment, village]
+            replace(file_step, old=None) if file_step.file.path in refiled else file_step
+            for file_step in moments[moment, village]
         ]
         refiled.difference_update(step.file.path for step in steps)
         own_states = states if states and states.folder == village else None
         own_register = register if own_states else None
-        made = list(_Moment(moment, steps, own_states, read).corrections(own_register, position))
-        if isinstance(moment, str) and not any(is_entered(correction.changes) for _step, correction in made):
+        changed_steps = list(_Moment(moment, steps, own_states, read).corrections(own_register, position))
+        if isinstance(moment, str) and not any(
+            is_entered(correction.changes) for _step, correction in changed_steps
+        ):
             # Before the log began, each commit is a correction of its own.
-            changes = {correction.path: correction.changes for _step, correction in made}
+            changes = {correction.path: correction.changes for _step, correction in changed_steps}
             for step in steps:
-                _lend_reason_of_commit(step, changes.get(step.file.path, FileChanges()), found)
-        for step, correction in made:
-            found.append(correction)
+                _lend_reason_of_commit(step, changes.get(step.file.path, FileChanges()), corrections)
+        for step, correction in changed_steps:
+            corrections.append(correction)
             if correction.is_rearranged and step.new is None:
                 refiled.add(correction.path)
-    rereads = tuple(one for one in found if one.is_reread)
-    return with_followers_marked(one for one in reversed(found) if not one.is_reread) + rereads
+    rereads = tuple(entry for entry in corrections if entry.is_reread)
+    return with_followers_marked(entry for entry in reversed(corrections) if not entry.is_reread) + rereads
 
 
 def _lend_reason_of_commit(step: FileStep, changes: FileChanges, earlier: list[Correction]) -> None:
@@ -106,10 +109,12 @@ def _lend_reason_of_commit(step: FileStep, changes: FileChanges, earlier: list[C
     reason = step.versions[0].reason if step.versions else ""
     if not reason or step.old is None or step.new is None:
         return
-    if own := [index for index, correction in enumerate(earlier) if correction.path == step.file.path]:
+    if file_indexes := [
+        index for index, correction in enumerate(earlier) if correction.path == step.file.path
+    ]:
         balances = changed_balances(changes)
         balances = balances or fixed_balances(step.old.content, step.new.content, step.new.subject)
-        lend_reason(reason, balances, earlier, own)
+        lend_reason(reason, balances, earlier, file_indexes)
 
 
 def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date, int]:
@@ -233,9 +238,13 @@ class _Moment:
 
     def _earlier_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
         """Yield the commits that may have edited a record's rows while they were still in another file."""
-        own = {version.commit.id for version in step.versions}
+        known = {version.commit.id for version in step.versions}
         for key in change.sources if change.rows or change.meanings else ():
-            yield from (one for one in self._steps[key].versions if one.blob and one.commit.id not in own)
+            yield from (
+                version
+                for version in self._steps[key].versions
+                if version.blob and version.commit.id not in known
+            )
 
 
 def _reread(step: FileStep, change: RecordChange) -> Correction:

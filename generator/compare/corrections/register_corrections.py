@@ -88,10 +88,12 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             )
             explained.update(explaining)
     declared_changes = {indexes[n] for n in explained}
-    left_out = {at for at, one in enumerate(entries) if at not in declared_changes and not _is_listed(one)}
+    left_out = {
+        at for at, entry in enumerate(entries) if at not in declared_changes and not _is_listed(entry)
+    }
     rearranged = [entries[at] for at in sorted(left_out) if entries[at].is_rearranged]
     followers = [entries[at] for at in sorted(left_out) if entries[at].only_follows]
-    entries = [one for at, one in enumerate(entries) if at not in left_out]
+    entries = [entry for at, entry in enumerate(entries) if at not in left_out]
     for n, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
         if n in explained:
             continue
@@ -152,10 +154,12 @@ def _explaining(correction: Correction, arrivals: Mapping[int, Arrival]) -> list
     """
     if len(correction.commits) < 2 and len(arrivals) == 1:
         return list(arrivals)
-    own = {n: arrival.commit for n, arrival in arrivals.items() if arrival.commit in correction.commits}
-    commits = set(own.values())
+    in_same_commit = {
+        n: arrival.commit for n, arrival in arrivals.items() if arrival.commit in correction.commits
+    }
+    commits = set(in_same_commit.values())
     is_traced = bool(correction.reason or correction.edits) or commits == set(correction.commits)
-    return list(own) if is_traced and len(commits) == len(own) else []
+    return list(in_same_commit) if is_traced and len(commits) == len(in_same_commit) else []
 
 
 def _with_explanation(correction: Correction, by_commit: Mapping[str, Publication]) -> Correction:
@@ -163,7 +167,9 @@ def _with_explanation(correction: Correction, by_commit: Mapping[str, Publicatio
     notes = {commit: line.note for commit, line in by_commit.items()}
     if len(correction.commits) == 1:
         notes = {edit.commit: lines[0].note for edit in correction.edits}
-    edits = tuple(one._replace(reason=one.reason or notes.get(one.commit, "")) for one in correction.edits)
+    edits = tuple(
+        edit._replace(reason=edit.reason or notes.get(edit.commit, "")) for edit in correction.edits
+    )
     reason = correction.reason
     separator = _("; ")
     for line in lines:

@@ -124,7 +124,9 @@ class RegisterVersions:
     def _went_with_its_change(self, declaration: tuple[str, ...], file: Sequence[FileVersion]) -> bool:
         """Return whether the commit that removed a declared correction also undid the change to ``file``."""
         register = self._timeline.of(self._path)
-        has = [declaration in _declarations(self._rows.of(self._committed[one.blob])) for one in register]
+        has = [
+            declaration in _declarations(self._rows.of(self._committed[version.blob])) for version in register
+        ]
         places = {version.commit.id: index for index, version in enumerate(file)}
         turns = [
             places.get(version.commit.id, 0)

@@ -136,8 +136,12 @@ def current_rows(histories: Iterable[RowLife], table: Table, part: str) -> dict[
     if not lives:
         return {}
     rows = (dict(zip(table.texts, texts, strict=True)) for texts in zip(*table.texts.values(), strict=True))
-    found = ((lives.get(row_identity(part, table.schema, cells)), cells) for cells in rows)
-    return {index: life for index, (life, cells) in enumerate(found) if life and _is_current(life, cells)}
+    lives_and_cells = ((lives.get(row_identity(part, table.schema, cells)), cells) for cells in rows)
+    return {
+        index: life
+        for index, (life, cells) in enumerate(lives_and_cells)
+        if life and _is_current(life, cells)
+    }
 
 
 def _is_current(life: RowLife, cells: Mapping[str, str]) -> bool:
@@ -146,11 +150,13 @@ def _is_current(life: RowLife, cells: Mapping[str, str]) -> bool:
     Only the description and the corrected cells are compared. They may differ because the history is masked,
     or because an edit is not committed.
     """
-    told = {cell.column for version in life.versions if version.kind == "changed" for cell in version.cells}
-    told.add(life.schema.name_of("lead") or "")
+    corrected_columns = {
+        cell.column for version in life.versions if version.kind == "changed" for cell in version.cells
+    }
+    corrected_columns.add(life.schema.name_of("lead") or "")
     return all(
         normalise_number(life.last[name]) == normalise_number(cells.get(name, ""))
-        for name in told & {*life.last}
+        for name in corrected_columns & {*life.last}
     )
 
 
@@ -185,9 +191,9 @@ class _Follower:
             standing.append(life)
             target.lives.append(life)
 
-    def apply(self, table: TableChange, made: Correction, step: int) -> None:
+    def apply(self, table: TableChange, correction: Correction, step: int) -> None:
         difference = table.difference
-        reasons = RowReasons(made)
+        reasons = RowReasons(correction)
         renumbered = set(table.entered.renumbered)
         entered = {row.after.line or row.after.cells[0]: row.cells for row in table.entered.changed}
         # Take all changed rows out before putting any back, because a renumbered row may get another's old
@@ -195,42 +201,42 @@ class _Follower:
         changed = [(self._take(table, row.before), row) for row in difference.changed]
         for row in difference.removed:
             life = self._take(table, row)
-            life.subject = made.subject
+            life.subject = correction.subject
             cells = tuple(CellChange(name, cell, "") for name, cell in life.last.items())
             place = row_place(table, "removed", row)
-            life.versions.append(RowVersion("removed", cells, made, reasons.of(place), step, place))
+            life.versions.append(RowVersion("removed", cells, correction, reasons.of(place), step, place))
             self._deleted[table.part, *life.last.items()] = life
         for life, change in changed:
-            self._put(life, cells_by_column(table, change.after), made.subject)
+            self._put(life, cells_by_column(table, change.after), correction.subject)
             # The fields of a document have no line numbers, so they are looked up by name.
             typed = entered.get(change.after.line or change.after.cells[0], ())
             cells = tuple(cell for cell in change.cells if cell in typed or cell in renumbered)
             if cells:
                 place = row_place(table, "changed", change.after)
                 kind: _Kind = "changed" if typed else "renumbered"
-                life.versions.append(RowVersion(kind, cells, made, reasons.of(place), step, place))
-        formers = self._before_removal(table, made)
+                life.versions.append(RowVersion(kind, cells, correction, reasons.of(place), step, place))
+        formers = self._before_removal(table, correction)
         for row in difference.added:
             filled = cells_by_column(table, row)
             restored = self._deleted.pop((table.part, *formers.get(row.cells, filled).items()), None)
             life = restored or self._begin(table, filled)
-            self._put(life, filled, made.subject)
+            self._put(life, filled, correction.subject)
             cells = tuple(CellChange(name, "", cell) for name, cell in filled.items())
             place = row_place(table, "added", row)
-            life.versions.append(RowVersion("added", cells, made, reasons.of(place), step, place))
+            life.versions.append(RowVersion("added", cells, correction, reasons.of(place), step, place))
 
-    def _before_removal(self, table: TableChange, made: Correction) -> dict[Row, dict[str, str]]:
+    def _before_removal(self, table: TableChange, correction: Correction) -> dict[Row, dict[str, str]]:
         """Return the old cells of the rows that changed between their table's deletion and its return."""
         last = self._last_tables.get(table.part)
         if table.after:
             self._last_tables[table.part] = table.after
         if last is None or table.difference.columns.before:
             return {}
-        tables = compare_read({table.part: last}, {table.part: table.after}, made.subject).tables
+        tables = compare_read({table.part: last}, {table.part: table.after}, correction.subject).tables
         return {
-            row.after.cells: cells_by_column(one, row.before)
-            for one in tables
-            for row in one.difference.changed
+            row.after.cells: cells_by_column(change, row.before)
+            for change in tables
+            for row in change.difference.changed
         }
 
     def _begin(self, table: TableChange, cells: Mapping[str, str]) -> RowLife:

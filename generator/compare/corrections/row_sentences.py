@@ -63,7 +63,11 @@ def plan_headline(correction: Correction, offices: frozenset[str]) -> str:
     item = correction.subject.item
     tables = correction.changes.tables
     progress = progress_columns(item)
-    if item is None or not progress or any(one.entered.added or one.entered.removed for one in tables):
+    if (
+        item is None
+        or not progress
+        or any(change.entered.added or change.entered.removed for change in tables)
+    ):
         return ""
     planned = [rule.plan for rule in item.rules(Budget)]
     figures = [
@@ -87,7 +91,8 @@ def sentence_count(correction: Correction) -> int:
     """Return how many sentences ``row_sentences`` would yield, without the cost of formatting them."""
     tables = correction.changes.tables
     return sum(
-        1 + len(one.entered.removed) if one.is_replaced else len(one.entered.by_line()) for one in tables
+        1 + len(table.entered.removed) if table.is_replaced else len(table.entered.by_line())
+        for table in tables
     )
 
 
@@ -111,11 +116,11 @@ class _RowWording:
         if table.is_of_fields and (item := correction.subject.item) is not None:
             # A list may have been compared in another language than that of the page.
             self._totals = {
-                title: one
-                for one in item.schema.fields
-                for title in (LIST_TOTAL.format(name=one.name), list_total_title(one.name))
+                title: field
+                for field in item.schema.fields
+                for title in (LIST_TOTAL.format(name=field.name), list_total_title(field.name))
             }
-            self._fields = {one.name: one for one in item.schema.fields} | self._totals
+            self._fields = {field.name: field for field in item.schema.fields} | self._totals
         self._article_text = table.schema.name_of("text") if table.schema.is_rule_book else None
         self._names = ArticleNames(table, offices) if table.schema.is_rule_book else RowNames(table, offices)
 
@@ -133,9 +138,12 @@ class _RowWording:
             (text,) = changed or filled
             parts = [self._values(text.column, *(cell.before for cell in changed), text.after)]
         elif not changed:
-            parts = [self._labelled(one.column, one.after) for one in filled]
+            parts = [self._labelled(cell_change.column, cell_change.after) for cell_change in filled]
         elif len(changed) == 1 and [changed[0].column] == self._amounts(filled):
-            parts = [self._values(one.column, one.before, one.after) for one in changed]
+            parts = [
+                self._values(cell_change.column, cell_change.before, cell_change.after)
+                for cell_change in changed
+            ]
         else:
             parts = list(map(self._change, changed))
         return _("{row}: {cells}").format(

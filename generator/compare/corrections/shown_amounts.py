@@ -112,15 +112,15 @@ class ShownAmounts:
         """Return (column, line number) of each cell that equalled its computed value when published."""
         table, amounts = self._as_published(item, version, version.line)
         agreeing = set()
-        own = set()
+        cells = set()
         for (name, row), amount in amounts.items():
             cell = name, table.lines[row]
             if amount is not None and table.column(name)[row] == amount:
                 agreeing.add(cell)
             else:
-                own.add(cell)
+                cells.add(cell)
         # A total that the reader added always agrees, and has the line number of the row above it.
-        return agreeing - own
+        return agreeing - cells
 
     def _lines_showing(self, version: PublicVersion, following: PublicVersion) -> list[int]:
         """Return the numbers of the log entries under which ``version`` was public, until ``following``."""
@@ -138,7 +138,12 @@ class ShownAmounts:
 
     def _nil(self, owner: str, line: int, item: str) -> set[tuple[Period, str]]:
         """Return an item's periods declared as "nothing to report", now or as of log entry ``line``."""
-        logged = {name: text for one in self._lines if one.number <= line for name, text in one.shown.items()}
+        logged = {
+            name: text
+            for logged_line in self._lines
+            if logged_line.number <= line
+            for name, text in logged_line.shown.items()
+        }
         stems = [declared.stem for declared in nil_lines(self._package, item)]
         start = f"{owner}{item}/"
         end = f".{NIL}"
@@ -181,8 +186,8 @@ class ShownAmounts:
                 resources, key=lambda resource: (resource.item.name, resource.period, resource.slug)
             )
             self._completed[key] = {
-                one.path: (one.table, amounts)
-                for one, amounts in complete_as_shown(
+                resource.path: (resource.table, amounts)
+                for resource, amounts in complete_as_shown(
                     self._with_books(ordered), partial(self._nil, owner, line)
                 )
             }
@@ -209,7 +214,7 @@ class ShownAmounts:
                 # unknown.
                 table, findings = read_csv(content or b"", record, reader)
                 # A table that was published with a stray comma or quotation mark counts as it was read.
-                findings = [one for one in findings if one.code not in PUNCTUATION]
+                findings = [finding for finding in findings if finding.code not in PUNCTUATION]
                 where = (self._package.village, subject.item, subject.period, subject.slug, record)
                 digest = hashlib.sha256(content or b"").hexdigest()
                 yield Resource(*where, digest, table, findings=tuple(findings))

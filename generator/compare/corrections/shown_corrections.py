@@ -117,9 +117,9 @@ def with_shown(
         corrections.seen |= {
             record for record, aspects in line.shown.items() if aspects and not is_held_back(aspects)
         }
-    rereads = {(one.path, line_of(one)): one for one in history.rereads}
+    rereads = {(reread.path, line_of(reread)): reread for reread in history.rereads}
     explained = (
-        _with_reread(one, rereads.get((one.edited_path, line_of(one)))) for one in corrections.entries
+        _with_reread(entry, rereads.get((entry.edited_path, line_of(entry)))) for entry in corrections.entries
     )
     altering = altering_templates(lines)
     transitions = (replace(transition, altering=altering) for transition in corrections.transitions)
@@ -156,7 +156,8 @@ def _with_reread(entry: Correction, reread: Correction | None) -> Correction:
     if "money" in shown.names and APART not in shown.names:
         # The log's own totals are printed.
         stated = replace(
-            stated, meanings=tuple(one for one in reread.meanings if not isinstance(one, TotalsChanged))
+            stated,
+            meanings=tuple(meaning for meaning in reread.meanings if not isinstance(meaning, TotalsChanged)),
         )
     return replace(stated, shown=replace(shown, money=reread.logged_money))
 
@@ -324,7 +325,7 @@ class _VillageCorrections:
         if page.before.get("state") != ShownState.MISSING or not page.after or page.after.get("state"):
             return False
         path, _subject = self._subject(record)
-        return not any(one.path == path and one.kind == CorrectionKind.REMOVED for one in self.entries)
+        return not any(entry.path == path and entry.kind == CorrectionKind.REMOVED for entry in self.entries)
 
     def _add_record(
         self, record: str, state: Mapping[str, str], line: LoggedLine, village: tuple[Aspects, Aspects]
@@ -380,7 +381,9 @@ class _VillageCorrections:
         if line.number:
             return record not in line.files
         served = [version.digest for version in served_versions(self._logged).get(record_of(record), ())]
-        return served[-1:] == [one.sha256 for one in self._package.resources if record_name(one) == record]
+        return served[-1:] == [
+            resource.sha256 for resource in self._package.resources if record_name(resource) == record
+        ]
 
     def _track_page(
         self, record: str, before: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
@@ -494,7 +497,10 @@ class _VillageCorrections:
             upcoming = self.entries[index].after
             digest = upcoming.digest if upcoming else ""
         else:
-            digest = next((one.sha256 for one in self._package.resources if record_name(one) == record), "")
+            digest = next(
+                (resource.sha256 for resource in self._package.resources if record_name(resource) == record),
+                "",
+            )
         if not digest or not shown or shown[-1].digest == digest:
             return False
         replaced_at = (following.line for version, following in pairwise(shown) if version.digest == digest)
@@ -589,8 +595,10 @@ class _VillageCorrections:
         # A township's office keeps the records of a deleted village under that village's name.
         folder = self._folder if record == record_of(record) else self._folder.rpartition("/")[0]
         subject = shown_subject(f"{folder}/{record}", self._config)
-        own = next((one for one in self._package.resources if record_name(one) == record), None)
-        return (own.path, subject.holding(own.committed)) if own else (subject.path, subject)
+        resource = next(
+            (resource for resource in self._package.resources if record_name(resource) == record), None
+        )
+        return (resource.path, subject.holding(resource.committed)) if resource else (subject.path, subject)
 
     def _add(
         self,

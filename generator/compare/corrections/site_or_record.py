@@ -169,7 +169,12 @@ class SetupTransition:
             catalogue = logged_catalogue(self.config, aspects.get(SCHEMAS, ""), head)
             if catalogue is None:
                 return None
-            derivations.append({name: set(map(_derivation, own)) for name, own in catalogue.versions.items()})
+            derivations.append(
+                {
+                    name: set(map(_derivation, item_versions))
+                    for name, item_versions in catalogue.versions.items()
+                }
+            )
         return derivations
 
 

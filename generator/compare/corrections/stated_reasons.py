@@ -99,7 +99,9 @@ def with_commits(
         role=_(", ").join(roles),
         roles=roles,
         reason=_("; ").join(
-            dict.fromkeys(one.reason for one in versions if one.reason and one not in outdated)
+            dict.fromkeys(
+                version.reason for version in versions if version.reason and version not in outdated
+            )
         ),
         reviewed=_(", ").join(reviewers) if all(reviewers) else "",
         commit=versions[-1].authored.short,
@@ -163,7 +165,7 @@ def _writers(
     is_document = subject.item is not None and subject.item.is_document
     # The last version that has a reason, with the lines that it wrote.
     explained: tuple[FileVersion | None, set[str]] = None, set()
-    for version in (one for one in versions if not one.joins_branches):
+    for version in (edit for edit in versions if not edit.joins_branches):
         commit = (version.source or version.commit).id
         name = f"{commit}^:{version.path}"
         old = read(name) if name.isprintable() else None
@@ -181,7 +183,7 @@ def _writers(
                 touched.append((version, cell._replace(value="")))
             is_mend = (is_broken or is_document) and _stands_in(cell.value, rewritten)
             rivals = (writers.get(cell), version, mended and writers.get(mended), is_mend and explained[0])
-            writers[cell] = next((one for one in rivals if one and one.reason), version)
+            writers[cell] = next((rival for rival in rivals if rival and rival.reason), version)
         only_agrees = bool(version.reason) and all(
             cell in following for _row, _column, cell, _mended in cells
         )
@@ -193,7 +195,9 @@ def _writers(
         for cause in (cell for settled in open_edits.settle(balances) for cell in settled):
             if only_agrees and not writers[cause].reason:
                 writers[cause] = version
-        if (version.reason and not cells) or any(one.difference.columns.removed for one in changes.tables):
+        if (version.reason and not cells) or any(
+            table.difference.columns.removed for table in changes.tables
+        ):
             touched.append((version, _WHOLE))
         is_broken = changes.refusal is not None
         if version.reason:
@@ -270,14 +274,16 @@ def _written(changes: FileChanges) -> Iterator[_Written]:
             if kind == "removed":
                 yield place, "", _Cell(table.part, name, "", ""), None
                 continue
-            for cell in changed or (one for one in difference.cells_of(row) if one.column not in following):
+            for cell in changed or (
+                cell_change for cell_change in difference.cells_of(row) if cell_change.column not in following
+            ):
                 written = _Cell(table.part, name, cell.column, normalise_number(cell.after))
                 mended = None if _was_readable(cell, table) else written._replace(value=cell.before)
                 yield place, cell.column if changed else "", written, mended
 
 
 def _was_readable(cell: CellChange, table: TableChange) -> bool:
-    field = next((one for one in table.schema.fields if one.name == cell.column), None)
+    field = next((column for column in table.schema.fields if column.name == cell.column), None)
     if field is not None and field.type == "date":
         try:
             date.fromisoformat(cell.before)

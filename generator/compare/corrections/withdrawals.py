@@ -85,17 +85,19 @@ class Withdrawals:
         candidates = list(self._candidates(correction.subject, before, after.line or inf))
         if not candidates or correction.is_rearranged:
             return replace(correction, withdrawal=withdrawal)
-        found = follow_rows(correction.gone, item, {arrival: self._pool(arrival) for arrival in candidates})
+        followed = follow_rows(
+            correction.gone, item, {arrival: self._pool(arrival) for arrival in candidates}
+        )
         withdrawal = Withdrawal(
             is_public,
             successors=(
                 *withdrawal.successors,
-                *map(self._subject, sorted({one.record for one in found.successors})),
+                *map(self._subject, sorted({successor.record for successor in followed.successors})),
             ),
-            refiled=withdrawal.refiled + found.refiled,
-            masked=withdrawal.masked | found.masked,
+            refiled=withdrawal.refiled + followed.refiled,
+            masked=withdrawal.masked | followed.masked,
         )
-        return replace(correction, gone=found.rest, withdrawal=withdrawal)
+        return replace(correction, gone=followed.rest, withdrawal=withdrawal)
 
     def withheld(self) -> Iterator[Correction]:
         """Yield an undated removal with the last published rows of each record that is withheld now."""
@@ -199,7 +201,11 @@ class Withdrawals:
 
     @cached_property
     def _present(self) -> dict[str, Resource]:
-        return {record_of(one.unique_path): one for one in self._package.resources if not one.item.is_private}
+        return {
+            record_of(resource.unique_path): resource
+            for resource in self._package.resources
+            if not resource.item.is_private
+        }
 
     @cached_property
     def _lines(self) -> list[LoggedLine]:

@@ -71,14 +71,14 @@ class WordedCorrection:
     commits: tuple[str, ...] = ()
 
 
-def joined_entries(found: CountyCorrections) -> Iterator[WordedCorrection]:
+def joined_entries(corrections: CountyCorrections) -> Iterator[WordedCorrection]:
     """Yield the corrections for display; one change of rules or layout is listed once, with a count.
 
     Corrections that changed an amount are never merged.
     """
     groups: dict[object, list[WordedCorrection]] = {}
     for index, (located, entry) in enumerate(
-        zip(found.corrections, worded_entries(found, _sentences), strict=True)
+        zip(corrections.corrections, worded_entries(corrections, _sentences), strict=True)
     ):
         correction = located.correction
         is_shared = (
@@ -109,12 +109,12 @@ def _diff_lines(correction: Correction) -> Iterator[str]:
 
 
 def worded_entries(
-    found: CountyCorrections, word_rows: _WordRows = _diff_lines
+    corrections: CountyCorrections, word_rows: _WordRows = _diff_lines
 ) -> Iterator[WordedCorrection]:
     """Yield each correction masked and ready to print. By default, rows look as in ``cunwu diff``."""
     # Amounts are computed from the original cells, but all printed text comes from the masked cells.
-    masked = without_named_facts([located.correction for located in found.corrections])
-    for located, correction in zip(found.corrections, masked, strict=True):
+    masked = without_named_facts([located.correction for located in corrections.corrections])
+    for located, correction in zip(corrections.corrections, masked, strict=True):
         offices = office_lines([contact.phone for contact in located.village.contacts])
         role, reviewed, reason = (
             redact_text(text, "", offices)
@@ -133,7 +133,7 @@ def worded_entries(
             reason=reason,
             commit=correction.commit,
             published=located.published.isoformat() if located.published is not None else "",
-            is_new=found.is_new(located),
+            is_new=corrections.is_new(located),
             rows=tuple(_rows(correction, word_rows, has_more=has_more_money(located))),
             path=correction.path,
             author=author_text(correction),

@@ -88,7 +88,7 @@ def change_notes(change: RecordChange) -> Iterator[str]:
             change.refiled,
         ).format(
             count=change.refiled,
-            titles=_(", ").join(one.path.rpartition("/")[2] for one in change.successors),
+            titles=_(", ").join(successor.path.rpartition("/")[2] for successor in change.successors),
         )
     if change.unshown or change.kind is ChangeKind.UNSHOWN:
         yield _("Values changed that the site does not show")
@@ -181,7 +181,9 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
         for (column, unit), (net, moved) in comparison.money.items()
     ]
     if moves:
-        unreadable = sum(one.entered.unreadable for file in comparison.files for one in file.changes.tables)
+        unreadable = sum(
+            table.entered.unreadable for file in comparison.files for table in file.changes.tables
+        )
         parts = filter(None, (moves_text(moves), _unreadable_text(unreadable)))
         yield _("Amounts changed: {moves}").format(moves=_("; ").join(parts))
     has_meanings = any(file.change and file.change.meanings for file in comparison.files)

@@ -50,8 +50,10 @@ def asked_village(text: str, county: County, content: str) -> tuple[Village, Wor
         for name in (village.slug, village.name, village.code, f"{content}/{village.folder}")
     ]
     for words in map(words_of, texts):
-        found, rest = longest_named(words, names)
-        if found and (village := found[0] if len(found) == 1 else county.village_named(found[0].name)):
+        villages, rest = longest_named(words, names)
+        if villages and (
+            village := villages[0] if len(villages) == 1 else county.village_named(villages[0].name)
+        ):
             return village, rest
     raise UnknownRowError(
         _(
@@ -62,12 +64,16 @@ def asked_village(text: str, county: County, content: str) -> tuple[Village, Wor
 
 def longest_named(words: Words, names: Iterable[tuple[str, _Named]]) -> tuple[list[_Named], Words]:
     """Find the longest of ``names`` at the start of ``words``; return its values and the remaining words."""
-    found: dict[int, list[_Named]] = {}
+    by_length: dict[int, list[_Named]] = {}
     for name, named in names:
-        if (own := words_of(name)) and words[: len(own)] == own and named not in found.get(len(own), ()):
-            found.setdefault(len(own), []).append(named)
-    length = max(found, default=0)
-    return found.get(length, []), words[length:]
+        if (
+            (name_words := words_of(name))
+            and words[: len(name_words)] == name_words
+            and named not in by_length.get(len(name_words), ())
+        ):
+            by_length.setdefault(len(name_words), []).append(named)
+    length = max(by_length, default=0)
+    return by_length.get(length, []), words[length:]
 
 
 def table_names(subject: RecordPath) -> Iterator[str]:

@@ -53,7 +53,10 @@ def committed_changes(
     Without ``wanted``, each file is followed alone. With it, ``subjects`` must be all records of their items,
     and those that are not ``wanted`` are read only if they are part of a change.
     """
-    files = [PublishedFile(one.path, one, [*in_sequence(timeline.of(one.path))], None) for one in subjects]
+    files = [
+        PublishedFile(subject.path, subject, [*in_sequence(timeline.of(subject.path))], None)
+        for subject in subjects
+    ]
     place = village.package.village
     folder = config.display_path(config.settings.content / place.folder)
     names = () if wanted is None else (WORDS, MAPPING_FILE)
@@ -102,15 +105,19 @@ def _without_edits(
     if change.first_rows:
         yield replace(_correction(step, change.first_rows, read), is_rearranged=True)
     if change.kept_rows:
-        beside = (one.file.path for one in steps if one is not step and _is_beside(one, step))
+        beside = (
+            other_step.file.path
+            for other_step in steps
+            if other_step is not step and _is_beside(other_step, step)
+        )
         sources = change.sources or tuple(beside)
         yield replace(_correction(step, change.kept_rows, read), is_rearranged=True, sources=sources)
 
 
-def _is_beside(one: CommittedChange, other: CommittedChange) -> bool:
+def _is_beside(change: CommittedChange, other: CommittedChange) -> bool:
     """Return whether one commit made both changes, to files of the same item and period."""
     first, second = (
-        (step.version.commit.id, step.file.subject.name, step.file.subject.period) for step in (one, other)
+        (step.version.commit.id, step.file.subject.name, step.file.subject.period) for step in (change, other)
     )
     return first == second
 
@@ -141,7 +148,10 @@ def _edits(
         declared = replace(read_corrections(village, timeline, config), entries=tuple(changes))
         registered = with_register(declared, lines)
         # A row's history also lists the edits that are not mistakes.
-        changes = (*registered.entries, *(one for one in registered.followers if not one.only_carries))
+        changes = (
+            *registered.entries,
+            *(follower for follower in registered.followers if not follower.only_carries),
+        )
     return {(change.path, change.commits): change for change in changes}
 
 
@@ -177,7 +187,7 @@ class _Publications:
 
     def _shown(self, file: PublishedFile) -> Sequence[PublicVersion]:
         name = record_of(logged_path(self._root, file.path))
-        formats = {record_of(one.path) for one in file.versions if is_same_record(one.path, name)}
+        formats = {record_of(version.path) for version in file.versions if is_same_record(version.path, name)}
         records = sorted({name, *formats})
         return in_order(version for record in records for version in self._public.get(record, ()))
 
@@ -185,11 +195,15 @@ class _Publications:
         self, versions: Sequence[FileVersion], shown: Sequence[PublicVersion]
     ) -> dict[str, PublicVersion | None]:
         places = PublicContents(versions, None, self._read, self._erased).places_of(shown) if shown else []
-        found = {}
+        by_commit = {}
         for index, version in enumerate(versions):
-            later = (one for one, at in zip(shown, places, strict=True) if at is not None and at >= index)
+            later = (
+                public_version
+                for public_version, at in zip(shown, places, strict=True)
+                if at is not None and at >= index
+            )
             after = next(later, None)
             # Link no edit to a publication that removed the file, and no deletion to one that restored it.
             is_alike = after is not None and bool(after.digest) == bool(version.blob)
-            found[version.commit.id] = after if is_alike else None
-        return found
+            by_commit[version.commit.id] = after if is_alike else None
+        return by_commit

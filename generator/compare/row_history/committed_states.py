@@ -93,7 +93,11 @@ class CommitReplay:
         if cause is not None:
             reread = {path: self._reread(path, mappings or schemas) for path in self._standing}
             if cause is schemas:
-                reread = {path: one for path, one in reread.items() if self._is_redefined(path, one)}
+                reread = {
+                    path: record_version
+                    for path, record_version in reread.items()
+                    if self._is_redefined(path, record_version)
+                }
             later = reread | later
         is_edit = not self._standing.keys().isdisjoint(later)
         listed = [path for path in later if is_edit or path in wanted]
@@ -148,11 +152,14 @@ class CommitReplay:
         countable = self._countable.pop(change.key, change.before)
         if countable is not change.before:
             # The previous version had an unreadable amount, so its balances say nothing.
-            states = (VillageState(_among({"": one}, [""])) for one in (countable, change.after))
-            counted = next((one.rows for one in compare_village(*states).unmasked), counted)
+            states = (VillageState(_among({"": version}, [""])) for version in (countable, change.after))
+            counted = next(
+                (record_change.rows for record_change in compare_village(*states).unmasked), counted
+            )
             effects = tuple(effects_in(counted))
             tables = (
-                replace(one, entered=replace(one.entered, effects=effects)) for one in change.rows.tables
+                replace(table, entered=replace(table.entered, effects=effects))
+                for table in change.rows.tables
             )
             change = replace(change, rows=FileChanges(tuple(tables)))
         if any(table.entered.unreadable for table in counted.tables):
@@ -161,7 +168,9 @@ class CommitReplay:
 
     def _others(self, listed: Container[str], item: str) -> list[RecordVersion]:
         return [
-            one for path, one in self._standing.items() if path not in listed and one.subject.name == item
+            version
+            for path, version in self._standing.items()
+            if path not in listed and version.subject.name == item
         ]
 
     def _words_in(self, version: FileVersion) -> Sequence[WordLine] | None:

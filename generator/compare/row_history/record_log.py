@@ -32,21 +32,24 @@ class ChangeDict(TypedDict):
 
 def record_changes(corrections: Sequence[Correction], village: Village) -> Iterator[ChangeDict]:
     """Yield those of the committed ``corrections`` that moved money or changed a meaning."""
-    edits = [one if _has_earlier_rows(one) else replace(one, changes=FileChanges()) for one in corrections]
-    for made in without_named_facts([one for one in edits if not one.is_rearranged]):
-        amount = moved_money(made)
-        meanings = [*meaning_lines(made.meanings), *_redefined_columns(made)]
+    edits = [
+        correction if _has_earlier_rows(correction) else replace(correction, changes=FileChanges())
+        for correction in corrections
+    ]
+    for correction in without_named_facts([edit for edit in edits if not edit.is_rearranged]):
+        amount = moved_money(correction)
+        meanings = [*meaning_lines(correction.meanings), *_redefined_columns(correction)]
         if not (amount or meanings):
             continue
-        is_list = made.subject.item is not None and made.subject.item.is_private
+        is_list = correction.subject.item is not None and correction.subject.item.is_private
         yield {
-            "file": made.path,
-            "title": village.name + " " + title_with_book(made.subject),
-            "day": made.day.isoformat(),
-            "commit": next(reversed(made.authored), ""),
+            "file": correction.path,
+            "title": village.name + " " + title_with_book(correction.subject),
+            "day": correction.day.isoformat(),
+            "commit": next(reversed(correction.authored), ""),
             "amount": f"{amount:.2f}",
             "meanings": meanings,
-            "reason": redact_text(without_any_name(made.reason) if is_list else made.reason),
+            "reason": redact_text(without_any_name(correction.reason) if is_list else correction.reason),
         }
 
 

@@ -95,7 +95,9 @@ def asked_row_log(
     if cache is None:
         history = read_histories(config, [village.folder])[village.folder]
     else:
-        history = KeptHistories(*cache).of(village.folder, [one.folder for one in county.villages], config)
+        history = KeptHistories(*cache).of(
+            village.folder, [place.folder for place in county.villages], config
+        )
     package = PackageReader(config, reads_tables=False).read_package(village)
     timeline = with_moved_tables(history[1], package, config)[0]
     records = _all_records(package, timeline, config)
@@ -107,16 +109,16 @@ def asked_row_log(
         asked = [record for record in records if (record.name, record.stem) == referred.page] or asked
         row = words_of(referred.number)
     # The item's other records explain changed opening balances, and may have had the same rows.
-    items = {one.name for one in asked}
-    paths = {one.path for one in asked}
+    items = {record_path.name for record_path in asked}
+    paths = {record_path.path for record_path in asked}
     read = [record for record in records if record.name in items]
     edited = {record.path for record in read if len(timeline.of(record.path)) > 1}
     wanted = edited | (paths if row else _in_shared_periods(read))
-    made = committed_changes(read, CheckedVillage(package, (), date.max, None), timeline, config, wanted)
+    committed = committed_changes(read, CheckedVillage(package, (), date.max, None), timeline, config, wanted)
     changes: dict[str, list[Correction]] = {}
-    for correction in made:
+    for correction in committed:
         changes.setdefault(correction.path, []).append(correction)
-    lives = [life for life in follow_records(made) if _record_of(life).path in paths]
+    lives = [life for life in follow_records(committed) if _record_of(life).path in paths]
     lives.sort(key=lambda life: canonical_path(_record_of(life).path))
     if referred is not None:
         # A deleted row's last number may be another row's number now.
@@ -131,8 +133,8 @@ def asked_row_log(
     log.notes = tuple(notes)
     if row:
         paths = {_record_of(life).path for life in lives}
-    of_records = record_changes([one for one in made if one.path in paths], village)
-    log.changes = tuple(one for one in of_records if one["meanings"] or not row)
+    of_records = record_changes([change for change in committed if change.path in paths], village)
+    log.changes = tuple(change for change in of_records if change["meanings"] or not row)
     return log
 
 
@@ -143,9 +145,9 @@ def _record_of(life: RowLife) -> RecordPath:
 
 def _in_shared_periods(records: Sequence[RecordPath]) -> set[str]:
     """Return the ledger files that may have been added to a period which already had one."""
-    ledgers = [one for one in records if one.item is not None and one.item.is_ledger]
+    ledgers = [record for record in records if record.item is not None and record.item.is_ledger]
     pairs = (pair for pair in combinations(ledgers, 2) if pair[0].period.overlaps(pair[1].period))
-    return {one.path for pair in pairs for one in pair}
+    return {record_path.path for pair in pairs for record_path in pair}
 
 
 def _all_records(package: Package, timeline: Timeline, config: CountyConfig) -> list[RecordPath]:
@@ -154,18 +156,22 @@ def _all_records(package: Package, timeline: Timeline, config: CountyConfig) -> 
     kept = {record_key(logged_path(config.root, path)): path for path in files}.values()
     # A deleted book may have had the name in the log that another file has now.
     followed = {id(timeline.of(path)) for path in kept}
-    deleted = (path for path, own in timeline.by_path.items() if not own[-1].blob and id(own) not in followed)
+    deleted = (
+        path
+        for path, file_versions in timeline.by_path.items()
+        if not file_versions[-1].blob and id(file_versions) not in followed
+    )
     paths = sorted((*kept, *deleted), key=canonical_path)
     records = [subject for path in paths if (subject := parse_record_path(path, config)).item is not None]
     contents = {resource.path: resource.committed for resource in package.resources}
-    return [one.holding(contents.get(one.path)) for one in records]
+    return [record.holding(contents.get(record.path)) for record in records]
 
 
 def _asked_records(
     words: Words, records: list[RecordPath], package: Package
 ) -> tuple[list[RecordPath], Words]:
     """Return the records named at the start of ``words`` (all, if none is), and the remaining words."""
-    asked, row = longest_named(words, ((name, one) for one in records for name in table_names(one)))
+    asked, row = longest_named(words, ((name, record) for record in records for name in table_names(record)))
     if words and not asked:
         asked, row = longest_named(words, _document_names(package, records))
     return asked or records, row
@@ -175,7 +181,7 @@ def _unknown_row(
     row: Words, asked: Sequence[RecordPath], village: Village, notes: Sequence[str]
 ) -> UnknownRowError:
     """Return the error that explains why the ``asked`` records have no row of that name."""
-    if all(one.item is not None and one.item.is_private for one in asked):
+    if all(record_path.item is not None and record_path.item.is_private for record_path in asked):
         return UnknownRowError(
             _("Lists of people have no row history; omit the row to see how the count and totals changed")
         )
@@ -195,7 +201,7 @@ def _shallow_roots(timeline: Timeline) -> set[str]:
 def _document_names(package: Package, records: Iterable[RecordPath]) -> Iterator[tuple[str, RecordPath]]:
     """Yield (title, record) for each document, without the village's name at the start of the title."""
     contents = {resource.path: resource.committed for resource in package.resources}
-    for subject in (one for one in records if one.item is not None and one.item.is_document):
+    for subject in (record for record in records if record.item is not None and record.item.is_document):
         for table in compare_versions(None, contents.get(subject.path), subject).tables[:1]:
             for name, text, *_more in (row.cells for row in table.difference.added):
                 if name == subject.schema.name_of("lead"):
@@ -230,8 +236,10 @@ def _is_changed(life: RowLife, changes: dict[str, list[Correction]]) -> bool:
     """
     first = next(change for change in changes[life.versions[0].made.path] if change.changes.tables)
 
-    def is_first(made: Correction) -> bool:
-        return made.is_rearranged or (made.commits == first.commits and not made.file_digest)
+    def is_first(correction: Correction) -> bool:
+        return correction.is_rearranged or (
+            correction.commits == first.commits and not correction.file_digest
+        )
 
     return any(version.kind != "renumbered" and not is_first(version.made) for version in life.versions)
 
@@ -242,20 +250,22 @@ def _named(lives: Sequence[RowLife], row: Words, package: Package) -> list[RowLi
     If there are none and ``row`` has no number, rows whose name contains it match. Deleted rows come last.
     """
     positions = _positions(lives, package)
-    found = [life for life in lives if row in row_names(life, life.last, positions.get(life, ""))]
-    found = found or [
+    named_lives = [life for life in lives if row in row_names(life, life.last, positions.get(life, ""))]
+    named_lives = named_lives or [
         life
         for life in lives
         for version in life.versions
         if life not in positions
         and row in row_names(life, {cell.column: cell.before or cell.after for cell in version.cells})
     ]
-    if not found and not any(word.isdigit() for word in row):
+    if not named_lives and not any(word.isdigit() for word in row):
         # Fall back to a substring search, because people often remember one word of a description. Numbers
         # must match exactly.
-        said = "".join(row)
-        found = [life for life in lives if any(said in "".join(name) for name in row_names(life, life.last))]
-    return sorted(dict.fromkeys(found), key=lambda life: life.is_deleted)
+        typed = "".join(row)
+        named_lives = [
+            life for life in lives if any(typed in "".join(name) for name in row_names(life, life.last))
+        ]
+    return sorted(dict.fromkeys(named_lives), key=lambda life: life.is_deleted)
 
 
 def _positions(lives: Iterable[RowLife], package: Package) -> dict[RowLife, str]:
@@ -267,14 +277,16 @@ def _positions(lives: Iterable[RowLife], package: Package) -> dict[RowLife, str]
             standing.setdefault(subject.path, []).append(life)
     positions: dict[RowLife, str] = {}
     for resource in package.resources:
-        own = standing.get(resource.path, [])
-        if not all(len(life.key) == 1 and is_sayable(life.key[0]) for life in own):
-            for table in compare_versions(None, resource.committed, _record_of(own[0])).tables:
+        file_lives = standing.get(resource.path, [])
+        if not all(len(life.key) == 1 and is_sayable(life.key[0]) for life in file_lives):
+            for table in compare_versions(None, resource.committed, _record_of(file_lives[0])).tables:
                 places = {
                     row_identity("", table.schema, cells_by_column(table, row)): str(place)
                     for place, row in enumerate(table.difference.added, 1)
                 }
-                positions |= {life: places.get(row_identity("", life.schema, life.last), "") for life in own}
+                positions |= {
+                    life: places.get(row_identity("", life.schema, life.last), "") for life in file_lives
+                }
     return positions
 
 
@@ -284,10 +296,12 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
     shown = _redactor(life, offices)
     versions: list[VersionDict] = []
     for version, following in zip(life.versions, (*life.versions[1:], None), strict=True):
-        made = version.made
-        commit = next(reversed(made.authored), "")
-        is_cut = not cut.isdisjoint(made.commits)
-        is_public = made.after is not None and (following is None or following.made.after != made.after)
+        correction = version.made
+        commit = next(reversed(correction.authored), "")
+        is_cut = not cut.isdisjoint(correction.commits)
+        is_public = correction.after is not None and (
+            following is None or following.made.after != correction.after
+        )
         reason = version.reason.text
         if subject.item and subject.item.is_private:
             reason = without_any_name(reason)
@@ -295,14 +309,16 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
             {
                 "kind": "earliest" if is_cut else version.kind,
                 "cells": {
-                    one.column: [shown(one.before, one.column), shown(one.after, one.column)]
-                    for one in version.cells
+                    cell.column: [shown(cell.before, cell.column), shown(cell.after, cell.column)]
+                    for cell in version.cells
                 },
-                "day": made.day.isoformat(),
-                "published": made.after.day.isoformat() if made.after and is_public and not is_cut else "",
-                "role": "" if is_cut else shown(made.role, ""),
-                "reviewed": "" if is_cut else shown(made.reviewed, ""),
-                "author": author_text(made) if is_public and not is_cut else "",
+                "day": correction.day.isoformat(),
+                "published": correction.after.day.isoformat()
+                if correction.after and is_public and not is_cut
+                else "",
+                "role": "" if is_cut else shown(correction.role, ""),
+                "reviewed": "" if is_cut else shown(correction.reviewed, ""),
+                "author": author_text(correction) if is_public and not is_cut else "",
                 "reason": "" if is_cut else shown(reason, ""),
                 "commit": commit,
             }

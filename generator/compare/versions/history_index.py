@@ -266,13 +266,17 @@ def _moved_villages(changes: Sequence[FileChange]) -> Iterator[tuple[str, str]]:
 
     Git sees no rename of a village.yaml that was rewritten on the way, but the other files show the move.
     """
-    files = {one.path.removesuffix(_VILLAGE_FILE): one for one in changes if one.path.endswith(_VILLAGE_FILE)}
+    files = {
+        change.path.removesuffix(_VILLAGE_FILE): change
+        for change in changes
+        if change.path.endswith(_VILLAGE_FILE)
+    }
     written = [folder for folder, file in files.items() if file.blob and not file.former]
     for folder, file in files.items():
         if file.former.endswith(_VILLAGE_FILE):
             yield file.former.removesuffix(_VILLAGE_FILE), folder
         elif not file.blob:
-            paths = [one.path for one in changes if one.former.startswith(f"{folder}/")]
+            paths = [change.path for change in changes if change.former.startswith(f"{folder}/")]
             targets = [other for other in written if any(path.startswith(f"{other}/") for path in paths)]
             if len(targets) == 1:
                 yield folder, targets[0]

@@ -47,7 +47,7 @@ class LoggedLine:
 
 def logged_lines(log_text: str) -> list[LoggedLine]:
     """Parse one village's log text into its entries, oldest first."""
-    found: dict[int, LoggedLine] = {}
+    by_number: dict[int, LoggedLine] = {}
     current = LoggedLine(0, date.min, date.min)
     for line in log_text.split("\n")[:-1]:
         if line.startswith(HEAD_PREFIX):
@@ -56,7 +56,7 @@ def logged_lines(log_text: str) -> list[LoggedLine]:
             entry = LoggedLine(int(number), *days, kind == LogKind.ROLLBACK, engine=engine)
             # When a village moves, the same entry appears under its old and its new folder. Merge the two
             # parts.
-            current = found.setdefault(entry.number, entry)
+            current = by_number.setdefault(entry.number, entry)
         elif line.startswith(SHOWN_PREFIX):
             aspects, record = line[1:].split(" ", 1)
             current.shown[record] = "" if aspects == ABSENT else aspects
@@ -65,11 +65,11 @@ def logged_lines(log_text: str) -> list[LoggedLine]:
             current.by[name] = authors
         elif line.startswith(REGISTERED_PREFIX) and line.endswith(f" {REGISTER_FILE}"):
             register = line[1:].partition(" ")[0] or current.register or ""
-            current = found[current.number] = replace(current, register=register)
+            current = by_number[current.number] = replace(current, register=register)
             current.files.add(REGISTER_FILE)
         else:
             current.files.add(line.partition(" ")[2])
-    return sorted(found.values(), key=lambda line: line.number)
+    return sorted(by_number.values(), key=lambda line: line.number)
 
 
 def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
@@ -77,13 +77,13 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
 
     A list of persons that only lost its commitment (is "unsealed") does not count as removed.
     """
-    found = public_versions(log_text)
+    by_record = public_versions(log_text)
     lines = logged_lines(log_text) if _is_held_back_or_unsealed(log_text) else []
     irregular = {
         name for line in lines for name, text in line.shown.items() if _is_held_back_or_unsealed(text)
     }
-    for record in found.keys() & irregular:
-        logged = {version.line: version for version in found.pop(record)}
+    for record in by_record.keys() & irregular:
+        logged = {version.line: version for version in by_record.pop(record)}
         served: list[PublicVersion] = []
         pending = None
         aspects = ""
@@ -95,8 +95,8 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
                     replace(pending, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
                 pending = None
-        found |= {record: tuple(served)} if served else {}
-    return found
+        by_record |= {record: tuple(served)} if served else {}
+    return by_record
 
 
 def _is_held_back_or_unsealed(aspects: str) -> bool:

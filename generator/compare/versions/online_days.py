@@ -38,9 +38,14 @@ def with_online_days(checked: CheckedVillage, logged: str, settings: Settings) -
     """
     if all(line.location != ONLINE for line in checked.package.publications):
         return checked
-    dated = ((day_online(settings, published=one.day, as_of=one.as_of), one) for one in logged_lines(logged))
+    dated = (
+        (day_online(settings, published=logged_line.day, as_of=logged_line.as_of), logged_line)
+        for logged_line in logged_lines(logged)
+    )
     entries = [(day, entry) for day, entry in dated if day < checked.as_of]
-    return replace(checked, obligations=tuple(_as_logged(one, entries) for one in checked.obligations))
+    return replace(
+        checked, obligations=tuple(_as_logged(obligation, entries) for obligation in checked.obligations)
+    )
 
 
 def may_begin_today(checked: CheckedVillage) -> bool:

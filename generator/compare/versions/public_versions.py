@@ -87,15 +87,15 @@ class PublicContents:
         for version in reversed(public):
             # The versions published before and after a purge are the same commit in the rewritten history.
             # Comparing their new hashes lets both match that commit.
-            found = known.get(version.digest, ())
+            places = known.get(version.digest, ())
             digest = self._erased.get(version.digest, version.digest)
             # A rollback republishes an older version, so it may match anywhere in the history.
             upper_bound = len(self._versions) if version.is_back else limit + (digest == following)
-            candidates = [index for index in found if index < upper_bound]
+            candidates = [index for index in places if index < upper_bound]
             in_time = [index for index in candidates if self._versions[index].since <= version.day]
             index = next(reversed(in_time or candidates), None)
             # Skip back over commits that only moved the file.
-            while index is not None and index - 1 in found:
+            while index is not None and index - 1 in places:
                 index -= 1
             indexes.append(index)
             if index is not None and not version.is_back:
@@ -201,7 +201,7 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
 
 def public_versions(logged: str) -> dict[str, tuple[PublicVersion, ...]]:
     """Return the versions in one village's log text, by record ("finance/2026-03.csv") and in order."""
-    found: dict[str, list[PublicVersion]] = {}
+    by_record: dict[str, list[PublicVersion]] = {}
     number = 0
     day = date.min
     as_of = date.min
@@ -218,14 +218,14 @@ def public_versions(logged: str) -> dict[str, tuple[PublicVersion, ...]]:
         if line.startswith((SHOWN_PREFIX, BY_PREFIX, REGISTERED_PREFIX)):
             continue
         digest, record = line.split(" ", 1)
-        chain = found.setdefault(record, [])
+        chain = by_record.setdefault(record, [])
         if chain and chain[-1].line == number:
             # One entry removed the record from its old folder and added it to the new one. Keep only the
             # addition.
             chain.pop()
         sha256 = "" if digest == ABSENT else digest
         chain.append(PublicVersion(number, day, as_of, sha256, f"{folder}/{record}", is_back))
-    return {record: tuple(versions) for record, versions in found.items()}
+    return {record: tuple(versions) for record, versions in by_record.items()}
 
 
 def with_moved_folders(
@@ -260,14 +260,14 @@ def with_moved_folders(
             for record, versions in public_versions(joined[folder]).items()
         }
         states[VILLAGE_FILE] = "".join(_VILLAGE_FILE_DIGEST.findall(joined[folder])[-1:])
-        found = Counter(
+        matches = Counter(
             folder_by_content[state]
             for state in states.items()
             if folder_by_content.get(state, folder) != folder
         )
         name = folder.rpartition("/")[2]
         namesake = None if name == TOWNSHIP else folder_by_name.get(name)
-        destination = min(found, key=lambda name: (-found[name], name), default=namesake)
+        destination = min(matches, key=lambda name: (-matches[name], name), default=namesake)
         if not destination and identify is not None:
             later = _later_villages(folder, texts, folder_by_content)
             known = identify(folder, states[VILLAGE_FILE]) if later else set()
@@ -294,18 +294,18 @@ def with_gone_villages(texts: Mapping[str, str], left: Iterable[str]) -> dict[st
 
     Their records are called "qingshi/finance/2026-03.csv" there.
     """
-    found = dict(texts)
+    with_gone = dict(texts)
     for folder in sorted(left):
         township, _slash, village = folder.rpartition("/")
-        lines = found.pop(folder, "").split("\n")[:-1]
+        lines = with_gone.pop(folder, "").split("\n")[:-1]
         for line in lines:
             if line.startswith(HEAD_PREFIX):
                 rewritten = f"{line.removesuffix(folder)}{township}"
             else:
                 rewritten = line.replace(" ", f" {village}/", 1)
             office_folder = f"{township}/{TOWNSHIP}"
-            found[office_folder] = f"{found.get(office_folder, '')}{rewritten}\n"
-    return found
+            with_gone[office_folder] = f"{with_gone.get(office_folder, '')}{rewritten}\n"
+    return with_gone
 
 
 def _first_seen(

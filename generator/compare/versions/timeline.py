@@ -113,7 +113,9 @@ class Timeline:
             folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 parts[folder][path] = versions
-        return {f: Timeline(self.head, self.is_shallow, found) for f, found in parts.items()}
+        return {
+            f: Timeline(self.head, self.is_shallow, folder_versions) for f, folder_versions in parts.items()
+        }
 
 
 NO_TIMELINE = Timeline("", False, {})
@@ -189,13 +191,13 @@ def add_version(
         chains.setdefault(change.path, []).append(version)
         return
     former = chains.get(change.former, [])
-    own = chains.get(change.path, [])
-    at_target = own[:-1]
+    chain = chains.get(change.path, [])
+    at_target = chain[:-1]
     old_folder, _slash, old_name = change.former.rpartition("/")
     folder, _slash, name = change.path.rpartition("/")
     is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(at_target)] == at_target
     # A file that returns to an old path keeps that path's history, including the commit that removed it.
-    chains[change.path] = [*own, *(former[len(own) :] if is_same else ()), version]
+    chains[change.path] = [*chain, *(former[len(chain) :] if is_same else ()), version]
     if is_same and old_folder == folder:
         chains.pop(change.former, None)
     else:
@@ -213,16 +215,18 @@ def join_spellings(chains: dict[str, list[FileVersion]], paths: Iterable[str], c
     A new name continues the history even if git detects no rename. The record counts as deleted only when its
     last file is.
     """
-    own = {path: chains[path] for path in sorted(paths) if path in chains}
-    earlier = ([version for version in chain if version.commit != commit] for chain in own.values())
+    spelling_chains = {path: chains[path] for path in sorted(paths) if path in chains}
+    earlier = (
+        [version for version in chain if version.commit != commit] for chain in spelling_chains.values()
+    )
     longest = max(earlier, key=len, default=[])
-    present = [chain for chain in own.values() if chain[-1].blob]
-    gone = [chains.pop(path) for path, chain in own.items() if present and not chain[-1].blob]
+    present = [chain for chain in spelling_chains.values() if chain[-1].blob]
+    gone = [chains.pop(path) for path, chain in spelling_chains.items() if present and not chain[-1].blob]
     for chain in present:
         if chain[0].commit == commit:
             chain[:0] = longest
         # Remember the blobs of the deleted duplicates too, because any of the files may have been published.
-        blobs = (one.blob for other in gone for one in other if one.blob and one not in chain)
+        blobs = (version.blob for other in gone for version in other if version.blob and version not in chain)
         chain[-1] = replace(chain[-1], passed=(*chain[-1].passed, *blobs))
 
 
@@ -247,19 +251,19 @@ def with_book_renames(changes: Sequence[FileChange], chains: Container[str]) -> 
     revised = {change.path: change for change in changes}
     gone = sorted(departures, key=name_rank)
     for path in sorted(arrivals, key=name_rank):
-        own = [former for former in gone if record_key(former) == record_key(path)]
-        gone = [former for former in gone if former not in own]
+        same_record = [former for former in gone if record_key(former) == record_key(path)]
+        gone = [former for former in gone if former not in same_record]
         # ``join_spellings`` follows a file that keeps its book.
-        if not own or any(book_key(former) == book_key(path) for former in own):
+        if not same_record or any(book_key(former) == book_key(path) for former in same_record):
             continue
-        departure = departures[own[0]]
+        departure = departures[same_record[0]]
         if departure.blob:
             revised[departure.path] = FileChange(departure.path, departure.blob)
         else:
             del revised[departure.path]
         if displaced := revised[path].former:
             revised[displaced] = FileChange(displaced, "")
-        revised[path] = FileChange(path, arrivals[path].blob, own[0], 100)
+        revised[path] = FileChange(path, arrivals[path].blob, same_record[0], 100)
     return list(revised.values())
 
 

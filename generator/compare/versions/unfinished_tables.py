@@ -40,6 +40,6 @@ def unfinished_tables(package: Package, versions: LastCommits, timeline: Timelin
 
 
 def _commit_days(resource: Resource, versions: LastCommits, timeline: Timeline) -> Iterator[date]:
-    yield from ((one.source or one.commit).day for one in timeline.of(resource.path))
+    yield from ((version.source or version.commit).day for version in timeline.of(resource.path))
     if last := versions.by_path.get(resource.path):
         yield last.day

@@ -182,7 +182,8 @@ def load_config(
         load_institutions(rules, catalogue),
         load_codes(rules, catalogue),
         tuple(
-            with_usual_title(one, settings.county_name) for one in load_languages(root, settings.languages)
+            with_usual_title(language, settings.county_name)
+            for language in load_languages(root, settings.languages)
         ),
         load_everyday_words(rules),
         uses_built_in(rules),

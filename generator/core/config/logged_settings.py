@@ -85,20 +85,20 @@ def rule_values(settings: Settings) -> SettingValues:
 
 def file_values(files: SetupFiles) -> SettingValues:
     """Return a digest for each kind of configuration file, and for each visible key of mkdocs.yml."""
-    own = files.mkdocs
+    mkdocs_file = files.mkdocs
     digests = dict(files.theme + files.added)
     digests.pop(PLUGIN, None)
-    logo = digests.pop(own.logo, "")
-    pages = [(name, digests.pop(name, "")) for name in (*own.pages, *own.linked)]
+    logo = digests.pop(mkdocs_file.logo, "")
+    pages = [(name, digests.pop(name, "")) for name in (*mkdocs_file.pages, *mkdocs_file.linked)]
     return {
         "schemas": _digest_below(files, "schemas/"),
         "profiles": _digest_below(files, "site_config/profiles/"),
         "privacy_allow": _digest_below(files, ALLOWLIST),
         "translations": aspect_digest(files.translations),
         "logo": aspect_digest(logo),
-        "colour": aspect_digest(own.colour),
-        "copyright": aspect_digest(own.copyright),
-        "nav": aspect_digest(own.menu),
+        "colour": aspect_digest(mkdocs_file.colour),
+        "copyright": aspect_digest(mkdocs_file.copyright),
+        "nav": aspect_digest(mkdocs_file.menu),
         "pages": aspect_digest(pages),
         "theme": aspect_digest(digests, _other_keys(files.values)),
     }

@@ -59,7 +59,11 @@ class People:
         """Return every entry of ``user``, who is known by name or by an account of the code host."""
         account = user.removeprefix("@").lower()  # no code host minds the case
         everybody = (*self.editors, *self.reviewers, *self.keepers)
-        return tuple(one for one in everybody if one.name == user or account in map(str.lower, one.accounts))
+        return tuple(
+            person
+            for person in everybody
+            if person.name == user or account in map(str.lower, person.accounts)
+        )
 
     def keeps(self, user: str) -> bool:
         """Return whether ``user`` may change schemas and settings."""

@@ -209,9 +209,9 @@ def _refuse_folder_above_county(root: Path) -> None:
     """Raise SetupError if ``root`` is the current folder, and the county is one of its subfolders."""
     if os.path.lexists(root / FILE) or root.resolve() != Path.cwd():
         return
-    if found := min(root.glob(f"*/{FILE}"), default=None):
+    if county_file := min(root.glob(f"*/{FILE}"), default=None):
         message = _("The county is in the subfolder “{folder}”. Go there, or add --root {folder}")
-        raise SetupError(message.format(folder=found.relative_to(root).parts[0]))
+        raise SetupError(message.format(folder=county_file.relative_to(root).parts[0]))
 
 
 def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = b"") -> Settings:

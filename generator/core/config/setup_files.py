@@ -31,15 +31,19 @@ class SetupFiles:
     """
 
     def __init__(self, root: Path) -> None:
-        own = self.mkdocs = MkDocsFile(root)
-        self.values = {name: value for name, value in sorted(own.written().items()) if name not in _UNUSED}
+        mkdocs_file = self.mkdocs = MkDocsFile(root)
+        self.values = {
+            name: value for name, value in sorted(mkdocs_file.written().items()) if name not in _UNUSED
+        }
         self.theme_paths = [
             (path.relative_to(folder).as_posix(), path)
-            for folder in theme_folders(root, own)
+            for folder in theme_folders(root, mkdocs_file)
             for path in _files(folder)
         ]
         self.theme = [(name, file_digest(path)) for name, path in self.theme_paths]
-        self.published = {name: path for name, path in own.files.items() if name not in own.of_domain}
+        self.published = {
+            name: path for name, path in mkdocs_file.files.items() if name not in mkdocs_file.of_domain
+        }
         self.translations = [
             (path.name, file_digest(path)) for path in _files(root / TRANSLATIONS) if path.suffix == ".po"
         ]
@@ -61,19 +65,19 @@ class SetupFiles:
 
     def _added(self) -> list[tuple[str, str]]:
         # Only what exists gets an entry, so that a county keeps the digests that are already in its log.
-        own = self.mkdocs
+        mkdocs_file = self.mkdocs
         known = dict(self.theme_paths)
         added = [(name, file_digest(path)) for name, path in self.published.items() if name not in known]
-        if any(look := (own.menu, own.logo, own.colour, own.copyright)):
+        if any(look := (mkdocs_file.menu, mkdocs_file.logo, mkdocs_file.colour, mkdocs_file.copyright)):
             added.append((PLUGIN, repr(look)))
-        if own.pages and own.extensions:
-            added.append(("markdown_extensions", repr(own.extensions)))
+        if mkdocs_file.pages and mkdocs_file.extensions:
+            added.append(("markdown_extensions", repr(mkdocs_file.extensions)))
         return added
 
 
-def theme_folders(root: Path, own: MkDocsFile) -> list[Path]:
+def theme_folders(root: Path, mkdocs_file: MkDocsFile) -> list[Path]:
     """Return the county's default theme folder, and the one that mkdocs.yml names if it is another."""
-    custom = root / str(own.values["theme"].get("custom_dir", THEME))
+    custom = root / str(mkdocs_file.values["theme"].get("custom_dir", THEME))
     folders = dict.fromkeys((root / THEME, custom))
     return [folder for folder in folders if folder.resolve().is_relative_to(root.resolve())]
 

@@ -111,8 +111,8 @@ class BlobReader:
 
         Raises SetupError where the repository is damaged: unreadable must not pass for missing.
         """
-        found = self.read_within((blob, self._most) for blob in blobs)
-        return (content if isinstance(content, bytes) else None for content in found)
+        contents = self.read_within((blob, self._most) for blob in blobs)
+        return (content if isinstance(content, bytes) else None for content in contents)
 
     def read_within(self, blobs: Iterable[tuple[str, int | None]]) -> Iterator[bytes | int | None]:
         """Yield as ``read_all`` does, but only the size of a blob that exceeds the limit paired with it."""

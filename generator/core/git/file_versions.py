@@ -34,9 +34,11 @@ def file_changes(folder: Path, name: str, key_of: Callable[[str], str]) -> list[
     changes = []
     for entry in listed.split("\0\0commit ")[1:]:
         commit, day, raw = entry.split(" ", 2)
-        own = [(blob, status) for blob, status, path in _RAW_CHANGE.findall(raw) if key_of(path) == name]
-        if own:
-            written = next((blob for blob, status in own if status != "D"), "")
+        path_changes = [
+            (blob, status) for blob, status, path in _RAW_CHANGE.findall(raw) if key_of(path) == name
+        ]
+        if path_changes:
+            written = next((blob for blob, status in path_changes if status != "D"), "")
             changes.append(FileRevision(commit, date.fromisoformat(day), written))
     return changes
 

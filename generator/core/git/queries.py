@@ -58,7 +58,10 @@ class LastCommits:
             folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 changed[folder].add(path)
-        return {f: LastCommits(self.head, found, frozenset(changed[f])) for f, found in parts.items()}
+        return {
+            f: LastCommits(self.head, folder_commits, frozenset(changed[f]))
+            for f, folder_commits in parts.items()
+        }
 
 
 NO_VERSIONS = LastCommits("", {}, frozenset())
@@ -104,14 +107,14 @@ def read_head_state(folder: Path) -> HeadState | None:
     """
     arguments = ("--is-shallow-repository", "--git-path", "index", "--git-path", "config", "--show-prefix")
     # The commit itself is read, not only its name.
-    found = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}", "--short", "HEAD")
-    if found is None:
+    output = git_output(folder, "rev-parse", *arguments, "HEAD^{commit}", "--short", "HEAD")
+    if output is None:
         if head := head_commit(folder):
             require_readable_head(folder)
             # The object is readable, but its content does not match its id.
             raise SetupError(corruption_message(head))
         return None
-    shallow, index, config, rest = found.split("\n", 3)
+    shallow, index, config, rest = output.split("\n", 3)
     prefix, head, short = rest.rsplit("\n", 2)
     stats = []
     for name in (index, config):
@@ -171,11 +174,11 @@ def find_top(folder: Path) -> Path | None:
 def resolve_commit(root: Path, name: str) -> str | None:
     """Return the full id of a commit, or None when this repository does not have it; raises SetupError."""
     # Not quietly: what cannot be read would be reported as missing.
-    found = _hook_output(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
-    if found is None:
+    output = _hook_output(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
+    if output is None:
         require_git(root)
         require_readable_head(root)
-    return found
+    return output
 
 
 def blob_at(root: Path, commit: str, path: str) -> str | None:
@@ -211,7 +214,9 @@ def folder_before(root: Path, added: AddedBlob) -> str:
     parents = _parents_of(root, added)
     folder = added.path.rpartition("/")[0]
     while folder:
-        if any(_hook_output(root, "rev-parse", "--verify", "--quiet", f"{one}:{folder}") for one in parents):
+        if any(
+            _hook_output(root, "rev-parse", "--verify", "--quiet", f"{parent}:{folder}") for parent in parents
+        ):
             break
         folder = folder.rpartition("/")[0]
     return folder

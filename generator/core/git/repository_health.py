@@ -38,10 +38,10 @@ def head_commit(folder: Path) -> str:
     Raises SetupError where there are commits but HEAD cannot be resolved.
     """
     require_git(folder)
-    found = git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD")
-    if found is None and has_git():
+    output = git_output(folder, "rev-parse", "--verify", "--quiet", "HEAD")
+    if output is None and has_git():
         _require_never_committed(folder)
-    return found or ""
+    return output or ""
 
 
 def require_settled(folder: Path) -> None:

@@ -45,10 +45,12 @@ def released_chinese_text(message: str, context: str = "") -> str:
 
 def _look_up(path: Path, message: str, context: str) -> str | None:
     escaped = encode_basestring(message)[1:-1]
-    found = _chinese_entries(path).get((context.encode(errors="replace"), escaped.encode(errors="replace")))
-    if found is None:
+    translation = _chinese_entries(path).get(
+        (context.encode(errors="replace"), escaped.encode(errors="replace"))
+    )
+    if translation is None:
         return None
-    text = found.decode()
+    text = translation.decode()
     if "\\" in text:
         text = json.loads(f'"{text}"')
     return text

@@ -42,11 +42,11 @@ class _NoteReader:
     def __init__(self, note: str, language: Language, cells: Mapping[str, str]) -> None:
         self._language = language
         self._known: dict[str, str | None] = {f"{{{name}}}": cell for name, cell in cells.items()}
-        messages = (one for one in language.messages if "{" in one and one not in EXTRA_FACTS)
-        likely = [one for one in messages if all(words in note for words in _fixed_words(one))]
+        messages = (message for message in language.messages if "{" in message and message not in EXTRA_FACTS)
+        likely = [message for message in messages if all(words in note for words in _fixed_words(message))]
         # A list would otherwise be read as a numbered heading, which has the same mark in Chinese.
         likely = [message for message in likely if _fixed_words(message) != ["", _LIST_MARK, ""]]
-        self._messages = sorted(likely, key=lambda one: len("".join(_fixed_words(one))), reverse=True)
+        self._messages = sorted(likely, key=lambda message: len("".join(_fixed_words(message))), reverse=True)
 
     def read(self, text: str) -> str | None:
         """Return a part of the note as a lazy message, or None if it is not recognised."""

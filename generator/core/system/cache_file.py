@@ -18,10 +18,10 @@ def read_cache(path: Path) -> bytes | None:
     """Return the content cached at ``path``; None where the file is missing or damaged."""
     try:
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123 (thousands of files)
-            found = file.read()
+            stored = file.read()
     except OSError:
         return None
-    head, content = found[:_DIGITS], found[_DIGITS + 1 :]
+    head, content = stored[:_DIGITS], stored[_DIGITS + 1 :]
     return content if head == _digest(content) else None
 
 
@@ -50,9 +50,9 @@ def make_folder(folder: str) -> bool:
     with build_disk_errors(folder):
         try:
             os.mkdir(folder)  # noqa: PTH102 (paths stay text on the hot path)
-        except (FileExistsError, FileNotFoundError) as found:
+        except (FileExistsError, FileNotFoundError) as error:
             os.makedirs(folder, exist_ok=True)  # noqa: PTH103
-            return isinstance(found, FileNotFoundError)
+            return isinstance(error, FileNotFoundError)
     return True
 
 

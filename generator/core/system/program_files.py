@@ -32,10 +32,10 @@ _NEEDED = (
 @cache
 def program_files() -> Mapping[str, Path]:
     """Return the path of each file that the program needs to run."""
-    own = {_PACKAGE + name: path for name, path in files_below(PACKAGE_FOLDER, ("",)).items()}
-    own |= files_below(PACKAGE_FOLDER.parent, _API)
+    package_files = {_PACKAGE + name: path for name, path in files_below(PACKAGE_FOLDER, ("",)).items()}
+    package_files |= files_below(PACKAGE_FOLDER.parent, _API)
     shipped = {_SHIPPED + name: path for name, path in files_below(SHIPPED_FOLDER, _NEEDED).items()}
-    return {name: path for name, path in own.items() if not name.startswith(_SHIPPED)} | shipped
+    return {name: path for name, path in package_files.items() if not name.startswith(_SHIPPED)} | shipped
 
 
 def is_program_file(name: str, content: bytes) -> bool:

@@ -82,8 +82,8 @@ def run_while_alive(command: Sequence[str]) -> None:
     """Wait for a program whose input stays open, and empty, for as long as this process lives."""
     with subprocess.Popen(
         command, stdin=subprocess.PIPE, stderr=subprocess.DEVNULL, env=environment()
-    ) as one:
-        one.wait()
+    ) as process:
+        process.wait()
 
 
 def log_program(command: Sequence[str]) -> None:

@@ -54,8 +54,8 @@ class ColumnMapping:
 
 def shared_answers(mappings: Sequence[ColumnMapping]) -> ColumnMapping | None:
     """Return the answers that apply to a village's whole ledger, as a mapping without headings."""
-    currency = next((one.currency for one in mappings if one.currency), "")
-    optional = tuple(sorted({name for one in mappings for name in one.optional}))
+    currency = next((mapping.currency for mapping in mappings if mapping.currency), "")
+    optional = tuple(sorted({name for mapping in mappings for name in mapping.optional}))
     return ColumnMapping(currency=currency, optional=optional) if currency or optional else None
 
 
@@ -68,4 +68,4 @@ def with_shared(mapping: ColumnMapping, others: Sequence[ColumnMapping]) -> Colu
 def effective_mappings(mappings: Sequence[ColumnMapping]) -> list[ColumnMapping]:
     """Return each mapping with the shared answers, and those answers alone for files with other headings."""
     shared = shared_answers(mappings)
-    return [*(with_shared(one, [shared]) for one in mappings), shared] if shared else list(mappings)
+    return [*(with_shared(mapping, [shared]) for mapping in mappings), shared] if shared else list(mappings)

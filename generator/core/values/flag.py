@@ -120,7 +120,7 @@ class Flag:
     def digests(self) -> list[str]:
         """Return each digest of the same rows: also before a list was sealed, and in earlier releases."""
         stems = (None, *sorted({row.stem for row in self.rows if row.unsealed}))
-        return [form for one in map(self._digest, stems) for form in (EDITION + one[1:], one)]
+        return [form for digest in map(self._digest, stems) for form in (EDITION + digest[1:], digest)]
 
     def _digest(self, unsealed_from: str | None) -> str:
         amount = "" if self.amount is None or self.is_estimate else f"{self.amount:.2f}"
@@ -137,7 +137,7 @@ def in_file_order(rows: Sequence[_Row], place: Callable[[_Row], tuple[str, int]]
     folders: dict[str, list[_Row]] = {}
     for row in rows:
         folders.setdefault(place(row)[0].rpartition("/")[0], []).append(row)
-    return [row for own in folders.values() for row in sorted(own, key=place)]
+    return [row for folder_rows in folders.values() for row in sorted(folder_rows, key=place)]
 
 
 def id_of_subject(name: str, village: str, subject: str) -> str:
@@ -147,15 +147,18 @@ def id_of_subject(name: str, village: str, subject: str) -> str:
 
 def without_covered(flags: Iterable[Flag]) -> Iterator[Flag]:
     """Yield ``flags`` in their order, less each that another covers; of equal ones the first stays."""
-    found = list(flags)
+    all_flags = list(flags)
     kept = list[int]()
     by_row = dict[FlaggedRow, list[Flag]]()
-    for at, flag in sorted(enumerate(found), key=lambda one: (-(one[1].amount or 0), -len(one[1].rows))):
+    for at, flag in sorted(
+        enumerate(all_flags),
+        key=lambda numbered_flag: (-(numbered_flag[1].amount or 0), -len(numbered_flag[1].rows)),
+    ):
         if not any(other.covers(flag) for other in by_row.get(flag.rows[0], ())):
             kept.append(at)
             for row in flag.rows:
                 by_row.setdefault(row, []).append(flag)
-    return (found[at] for at in sorted(kept))
+    return (all_flags[at] for at in sorted(kept))
 
 
 class NotCompared(NamedTuple):

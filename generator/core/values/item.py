@@ -208,7 +208,7 @@ class RowSummary(NamedTuple):
 
     def named(self, part: str) -> list[str]:
         """Return the columns that have ``part``."""
-        return [name for name, own in self.parts.items() if own == part]
+        return [name for name, part_schema in self.parts.items() if part_schema == part]
 
 
 @dataclass(frozen=True, slots=True)

@@ -131,10 +131,10 @@ def _items_json(table: Mapping[str, Any]) -> bytes:
 def _chunk_spans(content: bytes, start: int, end: int, size: int) -> Iterator[tuple[str, list[_Span]]]:
     """Yield each table of a line in chunks of about ``size``, cut at commas that seem to separate items."""
     for name, (opening, comma, closings) in _TABLES.items():
-        found = content.find(opening, start, end)
-        if found < 0:
+        position = content.find(opening, start, end)
+        if position < 0:
             continue
-        first = found + len(opening)
+        first = position + len(opening)
         indexes = (content.find(closing, first, end) for closing in closings)
         start = min((index for index in indexes if index >= 0), default=end - 2)
         # The first piece is a single item: it stands in while the other tables are read.

@@ -100,4 +100,4 @@ def receipts_text(receipts: Iterable[Receipt], language: str = "") -> str:
 def digests_in(content: bytes) -> list[str]:
     """Return the SHA-256 of each receipt that a file names, whatever its encoding and however broken."""
     # Without its null bytes, UTF-16 spells these characters as the other encodings do.
-    return [one.decode() for one in re.findall(rb"sha256:([0-9a-f]{64})", content.replace(b"\0", b""))]
+    return [digest.decode() for digest in re.findall(rb"sha256:([0-9a-f]{64})", content.replace(b"\0", b""))]

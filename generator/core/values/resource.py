@@ -254,10 +254,10 @@ class Resource:
 
 def in_order_of_parts(resources: Sequence[Resource]) -> Sequence[Resource]:
     """Return one item's sorted files so that the parts of each split period continue one another."""
-    if not any(one.split for one in resources):
+    if not any(resource.split for resource in resources):
         return resources
-    periods = groupby(resources, key=lambda one: one.period)
-    return [one for _period, files in periods for one in sorted(files, key=lambda one: one.part_index)]
+    periods = groupby(resources, key=lambda resource: resource.period)
+    return [file for _period, files in periods for file in sorted(files, key=lambda file: file.part_index)]
 
 
 def publishable(resources: Iterable[Resource]) -> list[Resource]:

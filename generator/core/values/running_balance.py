@@ -48,4 +48,6 @@ def filled_balances(
     if opening is None:
         opening = carried
     computed = computed_balances(net_amounts, stated, opening)
-    return [one if own is None else own for own, one in zip(stated, computed, strict=True)]
+    return [
+        derived if written is None else written for written, derived in zip(stated, computed, strict=True)
+    ]

@@ -88,9 +88,9 @@ NO_SUPERIORS = Superiors()
 
 def distinct_names(villages: Sequence[Village], townships: Iterable[Township]) -> dict[str, str]:
     """Return the villages' names by folder; a name that several share follows its township's."""
-    counts = Counter(one.name for one in villages)
-    above = {one.folder: one.name for one in townships}
+    counts = Counter(village.name for village in villages)
+    above = {township.folder: township.name for township in townships}
     return {
-        one.folder: (above.get(one.township, "") if counts[one.name] > 1 else "") + one.name
-        for one in villages
+        village.folder: (above.get(village.township, "") if counts[village.name] > 1 else "") + village.name
+        for village in villages
     }

@@ -44,11 +44,11 @@ def copy_of(home_folder: Path) -> bytes:
 def exchange_accounts(gate: Sequence[str], home_folder: Path) -> bool:
     """Bring the server's copy up to date, or take a foreign one over and return True; raises SetupError."""
     stored = _ask(gate, LOAD)
-    own = copy_of(home_folder)
-    if stored and _take_over(stored, home_folder, own):
+    our_copy = copy_of(home_folder)
+    if stored and _take_over(stored, home_folder, our_copy):
         return True
-    if own != stored:
-        _ask(gate, SAVE, str(len(own)), content=own)
+    if our_copy != stored:
+        _ask(gate, SAVE, str(len(our_copy)), content=our_copy)
     return False
 
 
@@ -62,7 +62,7 @@ def _ask(gate: Sequence[str], *request: str, content: bytes = b"") -> bytes:
     return answer.stdout
 
 
-def _take_over(stored: bytes, home_folder: Path, own: bytes) -> bool:
+def _take_over(stored: bytes, home_folder: Path, our_copy: bytes) -> bool:
     with AccountDatabase(home_folder).transaction() as live, closing(sqlite3.connect(":memory:")) as copy:
         try:
             copy.deserialize(stored)
@@ -72,7 +72,7 @@ def _take_over(stored: bytes, home_folder: Path, own: bytes) -> bool:
             copy.execute("DROP TABLE key_files")
         except sqlite3.DatabaseError:
             return False  # a damaged copy is replaced
-        write_atomic(home_folder / f"{FILE}.replaced", own, mode=0o600)
+        write_atomic(home_folder / f"{FILE}.replaced", our_copy, mode=0o600)
         (home_folder / _KEYS).mkdir(mode=0o700, exist_ok=True)
         for name, content in files:
             write_atomic(home_folder / _KEYS / Path(name).name, content, mode=0o600)

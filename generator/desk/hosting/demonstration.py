@@ -196,7 +196,11 @@ def _make_accounts(root: Path, home_folder: Path, address: str, clock: Callable[
     context = AppContext.open(root, home_folder, clock, AccessControl(0), county_desk)
     accounts = county_desk.accounts
     county = context.whole_county().county
-    places = {EVERYWHERE, *(one.folder for one in county.townships), *(one.folder for one in county.villages)}
+    places = {
+        EVERYWHERE,
+        *(township.folder for township in county.townships),
+        *(township.folder for township in county.villages),
+    }
     for name, role, place in DEMO_ACCOUNTS:
         # A demonstration that an earlier version created may lack a village.
         if place not in places:

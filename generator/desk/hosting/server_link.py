@@ -71,11 +71,11 @@ def _why_not_ready(paths: DeskPaths) -> str:
 
 
 def _wait_for_records(paths: DeskPaths, port: int, console: Console) -> None:
-    said = ""
+    problem = ""
     with serving(port, _WaitingPage):
         while why := _why_not_ready(paths):
-            if why != said:
-                console.say(said := why)
+            if why != problem:
+                console.say(problem := why)
             time.sleep(_POLL_SECONDS)
 
 
@@ -103,8 +103,8 @@ def _changed_at(home_folder: Path) -> list[int]:
     return [path.stat().st_mtime_ns for path in (home_folder / FILE, home_folder / "keys") if path.exists()]
 
 
-def _exchange(paths: DeskPaths, home_folder: Path, said: str, console: Console) -> str:
-    """Exchange the accounts, and return the problem; one that was ``said`` before is not printed again."""
+def _exchange(paths: DeskPaths, home_folder: Path, last_problem: str, console: Console) -> str:
+    """Exchange the accounts, and return the problem; the ``last_problem`` is not printed again."""
     try:
         if exchange_accounts(paths.gate_command(), home_folder):
             console.say(
@@ -114,7 +114,7 @@ def _exchange(paths: DeskPaths, home_folder: Path, said: str, console: Console) 
                 )
             )
     except (SetupError, OSError, sqlite3.Error) as problem:
-        if str(problem) != said:
+        if str(problem) != last_problem:
             console.warn(str(problem))
         return str(problem)
     return ""

@@ -111,7 +111,7 @@ def correct() -> AnyResponse:
     roots = filter(None, (settings.content, settings.private_content))
     folders = [root / village.folder / hints.item for root in roots] if village and hints.item else []
     # The name is looked up among the folders' files, and never becomes a path.
-    path = next((found[stem] for found in map(stored_records, folders) if stem in found), None)
+    path = next((by_stem[stem] for by_stem in map(stored_records, folders) if stem in by_stem), None)
     location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None
     if path is None or location is None:
         raise BadFormError(

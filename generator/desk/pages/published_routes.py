@@ -93,8 +93,11 @@ def _corrections_page() -> str:
 def _list_page(problem: str = "") -> str:
     context = current_context()
     snapshot = context.snapshot()
-    paths = ((one, path) for one in context.submissions() for path in one.paths)
-    entries = [(one, parse_record_path(path, snapshot.config), bool(one.reason)) for one, path in paths]
+    paths = ((submission, path) for submission in context.submissions() for path in submission.paths)
+    entries = [
+        (submission, parse_record_path(path, snapshot.config), bool(submission.reason))
+        for submission, path in paths
+    ]
     wanted, choices = filtered(entries, snapshot)
     submissions = [(submission_slug(entry.name), entry) for entry in wanted]
     unsent = None if context.county_desk else context.office.unsent()
@@ -189,8 +192,8 @@ def post(name: str) -> AnyResponse:
     """Hand in one posting for an approved submission, and for those of its village that went up with it."""
     context = current_context()
     names = dict.fromkeys((name, *" ".join(request.form.getlist("with")).split()))
-    approved = [submission_named(context, one) for one in names]
-    if any(context.folders_of(one) - context.folders_of(approved[0]) for one in approved):
+    approved = [submission_named(context, slug) for slug in names]
+    if any(context.folders_of(submission) - context.folders_of(approved[0]) for submission in approved):
         raise NotFound
     # A reviewer who enters the days herself signs them for whoever prepared the table.
     role = approved[0].role if context.may(Action.APPROVE) else context.role_in(request.form)

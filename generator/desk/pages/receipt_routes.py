@@ -86,8 +86,8 @@ def _page(
     search_text = text_field(request.args, "words", 60)
     first = request.args.get("first", "")
     # This page shows no picture, so it leaves out the reminder to check the pictures.
-    found = outcome.findings if outcome else ()
-    findings = [(entry, entry.desk_hint) for entry in found if entry.code != "attach-unlooked"]
+    receipt_findings = outcome.findings if outcome else ()
+    findings = [(entry, entry.desk_hint) for entry in receipt_findings if entry.code != "attach-unlooked"]
     display_path = table.target.display_path
     return render_template(
         "receipts.html.j2",

@@ -73,7 +73,7 @@ class JobQueue:
         process = 0 if job.reads_pictures else zlib.crc32(job.group.encode()) % self._processes
         queued = QueuedJob(job, process, time.monotonic(), Future())
         with self._changed:
-            size = job.size + sum(one.job.size for one in self._unfinished)
+            size = job.size + sum(queued_job.job.size for queued_job in self._unfinished)
             if len(self._unfinished) >= self._most_jobs or size > self._most_bytes:
                 raise QueueFullError
             self._unfinished.add(queued)
@@ -84,7 +84,7 @@ class JobQueue:
         """Let a job that was taken wait again, in its former place."""
         with self._changed:
             self._waiting.append(queued)
-            self._waiting.sort(key=lambda one: one.arrived + one.job.delay)
+            self._waiting.sort(key=lambda queued_job: queued_job.arrived + queued_job.job.delay)
             self._changed.notify_all()
 
     def take(self, process: int, seconds: float) -> QueuedJob | None:

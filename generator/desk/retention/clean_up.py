@@ -66,7 +66,7 @@ def delete_decided(
 
     ``unconfirmed`` are the commits of approvals that may yet be taken back.
     """
-    by_name = {one.name: one for one in submissions}
+    by_name = {stored.name: stored for stored in submissions}
     for original in kept:
         submission = by_name.get(original.submission)
         if submission is not None and submission.commit in unconfirmed:
@@ -89,7 +89,7 @@ def delete_expired_lists(
     """
     has_expired = _display_check(snapshot, moment)
     drafts = [u for u in uploads.listed(moment) if has_expired(u.seen, u.form.get("posted_to", ""), u.begun)]
-    kept = [one for one in originals.listed() if has_expired(one.paths, one.posted_to, one.begun)]
+    kept = [kept for kept in originals.listed() if has_expired(kept.paths, kept.posted_to, kept.begun)]
     for upload in drafts:
         uploads.remove(upload, RemovalReason.DISPLAY_ENDED, moment)
     for original in kept:

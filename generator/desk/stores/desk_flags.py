@@ -86,18 +86,27 @@ class DeskFlags:
         If it ``is_alone``, no other village is read, and villages are not compared.
         """
         standing = self._now(snapshot, day)
-        wanted = {one.slug for one in snapshot.county.villages if is_shown(one) and only in (None, one)}
-        villages = [one for one in snapshot.county.villages if one.slug in wanted or not is_alone]
+        wanted = {
+            village.slug
+            for village in snapshot.county.villages
+            if is_shown(village) and only in (None, village)
+        }
+        villages = [village for village in snapshot.county.villages if village.slug in wanted or not is_alone]
         self._refresh(
-            [one for one in villages if one.slug in wanted or one.slug not in standing.examined], standing
+            [
+                village
+                for village in villages
+                if village.slug in wanted or village.slug not in standing.examined
+            ],
+            standing,
         )
         examined = {village.slug: standing.examined[village.slug] for village in villages}
         together = VillageFlags()
         if not is_alone:
-            facts = (standing.config, [one.found.facts for one in examined.values()])
+            facts = (standing.config, [village.found.facts for village in examined.values()])
             kept = self._together
             if kept is None or kept[0] != facts:
-                kept = facts, county_flags((one.found for one in examined.values()), standing.config)
+                kept = facts, county_flags((village.found for village in examined.values()), standing.config)
             self._together = (facts, kept[1])
             together = kept[1]
         config, county = snapshot.config, snapshot.county
@@ -129,7 +138,7 @@ class DeskFlags:
             if former and former.config is not config:
                 self._git_answers = memory_database()
             history_of = packed_histories(
-                config, [one.folder for one in county.villages], self._git_answers, ""
+                config, [village.folder for village in county.villages], self._git_answers, ""
             )
             histories = {village.slug: history_of(village.folder) for village in county.villages}
             reader = former.reader if former and former.config is config else PackageReader(config)

@@ -154,7 +154,11 @@ class ImportedUpload:
     @property
     def summary(self) -> ImportSummary:
         """Return what the month board shows of the upload."""
-        errors = (found.finding.desk_message for _file, found in self.findings if found.finding.is_error)
+        errors = (
+            cell_finding.finding.desk_message
+            for _file, cell_finding in self.findings
+            if cell_finding.finding.is_error
+        )
         paths = dict.fromkeys(table.target.display_path for table in self.report.placed)
         is_published = bool(paths) and all(table.state == ImportState.SAME for table in self.report.placed)
         problem = next(errors, "")
@@ -164,7 +168,8 @@ class ImportedUpload:
     def has_names(self) -> bool:
         """Return whether an error is about a name that the masked wording would fix."""
         return any(
-            found.finding.is_error and found.finding.code in NAME_CODES for _file, found in self.findings
+            cell_finding.finding.is_error and cell_finding.finding.code in NAME_CODES
+            for _file, cell_finding in self.findings
         )
 
     @property
@@ -412,10 +417,12 @@ def _digest(table: ImportedTable) -> str:
 
 def _import_options(upload: Upload, snapshot: CountySnapshot) -> ImportOptions:
     # The clerk of one village is not asked whose sheet it is.
-    own = next((village for village in snapshot.county.villages if upload.places == (village.folder,)), None)
+    only_village = next(
+        (village for village in snapshot.county.villages if upload.places == (village.folder,)), None
+    )
 
     def identity(hints: TableHints) -> GivenIdentity:
-        return replace(given_identity(hints, snapshot), usual_village=own, is_reviewed=True)
+        return replace(given_identity(hints, snapshot), usual_village=only_village, is_reviewed=True)
 
     sheets = {key: identity(upload.hints_of(*key)) for key in upload.sheets}
     return ImportOptions(

@@ -124,7 +124,9 @@ class PacketStore:
 
         Comparing ``purges`` also catches a statement that was restored from a backup made before the purge.
         """
-        for statement in (one for village in self.villages() for one in self.statements(village)):
+        for statement in (
+            waiting_statement for village in self.villages() for waiting_statement in self.statements(village)
+        ):
             is_old = moment - statement.brought > timedelta(days=KEPT_DAYS)
             note = replace(statement, file="", export=None, brought=moment, purges=purges, deferred_for="")
             if statement.purges != purges:

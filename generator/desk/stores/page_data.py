@@ -24,7 +24,7 @@ class PageDataLoader:
     def load(self, village: Village, whole_county: CountySnapshot, day: date) -> VillageData:
         """Return the data from which a build would make the village's pages; raises SetupError."""
         config = whole_county.config
-        folders = [one.folder for one in whole_county.county.villages]
+        folders = [place.folder for place in whole_county.county.villages]
         with self._lock:
             history = self._histories.of(village.folder, folders, config)
         records = read_with_receipts(PackageReader(config), village, config)

@@ -89,8 +89,8 @@ class Previewer:
 
         If the page of a changed table is ``wanted``, only that is made: most people look at no other.
         """
-        if own := [change for change in changes if wanted in _table_pages(change)]:
-            changes = own
+        if page_changes := [change for change in changes if wanted in _table_pages(change)]:
+            changes = page_changes
             kept_as = (kept_as, wanted)
         else:
             wanted = ""
@@ -104,7 +104,7 @@ class Previewer:
         read = read or (lambda village: PackageReader(snapshot.config).read_package(village))
 
         def history(village: Village) -> VillageHistory:
-            folders = (one.folder for one in snapshot.county.villages)
+            folders = (place.folder for place in snapshot.county.villages)
             return self._histories.of(village.folder, folders, snapshot.config)
 
         def make() -> dict[str, bytes]:
@@ -161,7 +161,9 @@ class Previewer:
 def _site_language(snapshot: CountySnapshot) -> Language | None:
     """Return the reader's language if the site has it, and otherwise None, for Chinese."""
     reader = user_language()
-    return next((one for one in snapshot.config.languages if reader and one.code == reader.code), None)
+    return next(
+        (language for language in snapshot.config.languages if reader and language.code == reader.code), None
+    )
 
 
 def _as_edition(site: Site, language: Language | None) -> Site:

@@ -189,14 +189,14 @@ class StatusCache:
 
 def _with_own_items(status: VillageStatus, config: CountyConfig) -> VillageStatus:
     """Return a status with this process's items, so that not every village keeps a copy of the schemas."""
-    own: dict[int, DisclosureItem] = {}
+    own_items: dict[int, DisclosureItem] = {}
     records = {}
     for key, record in status.records.items():
         item = record.item
-        if id(item) not in own:
+        if id(item) not in own_items:
             versions = config.catalogue.versions.get(item.name, ())
-            own[id(item)] = next((version for version in versions if version == item), item)
-        records[key] = replace(record, item=own[id(item)])
+            own_items[id(item)] = next((version for version in versions if version == item), item)
+        records[key] = replace(record, item=own_items[id(item)])
     return replace(status, records=records)
 
 

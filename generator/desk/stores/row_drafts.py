@@ -120,9 +120,9 @@ class TablesSoFar:
 
     def rows(self, village: Village, item: DisclosureItem) -> list[tuple[RowDraft, dict[str, str]]]:
         """Return the rows of the last periods, newest first; a project or contract only as it last stood."""
-        found: dict[object, tuple[RowDraft, dict[str, str]]] = {}
+        by_key: dict[object, tuple[RowDraft, dict[str, str]]] = {}
         for table in self.newest(village, item):
             for row in reversed(self.of(table).rows(table.item) or []):
                 key = tuple(row[name] for name in table.item.schema.primary_key)
-                found.setdefault(key if item.things else (table.stem, key), (replace(table, key=key), row))
-        return list(found.values())
+                by_key.setdefault(key if item.things else (table.stem, key), (replace(table, key=key), row))
+        return list(by_key.values())

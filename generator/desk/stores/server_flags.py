@@ -50,20 +50,24 @@ class ServerFlags:
 
     def matching(self, villages: Sequence[VillageInputs]) -> Mapping[str, FlagsAndIndex]:
         """Return, by slug, the flags of those villages that the server has built from the same inputs."""
-        found: dict[str, FlagsAndIndex] = {}
+        by_village: dict[str, FlagsAndIndex] = {}
         if not self._gate or not villages:
-            return found
+            return by_village
         setup = config_digest(villages[0].config.root)
         for start in range(0, len(villages), _BATCH):
-            batch = {one.village.slug: one for one in villages[start : start + _BATCH]}
+            batch = {village.village.slug: village for village in villages[start : start + _BATCH]}
             answer = run_program([*self._gate, FLAGS, *batch])
             if answer.returncode:
                 break
             with suppress(DamagedCacheError), open_copy(answer.stdout, self._program) as database:
-                asked = (one.village for one in batch.values())
+                asked = (inputs.village for inputs in batch.values())
                 cache = FlagCache(database, villages[0].day, villages[0].config, asked)
-                found |= {slug: own for slug, one in batch.items() if (own := self._load(cache, one, setup))}
-        return found
+                by_village |= {
+                    slug: loaded
+                    for slug, inputs in batch.items()
+                    if (loaded := self._load(cache, inputs, setup))
+                }
+        return by_village
 
     def _load(self, cache: FlagCache, inputs: VillageInputs, setup: str) -> FlagsAndIndex | None:
         village, config = inputs.village, inputs.config

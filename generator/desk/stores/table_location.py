@@ -98,7 +98,11 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
 
 def document_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
     """Yield the items that are documents, each in its latest version."""
-    yield from (found[-1] for found in snapshot.config.catalogue.versions.values() if found[-1].is_document)
+    yield from (
+        item_versions[-1]
+        for item_versions in snapshot.config.catalogue.versions.values()
+        if item_versions[-1].is_document
+    )
 
 
 def default_location(item: DisclosureItem, village: str, day: date) -> TableHints:
@@ -156,9 +160,9 @@ def free_location(
 ) -> TableHints:
     """Return the first location of the period of ``hints`` that no document uses."""
     for number in range(1, _MAX_PER_DAY):
-        found = replace(hints, slug=str(number) if number > 1 else "")
-        if not is_taken(file_of(found, snapshot)):
-            return found
+        numbered = replace(hints, slug=str(number) if number > 1 else "")
+        if not is_taken(file_of(numbered, snapshot)):
+            return numbered
     return hints
 
 
@@ -184,9 +188,9 @@ def published_documents(
     if found_village is None:
         return []
     folder = snapshot.config.settings.content / found_village.folder / item.name
-    found = []
+    documents = []
     for stem, path in reversed(stored_records(folder, item.formats).items()):
         period, _slug = read_stem(stem)
         heading = fields_of(item, path.read_bytes(), path.name).get(item.schema.name_of("lead") or "", "")
-        found.append(PublishedDocument(stem, join_texts(" ", filter(None, (period.title, heading)))))
-    return found
+        documents.append(PublishedDocument(stem, join_texts(" ", filter(None, (period.title, heading)))))
+    return documents

@@ -247,10 +247,10 @@ class UploadStore:
     def earlier(self, upload: Upload, version: str) -> Upload | None:
         """Return one of the last versions of an upload, or None."""
         try:
-            found = _read_upload(self._version_file(upload.key, int(version)))
+            stored = _read_upload(self._version_file(upload.key, int(version)))
         except UNREADABLE:
             return None
-        return found if str(found.version) == version else None
+        return stored if str(stored.version) == version else None
 
     def _version_file(self, key: str, version: int) -> Path:
         return self._folder / key / f"version-{version % _KEPT_VERSIONS}.json"
@@ -263,12 +263,12 @@ class UploadStore:
             self._write(noted)
         return replace(upload, seen=noted.seen)
 
-    def note_found(self, upload: Upload, found: ImportSummary) -> None:
+    def note_found(self, upload: Upload, summary: ImportSummary) -> None:
         """Record what the import of ``upload`` found, unless it has changed since; the version stays."""
         with self._lock:
             current = self.load(upload.key)
-            if current.version == upload.version and current.found != found:
-                self._write(replace(current, found=found))
+            if current.version == upload.version and current.found != summary:
+                self._write(replace(current, found=summary))
 
     def put_receipts(self, key: str, changes: Sequence[ReceiptChange]) -> Upload:
         """Store receipt changes, the latest for each receipt and row; raises UploadNotFoundError.
@@ -352,8 +352,8 @@ class UploadStore:
 
     def removals(self) -> list[Removal]:
         """Return the uploads that were deleted by ``remove``, in the order in which they were begun."""
-        found = filter(None, map(_read_removal, self._removals.glob("*")))
-        return sorted(found, key=lambda removal: removal.begun)
+        readable = filter(None, map(_read_removal, self._removals.glob("*")))
+        return sorted(readable, key=lambda removal: removal.begun)
 
     def forget_removals(self, moment: datetime) -> None:
         """Delete the reasons that are older than KEPT_DAYS."""
@@ -368,13 +368,13 @@ class UploadStore:
 
     def unreadable(self) -> list[Path]:
         """Return the folders that ``listed`` passes over, whatever the cause."""
-        found = []
+        broken = []
         for folder in self._folder.glob("*"):
             try:
                 self.load(folder.name)
             except UploadNotFoundError:
-                found.append(folder)
-        return found
+                broken.append(folder)
+        return broken
 
     def listed(self, moment: datetime) -> Iterator[Upload]:
         """Yield the open uploads, newest first; delete those older than KEPT_DAYS."""

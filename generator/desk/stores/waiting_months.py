@@ -35,8 +35,12 @@ class WaitingMonths:
         # Without git nothing can be submitted, but a sheet can still be checked.
         with suppress(GitRefusedError):
             among = self.office.waiting() if among is None and folders else among
-        near = (one for one in among or () if any(path.startswith(folders) for path in one.paths))
-        return [one for one in near if set(one.paths).isdisjoint(paths)]
+        near = (
+            submission
+            for submission in among or ()
+            if any(path.startswith(folders) for path in submission.paths)
+        )
+        return [submission for submission in near if set(submission.paths).isdisjoint(paths)]
 
     def before(
         self, paths: Collection[str], among: Iterable[Submission] | None = None
@@ -53,10 +57,10 @@ class WaitingMonths:
 
     def tables_before(self, paths: Collection[str]) -> dict[Village, tuple[StagedTable, ...]]:
         """Return the waiting ledgers against which each village's new months are checked."""
-        found: dict[Village, tuple[StagedTable, ...]] = {}
+        by_village: dict[Village, tuple[StagedTable, ...]] = {}
         for _other, village, tables in self.before(paths):
-            found[village] = (*found.get(village, ()), *tables)
-        return found
+            by_village[village] = (*by_village.get(village, ()), *tables)
+        return by_village
 
     def _month(self, path: str) -> TablePath | None:
         location = parse_table_path(path, self.snapshot)
@@ -65,9 +69,13 @@ class WaitingMonths:
 
 def _rests_on(ours: Sequence[TablePath], tables: Sequence[StagedTable], package: Package) -> bool:
     package = replace(package, resources=tuple(package.of_item(LEDGER)))
-    published = {one.stem for one in package.resources}
-    new = (one for one in ours if one.village == package.village and one.stem not in published)
-    month = min(new, key=lambda one: one.period.start, default=None)
+    published = {resource.stem for resource in package.resources}
+    new = (
+        location
+        for location in ours
+        if location.village == package.village and location.stem not in published
+    )
+    month = min(new, key=lambda table_path: table_path.period.start, default=None)
     if month is None or any(table.period.end >= month.period.start for table in tables):
         return False
     return _opening(month, package) != _opening(month, with_staged(package, tables, ()))
@@ -75,6 +83,6 @@ def _rests_on(ours: Sequence[TablePath], tables: Sequence[StagedTable], package:
 
 def _opening(month: TablePath, package: Package) -> object:
     """Return the last day of the books before ``month``, and their balances on it."""
-    ends = (one.period.end for one in package.resources if one.period.end < month.period.start)
+    ends = (resource.period.end for resource in package.resources if resource.period.end < month.period.start)
     closings = closings_in(lambda _village: complete_package(package))
     return max(ends, default=None), closings(month.village, month.item, month.period)

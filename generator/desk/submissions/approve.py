@@ -301,7 +301,9 @@ class Approval:
         """Yield the files of a submission's commit; raises GitRefusedError for one that it may not change."""
         base = f"{theirs}^1"
         roots = self._record_roots
-        parties = (roots.parties_beside(roots.locate(one.path)) for one in message.sheets if one.has_parties)
+        parties = (
+            roots.parties_beside(roots.locate(sheet.path)) for sheet in message.sheets if sheet.has_parties
+        )
         allowed = {*message.paths, *(roots.display_path(location.path) for location in parties if location)}
         folders = {roots.register_of(roots.locate(path)).parent for path in message.paths}
         for name, blob in repository.changes(base, theirs).items():

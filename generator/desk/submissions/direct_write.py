@@ -31,13 +31,15 @@ def write_directly(
     moved = []
     # As the journal expects: the main repository last, and files after all refs.
     for root in reversed(record_roots.all()):
-        own = {root.name(path): content for path, content in real.items() if record_roots.of(path) == root}
-        if own and (repository := root.repository) is not None:
+        root_files = {
+            root.name(path): content for path, content in real.items() if record_roots.of(path) == root
+        }
+        if root_files and (repository := root.repository) is not None:
             branch = repository.branch()
             tip = repository.tip(branch)
-            commit = repository.commit(tip, own, f"{subject}\n", author, parents=(tip,))
+            commit = repository.commit(tip, root_files, f"{subject}\n", author, parents=(tip,))
             move_or_refuse(repository, [(branch, commit, tip)])
-            moved.append((repository, list(own), tip))
+            moved.append((repository, list(root_files), tip))
     write_files(loose)
     for repository, names, tip in moved:
         repository.follow(names, tip)

@@ -56,8 +56,8 @@ def overwritten_by(repository: Repository, contents: SubmissionContents, name: s
         return {table.sheet.path: table for table in tables}
 
     later = find_submission(repository, contents, name)
-    found = []
-    own = tables_of(later) if later.message.instead else {}
+    overwritten = []
+    later_tables = tables_of(later) if later.message.instead else {}
     retyped: dict[tuple[str, str], set[_Cell]] = {}
     for earlier in later.message.instead:
         with suppress(GitRefusedError):  # a purge may have deleted it
@@ -68,17 +68,21 @@ def overwritten_by(repository: Repository, contents: SubmissionContents, name: s
                 chain += included
                 if record.submission.role == later.submission.role:
                     continue
-                bases = {path: table.ours for one in included for path, table in tables_of(one).items()}
+                bases = {
+                    path: table.ours
+                    for submission_record in included
+                    for path, table in tables_of(submission_record).items()
+                }
                 for path, theirs in tables_of(record).items():
-                    if path not in own:
+                    if path not in later_tables:
                         continue
                     base = bases.get(path, theirs.before)
                     seen = retyped.setdefault((record.submission.role, path), set())
-                    if changes := tuple(_changes(theirs, base, own[path].ours, seen)):
-                        found.append(
+                    if changes := tuple(_changes(theirs, base, later_tables[path].ours, seen)):
+                        overwritten.append(
                             Overwritten(earlier, record.submission.role, theirs.sheet.title, changes)
                         )
-    return found
+    return overwritten
 
 
 def _changes(

@@ -115,7 +115,9 @@ def reject_listed_names(
     lists = (
         (content or b"", location.item.schema) for location, content in versions if location.item.is_private
     )
-    if any(names_listed(text, *one) for one in lists) or names_listed_person([f"{REASON}: {text}"], county):
+    if any(names_listed(text, *content_and_schema) for content_and_schema in lists) or names_listed_person(
+        [f"{REASON}: {text}"], county
+    ):
         raise GitRefusedError(
             _(
                 "The reason names a person on the list. It stays public, so do not say who: "
@@ -136,9 +138,9 @@ def reject_party_names(
     folders = {beside.path.parent for beside in map(record_roots.parties_beside, tables) if beside}
     stored = (path.read_bytes() for folder in folders for path in folder.glob(f"*{PARTIES_SUFFIX}"))
     lines = (line for content in (*stored, *handed_in) for line in read_party_lines(content or b"", 1) or ())
-    said = plain(text)
+    plain_note = plain(text)
     if any(
-        name in said
+        name in plain_note
         for line in lines
         for cell in (*line.parties, *line.former)
         for name in persons_named(cell)
@@ -192,7 +194,7 @@ def _leak_error(leaks: list[Leak]) -> GitRefusedError:
     if leak.column:
         where.append(_("“{column}”").format(column=leak.column))
     where.append(describe_location(leak.sheet, leak.where))
-    found = (
+    message = (
         _("Not submitted: it contains personal information that must not be disclosed. ")
         + join_texts(" ", filter(None, where))
         + _(": ")
@@ -201,6 +203,6 @@ def _leak_error(leaks: list[Leak]) -> GitRefusedError:
     )
     more = _(" ({count} more)").format(count=len(leaks) - 1) if len(leaks) > 1 else ""
     if leak.advice:
-        return GitRefusedError(found + translate_message(leak.advice) + more)
-    detail = found + translate_message(wording.hint) + more if wording.at_desk else ""
-    return GitRefusedError(found + translate_message(wording.at_desk or wording.hint) + more, detail=detail)
+        return GitRefusedError(message + translate_message(leak.advice) + more)
+    detail = message + translate_message(wording.hint) + more if wording.at_desk else ""
+    return GitRefusedError(message + translate_message(wording.at_desk or wording.hint) + more, detail=detail)

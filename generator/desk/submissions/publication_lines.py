@@ -130,7 +130,7 @@ def without_lines(now: bytes, before: bytes, after: bytes) -> bytes | None:
 
 def _corrects(later: dict[str, str], line: dict[str, str]) -> bool:
     """Return whether a line of the register is a later publication of what ``line`` published."""
-    attempts = [one.get("次") or "" for one in (later, line)]
+    attempts = [cells.get("次") or "" for cells in (later, line)]
     if not all(map(str.isdecimal, attempts)) or int(attempts[0]) <= int(attempts[1]):
         return False
     stem = later.get("期间") or ""
@@ -194,7 +194,7 @@ def commitments_of(
 
 def _as_record(record_roots: RecordRoots, submitted: SubmittedVersions, table: Table) -> Resource:
     location = submitted.location
-    village = next(one for one in record_roots.counties().villages if one.folder == location.folder)
+    village = next(place for place in record_roots.counties().villages if place.folder == location.folder)
     period, slug = read_stem(location.stem)
     digest = sha256(submitted.ours).hexdigest()
     return Resource(village, location.item, period, slug, submitted.sheet.path, digest, table)

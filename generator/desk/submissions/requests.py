@@ -71,14 +71,14 @@ def revert_request(approved: Submission, role: str, reason: str, moment: datetim
 def _request(kind: SubmissionKind, approved: Sequence[Submission], role: str, moment: datetime) -> Submission:
     return Submission(
         name="",
-        titles=tuple(title for one in approved for title in one.titles),
-        paths=tuple(path for one in approved for path in one.paths),
+        titles=tuple(title for submission in approved for title in submission.titles),
+        paths=tuple(path for submission in approved for path in submission.paths),
         role=validate_role(role),
         reason="",
         moment=moment,
         state=SubmissionStatus.WAITING,
         kind=kind,
-        about=tuple(one.name for one in approved for _path in one.paths),
+        about=tuple(submission.name for submission in approved for _path in submission.paths),
     )
 
 
@@ -129,7 +129,7 @@ def store_request(
         _("Awaiting review"),
         sheets,
         trailers,
-        [one.name for one in earlier],
+        [submission.name for submission in earlier],
     )
     reject_personal_data(roots, {}, text, request.moment.date())
     repository = roots.main_repository
@@ -145,8 +145,8 @@ def require_nameless(contents: SubmissionContents, stored: SubmissionRecord, rea
     locations = list(map(contents.record_roots.locate, stored.message.paths))
     tables = contents.read([(stored.number, stored.commit, stored.message)]).get(stored.number, ())
     versions = [(table.location, text) for table in tables for text in (table.before, table.ours, table.now)]
-    versions += [(one, one.path.read_bytes()) for one in locations if one.path.is_file()]
+    versions += [(location, location.path.read_bytes()) for location in locations if location.path.is_file()]
     reject_listed_names(reason, versions, contents.record_roots.root)
     parties = contents.parties(stored.number, stored.commit, tables)
-    handed_in = (text for one in parties for text in (one.before, one.ours))
+    handed_in = (text for party in parties for text in (party.before, party.ours))
     reject_party_names(reason, contents.record_roots, locations, handed_in)

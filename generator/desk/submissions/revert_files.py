@@ -64,7 +64,7 @@ def _restored_in(
         if name.endswith("/publications.csv") and now is not None and after is not None:
             versions = (now, before or after.splitlines(keepends=True)[0], after)
             catalogue = roots.open().catalogue
-            rest = without_lines(*(kept_register(one, catalogue) for one in versions))
+            rest = without_lines(*(kept_register(version, catalogue) for version in versions))
             if rest is None:
                 raise _changed_since()
             before = edited_register(now, rest, catalogue)
@@ -88,7 +88,11 @@ def _restored_lists(
             )
         )
     # Those of an approval on another machine were never written here.
-    parties = [one for one in contents.parties(stored.number, stored.commit, tables) if one.now != one.before]
+    parties = [
+        parties
+        for parties in contents.parties(stored.number, stored.commit, tables)
+        if parties.now != parties.before
+    ]
     for table in (*tables, *parties):
         if table.record_root.repository is not None or table.sheet.is_nil:
             continue

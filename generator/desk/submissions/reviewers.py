@@ -135,7 +135,11 @@ class Reviewers:
         try:
             with suppress(GitRefusedError, DamagedKeyError, OSError):
                 self._attempts.check(name, moment)
-                if passphrase and _is_typable(passphrase) and any(one.name == name for one in self.people()):
+                if (
+                    passphrase
+                    and _is_typable(passphrase)
+                    and any(person.name == name for person in self.people())
+                ):
                     self._ahead.result = (name, passphrase), self._unlocked(name, passphrase)
             yield
         finally:

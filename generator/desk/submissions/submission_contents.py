@@ -139,7 +139,7 @@ class SubmissionContents:
 
         Each has the ``sheet`` of its ledger.
         """
-        found = []
+        versions = []
         for table in tables:
             location = self.record_roots.parties_beside(table.location) if table.sheet.has_parties else None
             if location is None:
@@ -150,8 +150,8 @@ class SubmissionContents:
                 request = (number, table.sheet, location, root, name, self.commit_in(root, number, commit))
                 ((before, ours, now),) = self._contents([request])
                 if ours is not None:
-                    found.append(SubmittedVersions(table.sheet, location, root, name, before, ours, now))
-        return found
+                    versions.append(SubmittedVersions(table.sheet, location, root, name, before, ours, now))
+        return versions
 
     def commit_in(self, record_root: RecordRoot, number: str, commit: str) -> str:
         """Return a submission's commit in ``record_root``, given its ``commit`` in the main repository.

@@ -194,8 +194,17 @@ class FinishedIndex:
             numbers = {record.number for record in records}
             older = [record for record in groups.get(villages, ()) if record.number not in numbers]
             ordered = newest_first([*records, *older])
-            by_kind = ([one for one in ordered if one.submission.kind is kind] for kind in SubmissionKind)
-            groups[villages] = [one for of_kind in by_kind for one in of_kind[:KEPT_PER_VILLAGE]]
+            by_kind = (
+                [
+                    submission_record
+                    for submission_record in ordered
+                    if submission_record.submission.kind is kind
+                ]
+                for kind in SubmissionKind
+            )
+            groups[villages] = [
+                submission_record for of_kind in by_kind for submission_record in of_kind[:KEPT_PER_VILLAGE]
+            ]
         self._head = head
         self._archived = archived
         self._groups = groups

@@ -57,7 +57,9 @@ def finished_by_village(repository: Repository) -> Mapping[Villages, Sequence[Su
 def list_finished(repository: Repository) -> Iterator[SubmissionRecord]:
     """Yield the latest finished submissions of tables of every village, newest first."""
     groups = finished_by_village(repository).values()
-    yield from newest_first(one for group in groups for one in group if not one.submission.is_request)
+    yield from newest_first(
+        record for group in groups for record in group if not record.submission.is_request
+    )
 
 
 def list_submissions(
@@ -69,7 +71,7 @@ def list_submissions(
     """Return the waiting, then the finished submissions of the villages for which one ``is_wanted``."""
     waiting = list(of_wanted_villages(list_waiting(repository, contents_store, kinds), is_wanted))
     groups = [group for group in finished_by_village(repository).values() if is_wanted(group[0].submission)]
-    finished = newest_first(one for group in groups for one in group if one.submission.kind in kinds)
+    finished = newest_first(record for group in groups for record in group if record.submission.kind in kinds)
     # One may have been finished between the two readings.
     numbers = {record.number for record in finished}
     return [*(record for record in waiting if record.number not in numbers), *finished]
@@ -80,8 +82,13 @@ def list_beside(
 ) -> list[Submission]:
     """Return the submissions that share a village with ``submission``."""
     repository = contents_store.record_roots.main_repository
-    own = villages_of(submission)
-    records = list_submissions(repository, contents_store, lambda one: bool(villages_of(one) & own), kinds)
+    folders = villages_of(submission)
+    records = list_submissions(
+        repository,
+        contents_store,
+        lambda other_submission: bool(villages_of(other_submission) & folders),
+        kinds,
+    )
     return [record.submission for record in records]
 
 
@@ -99,7 +106,8 @@ def look_up_submission(
 ) -> SubmissionRecord | None:
     """Return the submission called ``number``, or None."""
     return next(
-        (one for one in _candidates(repository, contents_store, number) if one.number == number), None
+        (record for record in _candidates(repository, contents_store, number) if record.number == number),
+        None,
     )
 
 

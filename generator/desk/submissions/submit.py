@@ -176,7 +176,10 @@ def _submit(
     reject_party_names(reason, record_roots, (new.location for new in incoming), parties.values())
     _refuse_erased(incoming, record_roots, parties)
     refuse_outside(record_roots, [new.location for new in incoming if new.committed is None])
-    theirs_too = [(tables, contents_store.parties(one.number, one.commit, tables)) for one, tables in waiting]
+    theirs_too = [
+        (tables, contents_store.parties(submission_record.number, submission_record.commit, tables))
+        for submission_record, tables in waiting
+    ]
     _refuse_duplicate(incoming, parties, theirs_too)
     conflicts = list(_conflicts(incoming))
     replaced = []
@@ -252,7 +255,7 @@ def _continued(
     if not ours.register:
         return ours, reason
     columns = [column.name for column in record_roots.open().catalogue.register.schema.columns_of(())]
-    cells, earlier = (dict(zip(columns, csv_cells(one.register), strict=False)) for one in (ours, theirs))
+    cells, earlier = (dict(zip(columns, csv_cells(entry.register), strict=False)) for entry in (ours, theirs))
     with county_language(record_roots.root):
         comma = _(", ")
         semicolon = _("; ")
@@ -431,7 +434,9 @@ def _refuse_duplicate(
 ) -> None:
     ours = {new.entry.path: (new.table.content, new.entry.register) for new in incoming}
     for tables, their_parties in waiting:
-        has_parties = parties.items() <= {one.location.path: one.ours for one in their_parties}.items()
+        has_parties = (
+            parties.items() <= {parties.location.path: parties.ours for parties in their_parties}.items()
+        )
         theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
         if has_parties and all(theirs.get(path) == submitted for path, submitted in ours.items()):
             raise GitRefusedError(

@@ -130,8 +130,8 @@ def _restore_lists(
     moves: list[Move] = []
     for commit in reversed(dropped):
         number = parse_message(commit.text).get(NUMBER)
-        found = list_notes(repository.repo_root, "-F", *number_greps(number), head) if number else ()
-        twin = next((entry for entry in found if entry.text == commit.text), None)
+        messages = list_notes(repository.repo_root, "-F", *number_greps(number), head) if number else ()
+        twin = next((entry for entry in messages if entry.text == commit.text), None)
         if twin is None:
             continue
         after = repository.changes(twin.parents[0], twin.commit)

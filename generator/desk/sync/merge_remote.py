@@ -260,10 +260,10 @@ class RemoteMerge:
             both = None
             if is_line_list and our_text is not None and their_text is not None:
                 is_of_people = name.endswith((PEOPLE, SIGNERS))
-                own = (
+                our_version = (
                     _without_shared_additions(old or b"", our_text, their_text) if is_of_people else our_text
                 )
-                both = both_appended(old or b"", own, their_text)
+                both = both_appended(old or b"", our_version, their_text)
             if both is not None and (not name.endswith(PEOPLE) or _lists_people(both)):
                 files[name] = both
             elif yields:

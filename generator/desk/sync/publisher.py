@@ -204,7 +204,9 @@ class Publisher:
         shown = {self._record_roots.display_path(repository.repo_root / name) for name in names}
         message = parse_message(commit.text)
         roots = self._record_roots
-        parties = (roots.parties_beside(roots.locate(one.path)) for one in message.sheets if one.has_parties)
+        parties = (
+            roots.parties_beside(roots.locate(sheet.path)) for sheet in message.sheets if sheet.has_parties
+        )
         shown |= {roots.display_path(location.path) for location in parties if location}
         return not paths.isdisjoint({*shown, *message.paths})
 

@@ -104,8 +104,10 @@ class ServerClone:
     def has_news(self) -> bool:
         """Return whether the server has submissions that are not here, or some here have been merged."""
         known = {ref for ref in self.known_refs() if ref.startswith((WAITING + BRANCH, *ARCHIVES))}
-        own = refs_below(self.folder, WAITING_FOLDER, *ARCHIVES)
-        return not known <= set(own) or bool(own and refs_holding(self.folder, "HEAD", WAITING_FOLDER))
+        local_refs = refs_below(self.folder, WAITING_FOLDER, *ARCHIVES)
+        return not known <= set(local_refs) or bool(
+            local_refs and refs_holding(self.folder, "HEAD", WAITING_FOLDER)
+        )
 
     def fetch(self) -> None:
         """Fetch the server's branches and archived submissions; raises ServerError."""

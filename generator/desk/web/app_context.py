@@ -325,10 +325,10 @@ class AppContext:
         whole = self.whole_county()
         if self.county_desk is None:
             return whole
-        own = tuple(
+        permitted = tuple(
             village for village in whole.county.villages if self.may(Action.OVERVIEW, [village.folder])
         )
-        return replace(whole, county=replace(whole.county, villages=own))
+        return replace(whole, county=replace(whole.county, villages=permitted))
 
     def whole_county(self) -> CountySnapshot:
         """Return the county's configuration and all its villages; raises SetupError."""

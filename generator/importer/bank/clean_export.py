@@ -64,7 +64,7 @@ def clean_export(export: Export, proved: ProvedExport, books: Books | None) -> C
     """Return the storable form of an export. ``books`` is None if the export's village is not known yet."""
     is_own = cache(lambda name: name == export.holder or (books is not None and is_ours(books, name)))
     numbers = {re.sub(r"[^\d*]", "", number) for number in export.numbers}
-    number = min(numbers, key=lambda one: ("*" in one, one), default="")
+    number = min(numbers, key=lambda number: ("*" in number, number), default="")
     tail = number[-4:] if number[-4:].isdigit() else ""
     _text, holder, _more = stored_words("", export.holder, "")
     if export.holder and not holder:

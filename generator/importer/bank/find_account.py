@@ -131,7 +131,9 @@ def _require_bank_book(
         undivided = frozenset(period for period, month in ledgers[key].items() if month.is_undivided)
     month = min(undivided.intersection(export.months), default=None)
     filed = with_current_books(files.statements, ledgers)
-    if month is None or any(one.account.entity == key and one.month in undivided for one in filed):
+    if month is None or any(
+        statement.account.entity == key and statement.month in undivided for statement in filed
+    ):
         return
     if fits.get(key):
         problem = _(
@@ -182,8 +184,8 @@ def _account_by_balance(
     files: BankFiles, export: CleanExport, entity: str, tail: str, fits: Mapping[str, int]
 ) -> BankAccount | None:
     """Recognise an account by its figures, where either the account or the export has no number."""
-    own = [account for account in files.accounts.values() if account.entity == entity]
-    unnumbered = [account for account in own if not tail or not account.tail]
+    entity_accounts = [account for account in files.accounts.values() if account.entity == entity]
+    unnumbered = [account for account in entity_accounts if not tail or not account.tail]
     joined = {s.account for s in files.statements if export.opening in (s.opening, s.closing)}
     same = [account for account in unnumbered if account in joined] or unnumbered
     if len(same) == 1 and (fits[entity] or same[0] in joined):

@@ -60,7 +60,11 @@ def prove_export(export: Export, openings: Callable[[Period], Sequence[Collectio
     readings = [(_opening(lines, export), lines) for lines in _readings(export)]
     doubts = [_doubts(opening, lines, export) for opening, lines in readings]
     # Where every reading has a break, the message is about the one with the fewest.
-    best = [reading for reading, own in zip(readings, doubts, strict=True) if own == min(doubts)]
+    best = [
+        reading
+        for reading, reading_doubts in zip(readings, doubts, strict=True)
+        if reading_doubts == min(doubts)
+    ]
     opening, lines = best[0] if any(min(doubts)) else _by_evidence(best, export, *openings(months[0]))
     if broken := next(_breaks(opening, lines), None):
         problem = _(
@@ -87,7 +91,9 @@ def _by_evidence(
     readings: Sequence[_Reading], export: Export, on_file: Collection[Decimal], booked: Collection[Decimal]
 ) -> _Reading:
     """Return the one of several sound readings that holds: no balance before it shows a first line's side."""
-    rivals = list({frozenset((x.row, x.amount) for x in one[1]): one for one in readings[::-1]}.values())
+    rivals = list(
+        {frozenset((x.row, x.amount) for x in reading[1]): reading for reading in readings[::-1]}.values()
+    )
     totals = [sum(export.stated.get(side, ())) for side in ("in", "out")]
     joined = [x for x in rivals if x[0] and x[0] in on_file]
     summed = [x for x in rivals if [sum(max(s * y.amount, ZERO) for y in x[1]) for s in (1, -1)] == totals]
@@ -115,16 +121,16 @@ def _strange_rows(opening: Decimal, lines: Sequence[ExportLine], export: Export)
     ]
     known = list(map(set, sides))
     counts = {len(lines), *Counter(x.amount > 0 for x in lines).values()}
-    for one in export.loose:
+    for figure in export.loose:
         is_sum = any(
-            not sums.isdisjoint((side[one.place] - one.figure, side[one.place] + one.figure))
+            not sums.isdisjoint((side[figure.place] - figure.figure, side[figure.place] + figure.figure))
             for side, sums in zip(sides, known, strict=True)
         )
-        is_count = one.figure in counts and not set(one.cell).isdisjoint("笔条数")
+        is_count = figure.figure in counts and not set(figure.cell).isdisjoint("笔条数")
         # The balance of the day of printing may differ from the stated one.
-        is_later = "余额" in one.cell and "closing" in export.stated
-        if not (is_sum or is_count or is_later or one.figure in balances):
-            yield one.row
+        is_later = "余额" in figure.cell and "closing" in export.stated
+        if not (is_sum or is_count or is_later or figure.figure in balances):
+            yield figure.row
 
 
 def _months(export: Export) -> list[Period]:
@@ -180,7 +186,9 @@ def _readings(export: Export) -> Iterator[list[ExportLine]]:
         return
     # One column without signs.
     for lines, first in product(orders, (Decimal(1), Decimal(-1))):
-        moves = ((one.balance or ZERO) - (last.balance or ZERO) for last, one in pairwise(lines))
+        moves = (
+            (export_line.balance or ZERO) - (last.balance or ZERO) for last, export_line in pairwise(lines)
+        )
         yield list(map(_signed, lines, (first, *moves)))
 
 
@@ -189,7 +197,7 @@ def _signed(line: ExportLine, sign: Decimal | int) -> ExportLine:
 
 
 def _months_ascend(lines: Sequence[ExportLine]) -> bool:
-    return all(one.day.replace(day=1) <= other.day for one, other in pairwise(lines))
+    return all(export_line.day.replace(day=1) <= other.day for export_line, other in pairwise(lines))
 
 
 def _opening(lines: Sequence[ExportLine], export: Export) -> Decimal:
@@ -215,7 +223,7 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
     """Yield where the lines differ from the stated figures, which may be given by page or by month."""
     balances = list(accumulate((line.amount for line in lines), initial=opening))
     stated = export.stated
-    for name, own, problem in (
+    for name, computed, problem in (
         (
             "opening",
             opening,
@@ -234,15 +242,15 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
         ),
     ):
         strange = sorted(set(stated.get(name, ())) - set(balances))
-        if strange or own not in stated.get(name, (own,)):
-            yield problem.format(stated=money((strange or stated[name])[0]), own=money(own))
+        if strange or computed not in stated.get(name, (computed,)):
+            yield problem.format(stated=money((strange or stated[name])[0]), own=money(computed))
     amounts = [line.amount for line in lines]
     income = [x for x in amounts if x > 0]
     expense = [-x for x in amounts if x < 0]
-    figures = {name: {abs(sum(found, ZERO)), abs(found[-1])} for name, found in stated.items()}
+    figures = {name: {abs(sum(amounts, ZERO)), abs(amounts[-1])} for name, amounts in stated.items()}
     # A reversal may be written as a negative figure of its own side, so the totals are compared net.
     if "in" in figures and "out" in figures:
-        net = {abs(one - other) for one in figures["in"] for other in figures["out"]}
+        net = {abs(money_in - other) for money_in in figures["in"] for other in figures["out"]}
         is_short = abs(sum(amounts, ZERO)) not in net or min(*figures["in"], *figures["out"]) > min(
             sum(income), sum(expense)
         )

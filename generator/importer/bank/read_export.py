@@ -44,7 +44,9 @@ def open_export(content: bytes, name: str) -> Sequence[Grid]:
             _("A photograph or PDF is not a statement; ask the bank for its export (xlsx, xls or csv)")
         )
     workbook, findings = open_workbook(content, name)
-    if error := next((found.finding for found in findings if found.finding.is_error), None):
+    if error := next(
+        (cell_finding.finding for cell_finding in findings if cell_finding.finding.is_error), None
+    ):
         raise BankError(_("{problem}. {hint}").format(problem=error.message, hint=error.hint))
     return workbook.grids
 
@@ -63,8 +65,8 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
             day = _day(cells[columns["date"][0]], grid) if columns else None
             # A bilingual statement repeats its headings in English, where fewer of them are known.
             is_translation = number == below_heading and row_text(cells).isascii()
-            if day is None and not is_translation and (found := _heading(grid, number, vocabulary)):
-                depth, columns = found
+            if day is None and not is_translation and (heading := _heading(grid, number, vocabulary)):
+                depth, columns = heading
                 below_heading = number + depth
             elif day is None and (labelled := beside_labels(grid.rows[number : number + 2])):
                 depth = 2
@@ -72,8 +74,8 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
                 read_note(export, cells, number + 2, is_head=not columns)
             elif any(not cell.is_blank for cell in cells):
                 take_row(export, ExportRow(cells, number, day, columns))
-            said = cells if day is None else [cells[at] for at in columns.get("currency", ())]
-            if any(stated_money(cell.text, is_title=True).currency for cell in said):
+            currency_cells = cells if day is None else [cells[at] for at in columns.get("currency", ())]
+            if any(stated_money(cell.text, is_title=True).currency for cell in currency_cells):
                 raise BankError(
                     _("This statement is not in renminbi, and cannot be compared with the ledger")
                 )
@@ -91,7 +93,7 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
 
 def headings_of(grids: Sequence[Grid]) -> list[HeadingLabel]:
     """Return the widest row of words that stands over a date, be its headings known or not."""
-    found = (
+    heading_rows = (
         list(heading.labels)
         for grid in grids[:_SEARCHED]
         for row, cells in enumerate(grid.rows[:_SEARCHED])
@@ -100,15 +102,15 @@ def headings_of(grids: Sequence[Grid]) -> list[HeadingLabel]:
         and not FIGURE.search("".join(without_brackets(text)[0] for text in heading.texts))
         and any(_day(cells[label.column], grid) for label in heading.labels if not label.down)
     )
-    return max(found, key=len, default=[])
+    return max(heading_rows, key=len, default=[])
 
 
 def head_of(grid: Grid, vocabulary: Vocabulary) -> tuple[Sequence[Sequence[Cell]], Columns]:
     """Return a sheet's rows down to its headings, and its columns. Without known headings, its first rows."""
     with suppress(BankError):
         for row in range(min(len(grid.rows), _SEARCHED)):
-            if found := _heading(grid, row, vocabulary):
-                depth, columns = found
+            if heading := _heading(grid, row, vocabulary):
+                depth, columns = heading
                 return grid.rows[: row + depth], columns
     return grid.rows[:_TITLE_ROWS], {}
 
@@ -139,7 +141,7 @@ def _heading(grid: Grid, row: int, vocabulary: Vocabulary) -> tuple[int, Columns
             columns["amount"] = sides[0]
         if places := sorted(set(range(grid.width)).difference(*columns.values())):
             columns["more"] = places
-        if places := [x.column for x in mapped if (own := fields[x]) and own.role in _OF_MONEY]:
+        if places := [x.column for x in mapped if (field := fields[x]) and field.role in _OF_MONEY]:
             columns["mapped"] = places
         return heading.depth, columns
     return None

@@ -26,14 +26,14 @@ def recognise_export(
     file_name: str, grids: Sequence[Grid], vocabulary: Vocabulary, ledger: DisclosureItem
 ) -> RecognisedExport | None:
     """Return what the top of a file says if one of its sheets is a bank's export, and None otherwise."""
-    found = [(grid, _export_names(file_name, grid, vocabulary, ledger)) for grid in grids]
-    exports = [(grid, names) for grid, names in found if names]
+    named_grids = [(grid, _export_names(file_name, grid, vocabulary, ledger)) for grid in grids]
+    exports = [(grid, names) for grid, names in named_grids if names]
     if not exports:
         return None
     first, names = exports[0]
     # An export's later pages repeat its headings, or have none.
     continuing: list[list[str]] = [_headings(first), []]
-    others = (grid for grid, own_names in found if not own_names)
+    others = (grid for grid, own_names in named_grids if not own_names)
     return RecognisedExport(names, any(_headings(grid) not in continuing for grid in others))
 
 

@@ -124,8 +124,10 @@ def _openings(books: Books | None, month: Period) -> list[set[Decimal]]:
         if month in ledger:
             booked.add(ledger[month].opening)
         else:
-            booked.update(own.closing for earlier, own in ledger.items() if earlier.following == month)
-    return [{one.closing for one in statements if one.month.following == month}, booked]
+            booked.update(
+                ledger_month.closing for earlier, ledger_month in ledger.items() if earlier.following == month
+            )
+    return [{statement.closing for statement in statements if statement.month.following == month}, booked]
 
 
 def read_clean_export(
@@ -172,24 +174,28 @@ def file_export(
     for statement in statements:
         private[statement_name(statement)] = statement_content(statement, stored, language)
     change = change_with(books, private, today)
-    own = [
+    export_results = [
         result
         for result in change.results
         if result.month in export.months
-        and any(one.account.number == account.number for one in result.statements)
+        and any(compared.account.number == account.number for compared in result.statements)
     ]
-    if own and not export.has_page_numbers and not {Override.WHOLE, Override.NEW_ACCOUNT} & {*overrides}:
-        if not joins_start and not export.is_start_proved and not own[0].lacking:
-            _require_start(own[0])
-        if not joins_end and not export.is_end_proved and not own[-1].lacking:
-            _require_end(own[-1])
+    if (
+        export_results
+        and not export.has_page_numbers
+        and not {Override.WHOLE, Override.NEW_ACCOUNT} & {*overrides}
+    ):
+        if not joins_start and not export.is_start_proved and not export_results[0].lacking:
+            _require_start(export_results[0])
+        if not joins_end and not export.is_end_proved and not export_results[-1].lacking:
+            _require_end(export_results[-1])
     if export.early_end and not joins_end and Override.WHOLE not in overrides:
         problem = _(
             "The statement gives no range of dates and no closing balance and ends on {day}, "
             "so it may not be the whole month"
         )
         raise BankError(problem.format(day=export.early_end), Override.WHOLE)
-    return change._replace(concerned=own)
+    return change._replace(concerned=export_results)
 
 
 def _require_comparable_months(books: Books, export: CleanExport, today: date) -> None:
@@ -267,21 +273,23 @@ def _require_joined(
     )
     after = None if Override.REPLACE in overrides else on_file.get(last.month.following)
     if Override.WHOLE not in overrides:
-        for one, other in ((before, first), (last, after)):
-            if one is not None and other is not None and one.closing != other.opening:
+        for previous, other in ((before, first), (last, after)):
+            if previous is not None and other is not None and previous.closing != other.opening:
                 problem = _(
                     "The statement for {month} ends at {closing} yuan, but the next begins at {opening} "
                     "yuan: one lacks a page or some lines; export both months together"
                 )
                 marked = {(mark.month, mark.entity) for mark in standing_marks(books)}
-                if one is before and (one.month.text, one.account.entity) in marked:
+                if previous is before and (previous.month.text, previous.account.entity) in marked:
                     problem += _(
                         ". The mark “Reconciled with the bank” of {month} is therefore in doubt; import "
                         "this statement again and confirm that it is complete to remove the mark"
                     )
                 raise BankError(
                     problem.format(
-                        month=one.month.title, closing=money(one.closing), opening=money(other.opening)
+                        month=previous.month.title,
+                        closing=money(previous.closing),
+                        opening=money(other.opening),
                     ),
                     Override.WHOLE,
                 )

@@ -37,17 +37,19 @@ def tidy_fields(item: DisclosureItem, typed: Mapping[str, str]) -> dict[str, str
     return fields
 
 
-def with_fields(item: DisclosureItem, typed: Mapping[str, str], found: Mapping[str, str]) -> dict[str, str]:
-    """Return the ``typed`` fields with gaps filled from ``found``; new rows and text are appended."""
-    fields = {**{field.name: found.get(field.name, "") for field in item.schema.fields}, **typed}
+def with_fields(
+    item: DisclosureItem, typed: Mapping[str, str], recognised: Mapping[str, str]
+) -> dict[str, str]:
+    """Return the ``typed`` fields with gaps filled from ``recognised``; new rows and text are appended."""
+    fields = {**{field.name: recognised.get(field.name, "") for field in item.schema.fields}, **typed}
     for column in item.schema.fields:
         old = typed.get(column.name, "")
-        new = found.get(column.name, "")
+        new = recognised.get(column.name, "")
         if column.role == "text" and old and new not in old:
             fields[column.name] = f"{old}\n{new}"
     for list_name in item.parts:
         typed_rows = rows_of(typed, list_name)
-        added = [row for row in rows_of(found, list_name) if row not in typed_rows]
+        added = [row for row in rows_of(recognised, list_name) if row not in typed_rows]
         for number, row in enumerate(added, start=len(typed_rows)):
             fields |= {field_name(list_name, number, name): text for name, text in row.items()}
     return {name: text for name, text in fields.items() if text}

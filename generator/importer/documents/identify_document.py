@@ -74,7 +74,9 @@ def _only_village(texts: Sequence[str], county_index: CountyIndex) -> Village | 
     """Return the one village that the texts name, or else the one office; None for none or several."""
     named = {village.slug: village for text in texts for village in villages_in(county_index, text)}
     # A village's document may mention its township, for example as the place where it is filed.
-    villages = [one for one in named.values() if one.kind in ("village", "community")] or list(named.values())
+    villages = [village for village in named.values() if village.kind in ("village", "community")] or list(
+        named.values()
+    )
     return villages[0] if len(villages) == 1 else None
 
 
@@ -167,15 +169,15 @@ def is_document_text(name: str, content: bytes, county_index: CountyIndex, item:
         return bool(blocks) or suffix in _WORD
     if item in county_index.items:
         return county_index.items[item][-1].is_document and not is_delimited
-    found = identify_document(name, blocks, county_index)[0]
+    item_name = identify_document(name, blocks, county_index)[0]
     if is_delimited:
         return False
-    if not found:
+    if not item_name:
         return _is_letter(blocks) and not _names_table(lines[:2], county_index)
     if any(re.search("通[知告]$", line) for line in lines[:2]):
         return True
     has_prose = any(line.endswith(("。", "：")) for line in lines)
-    return not _names_table(lines[:2], county_index) and (found != "notice" or has_prose)
+    return not _names_table(lines[:2], county_index) and (item_name != "notice" or has_prose)
 
 
 def _is_notice(title: str, blocks: Sequence[Block], paragraphs: Lines) -> bool:

@@ -173,7 +173,9 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
         try:
             findings = _import_one(file, content, sheet, run)
         except _RefusedError as refusal:
-            findings = [CellFinding(one, cell=str(one.place.line or "")) for one in refusal.findings]
+            findings = [
+                CellFinding(finding, cell=str(finding.place.line or "")) for finding in refusal.findings
+            ]
         run.report.findings += [(file, replace(finding, sheet=sheet)) for finding in findings]
     return run.report
 
@@ -214,7 +216,10 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     if recognised.tally_errors and not overrides.values and run.choices == LineChoices():
         # Each row of such a sheet is an open line, which would only repeat the cause.
         raise _RefusedError(
-            [replace(one, place=Place(file, one.place.line)) for one in recognised.tally_errors]
+            [
+                replace(tally_error, place=Place(file, tally_error.place.line))
+                for tally_error in recognised.tally_errors
+            ]
         )
 
     stated = source.requested.period or recognised.period or period_named(file, source.blocks)

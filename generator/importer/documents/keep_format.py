@@ -142,7 +142,9 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
                 new = read_mark(new)[1]
             places = re.finditer(re.escape(former), text)
             tries = (f"{text[: place.start()]}{new}{text[place.end() :]}" for place in places)
-            text = next((one for one in tries if fields.items() - read(one).items() < wrong), text)
+            text = next(
+                (attempt for attempt in tries if fields.items() - read(attempt).items() < wrong), text
+            )
     return text
 
 

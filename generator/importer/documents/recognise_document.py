@@ -96,7 +96,7 @@ def recognise_document(
             f.name: fields[f.name] for f in item.schema.fields if f.role in _TITLED and f.name in fields
         }
         taken = tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
-        notes = tuple(one.message for one in tally.findings)
+        notes = tuple(finding.message for finding in tally.findings)
         return RecognisedDocument(titled | tally.fields, taken, notes, is_tally=True)
     has_rows = any(rows_of(fields, name) for name, part in item.parts.items() if not part.short.in_head)
     errors = tally.errors if tally and not is_prose and (is_open or not has_rows) else []

@@ -181,13 +181,13 @@ def _is_marked(cell: Cell) -> bool:
 def _cells(sheet: Worksheet, letters: str, row: int) -> list[Cell]:
     """Return the cells to colour: the cell, the filled cells of the row, or the top of the column."""
     if letters and row:
-        found = [sheet[f"{letters}{row}"]]
+        cells = [sheet[f"{letters}{row}"]]
     elif row:
-        found = [cell for cell in sheet[row] if cell.value is not None] or [sheet.cell(row, 1)]
+        cells = [cell for cell in sheet[row] if cell.value is not None] or [sheet.cell(row, 1)]
     else:
         filled = [cell for cell in sheet[letters] if cell.value is not None]
-        found = filled[:1] or [sheet[f"{letters}1"]]
-    return [_top_left(sheet, cell) for cell in found]
+        cells = filled[:1] or [sheet[f"{letters}1"]]
+    return [_top_left(sheet, cell) for cell in cells]
 
 
 def _top_left(sheet: Any, cell: Cell) -> Any:

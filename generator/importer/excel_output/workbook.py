@@ -102,8 +102,8 @@ def sheet_name(title: str, taken: Sequence[str] = ()) -> str:
     """Return ``title`` as the name of a sheet that no other has."""
     name = _FORBIDDEN.sub("", title)[:_NAME_LIMIT] or "Sheet"
     number = 1
-    found = name
-    while found.lower() in [other.lower() for other in taken]:
+    candidate = name
+    while candidate.lower() in [other.lower() for other in taken]:
         number += 1
-        found = f"{name[: _NAME_LIMIT - 1 - len(str(number))]}-{number}"
-    return found
+        candidate = f"{name[: _NAME_LIMIT - 1 - len(str(number))]}-{number}"
+    return candidate

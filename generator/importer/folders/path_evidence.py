@@ -39,13 +39,13 @@ def path_findings(
     file: str,
     parts: Sequence[PathPart],
     draft: ParsedTable,
-    own: OwnWords,
+    own_words: OwnWords,
     asked: GivenIdentity,
     index: CountyIndex,
 ) -> Iterator[Finding]:
     """Yield an error for each of village, period and item that the path contradicts or leaves uncertain.
 
-    ``parts`` are the parsed names on the path, and ``draft`` is the parsed table. ``own`` is what the sheet
+    ``parts`` are the path's parsed names, and ``draft`` is the parsed table. ``own_words`` is what the sheet
     itself states; ``asked`` is what the user specified.
     """
     words = _words_of(draft)
@@ -53,17 +53,17 @@ def path_findings(
     place = Place(file)
     village = draft.village
     period = draft.period
-    codes = {found.finding.code for found in draft.findings}
-    if other := _other_place(parts, draft, own, asked, index):
+    codes = {cell_finding.finding.code for cell_finding in draft.findings}
+    if other := _other_place(parts, draft, own_words, asked, index):
         yield Finding.of("sheet-path-conflict", place, name=other, read=village.name)
-    elif not asked.village and (name := _unclear_place(parts, unknown, draft, own, index)):
+    elif not asked.village and (name := _unclear_place(parts, unknown, draft, own_words, index)):
         yield Finding.of("sheet-path-village", place, name=name, village=village.name)
     is_reported = "sheet-period-conflict" in codes
-    if not is_reported and (other := _other_time(parts, draft, own)):
-        stated = (text for text in own.titles if (period.start, period.end) in find_dates(text).spans)
+    if not is_reported and (other := _other_time(parts, draft, own_words)):
+        stated = (text for text in own_words.titles if (period.start, period.end) in find_dates(text).spans)
         read = next(map(written_time, stated), period.title)
         yield Finding.of("sheet-path-conflict", place, name=other, read=read)
-    elif not (is_reported or asked.period) and (name := _unclear_time(parts, unknown, draft, own)):
+    elif not (is_reported or asked.period) and (name := _unclear_time(parts, unknown, draft, own_words)):
         yield Finding.of("sheet-path-period", place, name=name, period=period.title)
     for component, unexplained in zip(parts, unknown, strict=True):
         if "sheet-scheme-conflict" not in codes and _is_other_item(

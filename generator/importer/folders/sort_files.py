@@ -84,24 +84,29 @@ def _sorted(
     if is_document_text(file.name, content, index, requested.item):
         return _sorted_document(file, content, requested, from_folders, index)
     workbook = open_workbook(content, file.name)[0]
-    found = recognise_tables(workbook, requested, context)
+    recognised = recognise_tables(workbook, requested, context)
     # A sheet that names a village outside the county must not be given the village of its folder.
-    is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in found.findings)
+    is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in recognised.findings)
     given = requested if is_foreign else from_folders
-    if given.village is not None and {d.village for d in found.drafts} != {given.village}:
-        found = recognise_tables(workbook, given, context)
-    periods = _periods_from_path(workbook, found, components)
-    named = [*(draft.village for draft in found.drafts), *(sheet.village for sheet in found.trial_sheets)]
+    if given.village is not None and {d.village for d in recognised.drafts} != {given.village}:
+        recognised = recognise_tables(workbook, given, context)
+    periods = _periods_from_path(workbook, recognised, components)
+    named = [
+        *(draft.village for draft in recognised.drafts),
+        *(sheet.village for sheet in recognised.trial_sheets),
+    ]
     villages = tuple(dict.fromkeys(filter(None, (given.village, *named))))
-    covered = sorted([*(draft.period for draft in found.drafts), *periods.values()], key=lambda p: p.start)
+    covered = sorted(
+        [*(draft.period for draft in recognised.drafts), *periods.values()], key=lambda p: p.start
+    )
     identity = (
         [v.slug for v in villages],
         [p.text for p in covered],
         # Equal files of which nothing was recognised may still be of different times.
         [(p.spans, sorted(p.months)) for p in components if not covered and (p.spans or p.months)],
-        [(d.item.name, d.slug) for d in found.drafts],
+        [(d.item.name, d.slug) for d in recognised.drafts],
     )
-    digest = _digest(identity, _cells(workbook) if found.drafts or periods else content)
+    digest = _digest(identity, _cells(workbook) if recognised.drafts or periods else content)
     return SortedFile(file, given, periods, villages, covered[0].start if covered else date.max, digest)
 
 
@@ -117,12 +122,12 @@ def _with_folders(
 
 
 def _periods_from_path(
-    workbook: Workbook, found: RecognisedWorkbook, components: Sequence[PathPart]
+    workbook: Workbook, recognised: RecognisedWorkbook, components: Sequence[PathPart]
 ) -> dict[str, Period]:
     """Return the period that the file's path gives to each sheet that does not state its own."""
-    findings = [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
+    findings = [*recognised.findings, *(finding for draft in recognised.drafts for finding in draft.findings)]
     undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
-    parsed_sheets = {draft.sheet for draft in found.drafts}
+    parsed_sheets = {draft.sheet for draft in recognised.drafts}
     undated |= {
         g.name for g in workbook.grids if g.name not in parsed_sheets and row_of_nothing(g) is not None
     }
@@ -164,7 +169,7 @@ def _village_of_folders(components: Sequence[PathPart]) -> Village | None:
 def _period_of(components: Sequence[PathPart], grid: Grid) -> Period | None:
     """Return the one period that a sheet's titles and names leave, given the first year on its path."""
     years = ({day.year for span in component.spans for day in span} for component in components)
-    year = next((min(found) for found in years if len(found) == 1), None)
+    year = next((min(named_years) for named_years in years if len(named_years) == 1), None)
     if year is None:
         return None
     rows = ([cell.text for cell in row if cell.text] for row in grid.rows[:_TITLE_ROWS])
@@ -180,7 +185,7 @@ def _period_of(components: Sequence[PathPart], grid: Grid) -> Period | None:
         if component.name.isdecimal() and not component.spans
     )
     # Other years are left out here, so that the import names them as the cause.
-    fitting = times_of([replace(found, years=(year,)) for found in dates], None).fitting
+    fitting = times_of([replace(mentions, years=(year,)) for mentions in dates], None).fitting
     if len(fitting) != 1 or fitting[0].start.year != year:
         return None
     months = next((component.months for component in reversed(components) if component.months), None)

@@ -82,12 +82,13 @@ def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:
     if _lacks_meeting(books, entry):
         meetings = meetings_of(books).in_time(entry.day)[::-1]
         shares = {
-            one: wording.share_named(wording.matter_of(entry.summary), one.title + one.text)
-            for one in meetings
+            meeting: wording.share_named(wording.matter_of(entry.summary), meeting.title + meeting.text)
+            for meeting in meetings
         }
-        meetings.sort(key=lambda one: -shares[one])
+        meetings.sort(key=lambda meeting: -shares[meeting])
         choices += (
-            LinkChoice(MEETING, one.ref, f"{one.day} {one.title}", shares[one] >= _LIKELY) for one in meetings
+            LinkChoice(MEETING, meeting.ref, f"{meeting.day} {meeting.title}", shares[meeting] >= _LIKELY)
+            for meeting in meetings
         )
     return sorted(choices, key=lambda choice: not choice.is_likely)
 

@@ -62,8 +62,8 @@ class LinkOffer:
 
     def is_of(self, record: Record) -> bool:
         """Return whether this offer is about the entry that ``record`` was made from."""
-        own = self.record
-        return (own.file, own.sheet, own.row, own.block) == (
+        own_record = self.record
+        return (own_record.file, own_record.sheet, own_record.row, own_record.block) == (
             record.file,
             record.sheet,
             record.row,
@@ -119,8 +119,12 @@ class LinkQuestions:
         offers = []
         asked = 0
         learnt: dict[tuple[str, str], str] = {}
-        entries = [one for one in self.books.ledger.entries if one.row.resource.stem == self.draft.stem]
-        for entry in sorted(entries, key=lambda one: -one.amount):
+        entries = [
+            draft_entry
+            for draft_entry in self.books.ledger.entries
+            if draft_entry.row.resource.stem == self.draft.stem
+        ]
+        for entry in sorted(entries, key=lambda ledger_entry: -ledger_entry.amount):
             at = entry.row.index
             kept = list(self._kept(entry))
             for offer in kept:
@@ -153,7 +157,7 @@ class LinkQuestions:
             if not (refs and column in record.left_to_link) or self._is_published(record):
                 continue
             things = things_of(self.books).meant(refs, entry.day)
-            category = agreed(one.category for one in things if one.is_booked_as(entry, entry.category))
+            category = agreed(thing.category for thing in things if thing.is_booked_as(entry, entry.category))
             if category in self.draft.item.suggested.get("income" if entry.is_income else "expense", ()):
                 cells = {**record.cells, column: category}
                 records[entry.row.index] = replace(record, cells=cells, inferred=record.inferred - {column})
@@ -164,9 +168,13 @@ class LinkQuestions:
         picked = self.remembered.saved.get(_TOPICS["link"], {}).values()
         evidence = links_of(self.books)[entry].evidence
         best = max(evidence.values(), default=0)
-        name = agreed(str(one.ref) for one in evidence if evidence[one] == best and str(one.ref) in picked)
+        name = agreed(
+            str(cited_thing.ref)
+            for cited_thing in evidence
+            if evidence[cited_thing] == best and str(cited_thing.ref) in picked
+        )
         names = (name, self.remembered.answer(MEETING, name))
-        return tuple(one._replace(is_remembered=one.name in names) for one in choices)
+        return tuple(choice._replace(is_remembered=choice.name in names) for choice in choices)
 
     def _answered(
         self, entry: LedgerEntry, choices: Sequence[LinkChoice], learnt: dict[tuple[str, str], str]
@@ -176,7 +184,9 @@ class LinkQuestions:
         # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
         subject = f"{wording_of(entry.summary)}|{choices[0].name if is_named else entry.amount}"
         for role, topic in _TOPICS.items():
-            offer = LinkOffer(self.sheet[entry.row.index], tuple(one for one in choices if one.role == role))
+            offer = LinkOffer(
+                self.sheet[entry.row.index], tuple(choice for choice in choices if choice.role == role)
+            )
             if not offer.choices:
                 continue
             if not self._is_published(self.draft.records[entry.row.index]):
@@ -212,7 +222,9 @@ class LinkQuestions:
             )
 
         return tuple(
-            one for one in link_choices(self.books, entry) if self._column(one.role) or is_citable(one)
+            link_choice
+            for link_choice in link_choices(self.books, entry)
+            if self._column(link_choice.role) or is_citable(link_choice)
         )
 
     def _kept(self, entry: LedgerEntry) -> Iterator[LinkOffer]:
@@ -229,7 +241,10 @@ class LinkQuestions:
             titles = (thing.name for thing in things_of(self.books).named(ref, entry.day))
             choices.append(LinkChoice(*ref, next(titles, ref.key)))
         if meeting:
-            titles = (f"{one.day} {one.title}" for one in meetings_of(self.books).named(meeting, entry.day))
+            titles = (
+                f"{named_meeting.day} {named_meeting.title}"
+                for named_meeting in meetings_of(self.books).named(meeting, entry.day)
+            )
             choices.append(LinkChoice(MEETING, meeting, next(titles, meeting)))
         return (LinkOffer(written, (choice,), is_accepted=True, is_earlier=True) for choice in choices)
 
@@ -246,8 +261,8 @@ class LinkQuestions:
             if self.answers.get(offer.key_of(choice)) or not cells.isdisjoint(given):
                 return choice.name
         is_refused = any(
-            offer.key_of(one) in self.answers or (self._column(one.role), word) in given
-            for one in offer.choices
+            offer.key_of(link_choice) in self.answers or (self._column(link_choice.role), word) in given
+            for link_choice in offer.choices
             for word in (_NONE, "none", "None")
         )
         return _NONE if is_refused else None

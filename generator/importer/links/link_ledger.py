@@ -24,21 +24,21 @@ def linkable_package(
     ledger: ParsedTable, others: Iterable[ParsedTable], package: Package, config: CountyConfig
 ) -> Package | None:
     """Return ``ledger`` with the things and meetings, stored or among ``others``; None if none matter."""
-    stored = tuple(one for one in package.resources if one.item.name in LINKED_ITEMS)
+    stored = tuple(resource for resource in package.resources if resource.item.name in LINKED_ITEMS)
     drafts = list(others)
     columns = [ledger.item.schema.name_of(role) or "" for role in ("link", "meeting")]
-    if not (stored or drafts or any(one.cells.get(name) for one in ledger.records for name in columns)):
+    if not (stored or drafts or any(record.cells.get(name) for record in ledger.records for name in columns)):
         return None
     staged = (
         StagedTable(
-            one.item,
-            one.period,
-            one.slug,
+            table.item,
+            table.period,
+            table.slug,
             config.display_path(path),
-            csv_content(one.item.schema, one.rows, ()),
+            csv_content(table.item.schema, table.rows, ()),
         )
-        for one in (ledger, *drafts)
-        if (path := path_of(one, config))
+        for table in (ledger, *drafts)
+        if (path := path_of(table, config))
     )
     return with_staged(replace(package, resources=stored), staged, ())
 

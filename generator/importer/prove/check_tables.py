@@ -63,7 +63,7 @@ def check_tables(
         package, findings, changes = check_drafts(village, pairs, config, as_of, package, waiting)
         for table, all_findings in zip(group, findings, strict=True):
             cell_findings = [finding for finding in all_findings if not _is_settled_later(finding, table)]
-            if not any(one.finding.is_error for one in (*table.findings, *cell_findings)):
+            if not any(cell_finding.finding.is_error for cell_finding in (*table.findings, *cell_findings)):
                 differences = changes[table.target.display_path]
                 content, errors = final_content(
                     table.draft, table.target, differences, config.settings.language

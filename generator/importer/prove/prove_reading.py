@@ -35,10 +35,10 @@ def with_doubts(
     proof = _OcrProof(draft, sheets)
     if not proof.seen:
         return draft
-    found = list(proof.follow_balances())
+    doubts = list(proof.follow_balances())
     for file, total in left_out:
         proof.add_up(file, total)
-    return replace(draft, findings=(*draft.findings, *found, *proof.unproved()))
+    return replace(draft, findings=(*draft.findings, *doubts, *proof.unproved()))
 
 
 @dataclass(frozen=True, slots=True)

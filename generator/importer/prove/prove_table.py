@@ -49,8 +49,12 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
             draft, findings=(*draft.findings, *wrong_counts(draft.claims, len(draft.records)))
         ), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
-        entries = {side: [one for one in draft.records if one.amount(side)] for side in sides}
-        return draft, TableVerdict(tuple(_sums((side,), own, side) for side, own in entries.items() if own))
+        entries = {side: [record for record in draft.records if record.amount(side)] for side in sides}
+        return draft, TableVerdict(
+            tuple(
+                _sums((side,), side_records, side) for side, side_records in entries.items() if side_records
+            )
+        )
     ledger = _LedgerProof(draft, closings(draft.village, draft.item, draft.period))
     findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
     draft = replace(draft, records=ledger.with_stated_closings(), findings=(*draft.findings, *findings))
@@ -100,7 +104,10 @@ def _list_verdict(draft: ParsedTable) -> TableVerdict:
         sides[side_of_debt(record.cells.get(kind, ""))].append(record)
     column = main if len(names) > 1 else ""
     counts = _("households") if item.schema.name_of("person") else _("Row")
-    tallies = (replace(_sums((side, column), own, main, names), counts=counts) for side, own in sides.items())
+    tallies = (
+        replace(_sums((side, column), side_records, main, names), counts=counts)
+        for side, side_records in sides.items()
+    )
     return TableVerdict(tuple(tallies), wants_figure=item.layout == "list")
 
 
@@ -118,9 +125,14 @@ def _statement_sums(draft: ParsedTable) -> Iterator[TableSums]:
     if len({record.cells.get(entity) for record in draft.records}) > 1:
         return  # the books of two bodies make no sum together
     opening, *sides, _closing = schema.rows.statement
-    for word in sides if any(one.has_balance for one in draft.records) else (opening, *sides):
-        own = [r for r in draft.records if r.cells[kind] == word and not r.cells[lead].startswith(OF_WHICH)]
-        if lines := [one for one in own if one.cells[lead] not in schema.rows.kept_totals] or own:
+    for word in sides if any(record.has_balance for record in draft.records) else (opening, *sides):
+        kind_records = [
+            r for r in draft.records if r.cells[kind] == word and not r.cells[lead].startswith(OF_WHICH)
+        ]
+        if (
+            lines := [record for record in kind_records if record.cells[lead] not in schema.rows.kept_totals]
+            or kind_records
+        ):
             yield replace(_sums((word,), lines, amount), has_lone_opening=word == opening)
 
 

@@ -18,7 +18,7 @@ def note_skipped_periods(run: ImportRun) -> None:
         if not table.draft.item.is_ledger or table.state != ImportState.NEW:
             continue
         # The checks name the missing period themselves if the ledger has no balance without it.
-        if any(one.finding.code == "balance-gap" for one in table.findings):
+        if any(cell_finding.finding.code == "balance-gap" for cell_finding in table.findings):
             continue
         if skipped := _skipped_period(table.draft, run):
             finding = Finding.of("sheet-period-skipped", Place(table.file), period=skipped.title)

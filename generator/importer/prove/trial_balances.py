@@ -1,6 +1,6 @@
 """Opens and proves the imported ledgers with the trial balances (科目余额表) that came with them.
 
-A *draft* is a parsed table that is not written yet; ``found`` are all drafts with the names of their files. A
+A *draft* is a parsed table that is not written yet; ``drafts`` lists each with the name of its file. A
 trial balance has one figure for all cash and one for all bank deposits. A *pool* is such a figure together
 with the books of the ledger that it covers.
 """
@@ -50,39 +50,39 @@ class _Pool:
     @property
     def opening(self) -> Decimal:
         """Return the stated opening balance."""
-        return sum((one.opening.amount or _ZERO for one in self.balances), _ZERO)
+        return sum((balance.opening.amount or _ZERO for balance in self.balances), _ZERO)
 
     @property
     def closing(self) -> Decimal:
         """Return the stated closing balance."""
-        return sum((one.closing.amount or _ZERO for one in self.balances), _ZERO)
+        return sum((balance.closing.amount or _ZERO for balance in self.balances), _ZERO)
 
     @property
     def name(self) -> str:
         """Return what the chart calls the accounts."""
-        return "+".join(CHART_NAMES[one.account] for one in self.balances)
+        return "+".join(CHART_NAMES[balance.account] for balance in self.balances)
 
 
-def with_trial_openings(found: Found, sheets: Sequence[TrialSheet]) -> Found:
+def with_trial_openings(drafts: Found, sheets: Sequence[TrialSheet]) -> Found:
     """Return the drafts, with an opening row for each book to which only a trial balance gives one."""
-    found = list(found)
+    drafts = list(drafts)
     for sheet in sheets:
-        _CoveredLedger(sheet, found).open_books()
-    return found
+        _CoveredLedger(sheet, drafts).open_books()
+    return drafts
 
 
 def proved_by_trials(
-    found: Found, sheets: Sequence[TrialSheet]
+    drafts: Found, sheets: Sequence[TrialSheet]
 ) -> tuple[Found, list[tuple[str, CellFinding]]]:
     """Compare the joined drafts with the trial balances.
 
     Return the drafts with their findings and stated closings, and the errors of trial balances that came
     without a ledger.
     """
-    found = list(found)
+    drafts = list(drafts)
     unused = []
     for sheet in sheets:
-        ledger = _CoveredLedger(sheet, found)
+        ledger = _CoveredLedger(sheet, drafts)
         if ledger.drafts:
             ledger.prove()
         else:
@@ -90,21 +90,21 @@ def proved_by_trials(
             unused.append(
                 (sheet.reporter.file, sheet.reporter.finding("trial-balance-unused", reason=reason))
             )
-    return found, unused
+    return drafts, unused
 
 
-def with_opening_advice(found: Found, read: Callable[[Village], Package]) -> Found:
+def with_opening_advice(drafts: Found, read: Callable[[Village], Package]) -> Found:
     """Return the drafts, with advice for a village whose first ledger has accounts but no balance.
 
     Such a ledger comes from an accounting program, which also exports a trial balance.
     """
-    advised = list(found)
+    advised = list(drafts)
     first_months: dict[Village, int] = {}
-    for index, (_file, draft) in sorted(enumerate(found), key=lambda entry: entry[1][1].period.start):
+    for index, (_file, draft) in sorted(enumerate(drafts), key=lambda entry: entry[1][1].period.start):
         if draft.item.name == LEDGER:
             first_months.setdefault(draft.village, index)
     for village, index in first_months.items():
-        file, draft = found[index]
+        file, draft = drafts[index]
         has_accounts = any(record.account and record.account.is_other_side for record in draft.records)
         has_balance = any(record.balance is not None for record in draft.records)
         if has_accounts and not has_balance and draft.is_sound and not read(village).of_item(LEDGER):
@@ -116,14 +116,14 @@ def with_opening_advice(found: Found, read: Callable[[Village], Package]) -> Fou
 
 
 class _CoveredLedger:
-    """The drafts that one trial balance covers. Its methods replace these drafts in ``found``."""
+    """The drafts that one trial balance covers. Its methods replace these in the list of all drafts."""
 
-    def __init__(self, sheet: TrialSheet, found: Found) -> None:
+    def __init__(self, sheet: TrialSheet, drafts: Found) -> None:
         self._sheet = sheet
-        self._found = found
-        indexes = _in_place_and_time(sheet, found)
-        self._owners = _owners(sheet, [found[index][1] for index in indexes])
-        self._indexes = [index for index in indexes if any(map(self._is_covered, found[index][1].records))]
+        self._found = drafts
+        indexes = _in_place_and_time(sheet, drafts)
+        self._owners = _owners(sheet, [drafts[index][1] for index in indexes])
+        self._indexes = [index for index in indexes if any(map(self._is_covered, drafts[index][1].records))]
 
     @property
     def drafts(self) -> list[ParsedTable]:
@@ -158,9 +158,9 @@ class _CoveredLedger:
 
     def _withdraw_closing(self) -> None:
         """Remove the claim of ``_state_closing``, because the pools are compared one by one."""
-        own = (self._sheet.reporter.file, self._sheet.reporter.sheet)
+        sheet_key = (self._sheet.reporter.file, self._sheet.reporter.sheet)
         for index, (_file, draft) in enumerate(self._found):
-            claims = tuple(claim for claim in draft.claims if (claim.file, claim.sheet) != own)
+            claims = tuple(claim for claim in draft.claims if (claim.file, claim.sheet) != sheet_key)
             if claims != draft.claims:
                 self._replace(index, replace(draft, claims=claims))
 
@@ -255,7 +255,11 @@ class _CoveredLedger:
         self._found[index] = (self._found[index][0], draft)
 
     def _index_of(self, record: Record) -> int:
-        return next(at for at in self._indexes if any(one is record for one in self._found[at][1].records))
+        return next(
+            at
+            for at in self._indexes
+            if any(other_record is record for other_record in self._found[at][1].records)
+        )
 
     def _is_covered(self, record: Record) -> bool:
         return record.book[0] in self._owners
@@ -265,8 +269,8 @@ class _CoveredLedger:
         return is_readable and len(self._owners) == 1 and all(draft.is_sound for draft in self.drafts)
 
     def _unreadable(self) -> Iterator[StatedBalance]:
-        for one in self._sheet.trial.balances:
-            yield from (stated for stated in (one.opening, one.closing) if stated.amount is None)
+        for balance in self._sheet.trial.balances:
+            yield from (stated for stated in (balance.opening, balance.closing) if stated.amount is None)
 
     def _pools(self) -> list[_Pool]:
         """Return a pool for cash and one for the bank, or one for both if a book does not say which it is."""
@@ -279,9 +283,10 @@ class _CoveredLedger:
             return [_Pool(balances, books)]
         return [
             _Pool(
-                [one], {name: rows for name, rows in books.items() if _is_cash(name) == _is_cash(one.account)}
+                [balance],
+                {name: rows for name, rows in books.items() if _is_cash(name) == _is_cash(balance.account)},
             )
-            for one in balances
+            for balance in balances
         ]
 
     def _states_balance(self, rows: Sequence[Record]) -> bool:
@@ -303,12 +308,12 @@ class _CoveredLedger:
         return self._sheet.span is None or self._sheet.span[1] <= _span(self.drafts[-1])[1]
 
 
-def _in_place_and_time(sheet: TrialSheet, found: Found) -> list[int]:
+def _in_place_and_time(sheet: TrialSheet, file_drafts: Found) -> list[int]:
     """Return the indexes of the ledgers of a trial balance's village and period, oldest first."""
     start, end = sheet.span or (date.min, date.max)
     drafts = {
         index: draft
-        for index, (_file, draft) in enumerate(found)
+        for index, (_file, draft) in enumerate(file_drafts)
         if draft.item.name == LEDGER
         and draft.item.schema.book_fields
         and sheet.village in (None, draft.village)

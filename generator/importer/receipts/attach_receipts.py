@@ -165,8 +165,8 @@ class FileGuard:
                 content, covered = _black_out_numbers(upload, kind, content, self._phones)
         except ReceiptRejectedError as problem:
             return CleanedFile([Finding.of(problem.code, Place(name), **problem.facts)])
-        found = self.scanner.scan(name, _extract_text(content), is_content=True)
-        leaks = list(self.allowlist.keep(found, self._as_of))
+        text_leaks = self.scanner.scan(name, _extract_text(content), is_content=True)
+        leaks = list(self.allowlist.keep(text_leaks, self._as_of))
         digest = hashlib.sha256(content).hexdigest()
         findings = [
             *_suffix_findings(upload, name),

@@ -38,21 +38,31 @@ def _pages(members: ZipMembers) -> Iterator[list[PlacedText]]:
     names = {name.lower(): name for name in members.names}
 
     def elements(folder: str, path: str) -> list[_Element]:
-        found: list[_Element] = []
+        collected: list[_Element] = []
 
         def keep(text: str) -> None:
-            found[-1][2].append(text)
+            collected[-1][2].append(text)
 
         part = members.read(names[posixpath.normpath(posixpath.join(folder, path)).lstrip("/").lower()])
-        parse_xml(part, lambda name, attributes: found.append((name, attributes, [])), text=keep)
-        return found
+        parse_xml(part, lambda name, attributes: collected.append((name, attributes, [])), text=keep)
+        return collected
 
     for root in ("".join(text).strip() for tag, _, text in elements("", "OFD.xml") if tag == "DocRoot"):
         document = elements("", root)
         folder = posixpath.dirname(root)
-        forms = {one["ID"]: one["BaseLoc"] for tag, one, _ in document if tag == "TemplatePage"}
-        for page in (elements(folder, one["BaseLoc"]) for tag, one, _ in document if tag == "Page"):
-            used = [elements(folder, forms[one["TemplateID"]]) for tag, one, _ in page if tag == "Template"]
+        forms = {
+            attributes["ID"]: attributes["BaseLoc"]
+            for tag, attributes, _ in document
+            if tag == "TemplatePage"
+        }
+        for page in (
+            elements(folder, attributes["BaseLoc"]) for tag, attributes, _ in document if tag == "Page"
+        ):
+            used = [
+                elements(folder, forms[attributes["TemplateID"]])
+                for tag, attributes, _ in page
+                if tag == "Template"
+            ]
             yield list(_characters(chain(*used, page)))
 
 

@@ -61,7 +61,9 @@ def invoice_of_xml(content: bytes) -> Invoice:
     def first(*names: str) -> str:
         return next((value for name in names for value in values.get(name, ()) if value), "")
 
-    numbers = [one for one in (first("InvoiceNumber"), first("EIid")) if re.fullmatch("[0-9]{20}", one)]
+    numbers = [
+        number for number in (first("InvoiceNumber"), first("EIid")) if re.fullmatch("[0-9]{20}", number)
+    ]
     if len(values.get("EInvoice", ())) != 1 or not numbers:
         raise FindingError("invoice-xml-foreign", form="XML")
     total, net, tax = (

@@ -125,7 +125,7 @@ def payments_in(
         if day and amount and amount > 0 and key:
             same.append(len(payments))
             numbers = numbers_of(
-                one for receipt in receipts_in(receipts) for one in known.get(receipt.sha256, ())
+                invoice for receipt in receipts_in(receipts) for invoice in known.get(receipt.sha256, ())
             )
             title = " · ".join(filter(None, (",".join(key), *row_words(schema, cells))))
             payments.append(PayingRow(stem, key, title, day, amount, summary, numbers))
@@ -140,13 +140,17 @@ def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[PayingRow]) -
     """Return a proposal for the invoices of each file; no payment is proposed for two different ones."""
     proposals = [_proposal(invoices, payments) for invoices in files]
     claims = {
-        (one.payment, numbers_of(own)) for one, own in zip(proposals, files, strict=True) if one.payment
+        (proposal.payment, numbers_of(invoices))
+        for proposal, invoices in zip(proposals, files, strict=True)
+        if proposal.payment
     }
     counts = Counter(payment for payment, _numbers in claims)
     rivalled = _("Another invoice also matches this payment; choose manually")
     return [
-        replace(one, payment=None, why=rivalled) if one.payment and counts[one.payment] > 1 else one
-        for one in proposals
+        replace(proposal, payment=None, why=rivalled)
+        if proposal.payment and counts[proposal.payment] > 1
+        else proposal
+        for proposal in proposals
     ]
 
 
@@ -154,7 +158,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
     whole = invoices[0]
     numbers = numbers_of(invoices)
     if len(invoices) > 1:
-        totals = [one.total for one in invoices if one.total is not None]
+        totals = [invoice.total for invoice in invoices if invoice.total is not None]
         whole = replace(
             whole, total=sum(totals, Decimal(0)) if len(totals) == len(invoices) else None, net=None
         )
@@ -163,8 +167,8 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
         days = abs((payment.day - whole.day).days) if whole.day else 0
         return (
             not whole.is_for(payment.amount),
-            any(_names_another(payment, one.seller) for one in invoices),
-            not all(_names(payment, one.seller) for one in invoices),
+            any(_names_another(payment, invoice.seller) for invoice in invoices),
+            not all(_names(payment, invoice.seller) for invoice in invoices),
             bool(payment.numbers),
             days,
         )
@@ -174,7 +178,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
         return ReceiptProposal(
             None, _("Already attached to {row}").format(row=having.title), choices, is_attached=True
         )
-    if doubted := next((one.doubted for one in invoices if one.doubts), ""):
+    if doubted := next((invoice.doubted for invoice in invoices if invoice.doubts), ""):
         return ReceiptProposal(
             None,
             _("The invoice gives conflicting values for the {fields}; verify it first").format(
@@ -238,7 +242,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
 
 def _names(payment: PayingRow, seller: str) -> bool:
     """Return whether the seller is the payee, or where that is no firm stands in the summary."""
-    is_payee = any(sameness(one, seller) is Sameness.CERTAIN for one in payees_named(payment.payee))
+    is_payee = any(sameness(payee, seller) is Sameness.CERTAIN for payee in payees_named(payment.payee))
     return is_payee or (not is_firm(payment.payee) and stands_in(seller, payment.summary))
 
 

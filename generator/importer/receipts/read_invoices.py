@@ -58,12 +58,16 @@ def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
         except FindingError as problem:
             findings.append(Finding.of(problem.code, Place(file.shown_name), **problem.facts))
     for file, invoice, form in data:
-        same = [at for at, one in enumerate(shown) if invoice.number in numbers_of(one.invoices or ())]
+        same = [
+            at
+            for at, uploaded_file in enumerate(shown)
+            if invoice.number in numbers_of(uploaded_file.invoices or ())
+        ]
         for at in same:
             shown[at] = replace(shown[at], invoices=by_number((*(shown[at].invoices or ()), invoice)))
         if not same:
             shown.append(replace(file, invoices=(invoice,), excerpt_of=form))
-    return [one for file in shown for one in _as_shown(file)], findings
+    return [uploaded_file for file in shown for uploaded_file in _as_shown(file)], findings
 
 
 def numbers_of(invoices: Iterable[Invoice]) -> frozenset[str]:
@@ -78,4 +82,7 @@ def _as_shown(file: UploadedFile) -> list[UploadedFile]:
         return [replace(file, invoices=tuple(map(harmless, invoices)))]
     form = file.excerpt_of or form_of(file.content)
     file = replace(file, excerpt_of=form, is_converted=True, is_asked=is_asked)
-    return [replace(file, content=excerpt_pdf(one, form), invoices=(harmless(one),)) for one in invoices]
+    return [
+        replace(file, content=excerpt_pdf(invoice, form), invoices=(harmless(invoice),))
+        for invoice in invoices
+    ]

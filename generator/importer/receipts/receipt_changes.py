@@ -71,8 +71,8 @@ def with_new_receipts(
     if not changes or path is None or column is None:
         return draft, []
     display_path = config.display_path(path)
-    own = [change for change in changes if change.display_path == display_path]
-    if not own:
+    table_changes = [change for change in changes if change.display_path == display_path]
+    if not table_changes:
         return draft, []
     # By key and by origin; one line of a sheet may give several records.
     places: dict[tuple[str, ...], list[int]] = {}
@@ -89,7 +89,7 @@ def with_new_receipts(
 
     by_row: dict[int, list[ReceiptChange]] = {}
     lost: dict[tuple[str, ...], list[ReceiptChange]] = {}
-    for change in own:
+    for change in table_changes:
         at = index_of(change)
         (
             lost.setdefault(change.origin or change.key, []) if at is None else by_row.setdefault(at, [])

@@ -67,7 +67,11 @@ def _needs_excerpt(content: bytes, pages: Sequence[str], invoices: Sequence[Invo
         return True
     # In the order in which it is seen, and in that in which it is drawn, which the guard will read.
     seen = [Piece(line) for page in pages for line in page.splitlines()]
-    drawn = [one for one in read_file("", content) if isinstance(one, Piece) and "page:" in (one.where or "")]
+    drawn = [
+        piece
+        for piece in read_file("", content)
+        if isinstance(piece, Piece) and "page:" in (piece.where or "")
+    ]
     return bool(LeakScanner().scan("", [*seen, *drawn], is_content=True))
 
 

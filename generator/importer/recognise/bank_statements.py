@@ -23,14 +23,14 @@ from generator.subjects.finance.repeated_books import BookFigures, may_be_one_bo
 
 
 def without_statements(
-    found: Sequence[tuple[str, ParsedTable]],
+    drafts: Sequence[tuple[str, ParsedTable]],
 ) -> tuple[list[tuple[str, ParsedTable]], list[tuple[str, CellFinding]]]:
     """Return the drafts other than statements that came with their ledger, and a warning for each of those.
 
     Each draft and warning is paired with its file's name. A statement of several months is left out whole.
     """
-    statements = [(file, draft) for file, draft in found if _is_statement(draft)]
-    ledgers = [draft for _file, draft in found if draft.item.is_ledger and not _is_statement(draft)]
+    statements = [(file, draft) for file, draft in drafts if _is_statement(draft)]
+    ledgers = [draft for _file, draft in drafts if draft.item.is_ledger and not _is_statement(draft)]
     left_out = {
         (file, draft.sheet, draft.names): CellFinding(
             Finding.of("sheet-bank-statement", Place(file)), draft.sheet
@@ -38,7 +38,7 @@ def without_statements(
         for file, draft in statements
         if any(_is_statement_of(draft, ledger) for ledger in ledgers)
     }
-    kept = [(file, draft) for file, draft in found if (file, draft.sheet, draft.names) not in left_out]
+    kept = [(file, draft) for file, draft in drafts if (file, draft.sheet, draft.names) not in left_out]
     return kept, [(file, warning) for (file, _sheet, _names), warning in left_out.items()]
 
 
@@ -51,10 +51,10 @@ def may_count_twice(first: ParsedTable, other: ParsedTable) -> bool:
         return True
     if _is_statement(first) != _is_statement(other):
         # The bank and the village may have different names for one account.
-        return any(may_be_one_book(_by_kind(one.book), two.book) for one, two in pairs)
-    return any(may_be_one_book(one.book, two.book) for one, two in pairs) and share_most_payments(
-        first, other
-    )
+        return any(may_be_one_book(_by_kind(first_book.book), two.book) for first_book, two in pairs)
+    return any(
+        may_be_one_book(first_book.book, two.book) for first_book, two in pairs
+    ) and share_most_payments(first, other)
 
 
 def _by_kind(book: Book) -> Book:
@@ -68,9 +68,13 @@ def _books(draft: ParsedTable) -> list[BookFigures]:
     day, balance = (schema.name_of(role) or "" for role in ("date", "balance"))
     books = []
     for series, records in by_account(draft.records).items():
-        flows = [(one.cells.get(day), one.amount(income) - one.amount(expense)) for one in records]
+        flows = [
+            (record.cells.get(day), record.amount(income) - record.amount(expense)) for record in records
+        ]
         opening = records[0].amount(balance) - flows[0][1] if records[0].cells[balance] else None
-        books.append(BookFigures(book_in(fields, series), opening, Counter(one for one in flows if one[1])))
+        books.append(
+            BookFigures(book_in(fields, series), opening, Counter(flow for flow in flows if flow[1]))
+        )
     return books
 
 
@@ -104,4 +108,7 @@ def _payments(draft: ParsedTable) -> Counter[Decimal]:
 
 def may_share_account(first: ParsedTable, other: ParsedTable) -> bool:
     """Return whether two tables may have an account in common. An unnamed owner or account may be any."""
-    return any(may_be_one_book(one.book, two.book) for one, two in product(_books(first), _books(other)))
+    return any(
+        may_be_one_book(first_book.book, two.book)
+        for first_book, two in product(_books(first), _books(other))
+    )

@@ -40,11 +40,13 @@ class BatchWords(NamedTuple):
 
 def batch_words(text: str) -> BatchWords:
     """Return what a text says about a batch. A text that names two kinds states nothing."""
-    found = {name: word for one in _BATCH.finditer(text) for name, word in one.groupdict().items() if word}
-    kinds = [kind for kind in BatchKind if kind in found]
-    if not found or len(kinds) > 1:
+    words = {
+        name: word for match in _BATCH.finditer(text) for name, word in match.groupdict().items() if word
+    }
+    kinds = [kind for kind in BatchKind if kind in words]
+    if not words or len(kinds) > 1:
         return BatchWords(rest=text)
-    numeral = found.get("number") or found.get("digits")
+    numeral = words.get("number") or words.get("digits")
     number = None
     if numeral:
         number = int(numeral) if numeral.isdecimal() else _NUMERALS.index(numeral) + 1

@@ -31,17 +31,21 @@ def draft_accounts(
     dispositions = []
     for account in accounts:
         # Earlier tables of the workbook may give the opening balance.
-        own = RecognisedWorkbook(drafts=list(result.drafts))
-        draft_table(account, tables, location, sheet, own)
-        drafts += own.drafts[len(result.drafts) :]
-        findings += own.findings
-        dispositions.append((account.grid, own.dispositions))
-        result.skipped += own.skipped
+        of_account = RecognisedWorkbook(drafts=list(result.drafts))
+        draft_table(account, tables, location, sheet, of_account)
+        drafts += of_account.drafts[len(result.drafts) :]
+        findings += of_account.findings
+        dispositions.append((account.grid, of_account.dispositions))
+        result.skipped += of_account.skipped
 
     if any(draft.records for draft in drafts):
         # An account may have no rows in this period. Only its other errors are reported.
-        findings += (one for draft in drafts if not draft.records for one in draft.findings)
-        findings = [one for one in findings if one.finding.is_error and one.finding.code != "rows-missing"]
+        findings += (finding for draft in drafts if not draft.records for finding in draft.findings)
+        findings = [
+            finding
+            for finding in findings
+            if finding.finding.is_error and finding.finding.code != "rows-missing"
+        ]
         drafts = [draft for draft in drafts if draft.records]
     else:
         drafts = drafts[:1]
@@ -54,9 +58,11 @@ def _without_repetitions(drafts: Sequence[ParsedTable]) -> Iterator[ParsedTable]
     """Yield the drafts so that the cells which all accounts share, such as titles, are reported once."""
     for index, draft in enumerate(drafts):
         earlier = drafts[:index]
-        same_record = (one for one in earlier if (one.village, one.period) == (draft.village, draft.period))
-        reported = [finding for one in same_record for finding in one.findings]
-        skipped = [cells for one in earlier for cells in one.skipped]
+        same_record = (
+            table for table in earlier if (table.village, table.period) == (draft.village, draft.period)
+        )
+        reported = [finding for table in same_record for finding in table.findings]
+        skipped = [cells for table in earlier for cells in table.skipped]
         yield replace(
             draft,
             findings=tuple(finding for finding in draft.findings if finding not in reported),

@@ -252,7 +252,7 @@ def _ask_about_signs(
         return []
     if earlier is not None:
         received, _paid = totals_of(reading.records)
-        if not received or heading_set(signed.headings) in (heading_set(one.headings) for one in earlier):
+        if not received or heading_set(signed.headings) in (heading_set(table.headings) for table in earlier):
             return []
     if village and context.knows_signs(village, reading.item.name, signed.headings):
         return []

@@ -21,12 +21,12 @@ from generator.subjects.finance.ledger_file import LedgerFile
 
 
 def with_group_slugs(
-    found: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package]
+    file_drafts: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package]
 ) -> list[tuple[str, ParsedTable]]:
     """Return the drafts with their files. A group's draft has the slug under which that group is filed."""
-    drafts = [draft for _file, draft in found]
+    drafts = [draft for _file, draft in file_drafts]
     slugged = []
-    for file, draft in found:
+    for file, draft in file_drafts:
         group = "" if draft.slug else _sole_group(draft)
         if not group:
             slugged.append((file, draft))
@@ -35,7 +35,9 @@ def with_group_slugs(
         slug = _stored_slug(group, draft, stored)
         if slug is None:
             ledger = [
-                one for one in drafts if (one.village, one.item.name) == (draft.village, draft.item.name)
+                table
+                for table in drafts
+                if (table.village, table.item.name) == (draft.village, draft.item.name)
             ]
             slug = _new_slug(group, ledger, stored)
         slugged.append((file, replace(draft, slug=slug)))
@@ -55,29 +57,29 @@ def _sole_group(draft: ParsedTable) -> str:
 def _stored_slug(group: str, draft: ParsedTable, stored: Sequence[Resource]) -> str | None:
     """Return the slug of the files that already have the group's book; None if there are no such files."""
     identity = owner_identity(group)
-    own = [one for one in stored if identity in map(owner_identity, owners_of(one))]
-    if not own:
+    of_owner = [resource for resource in stored if identity in map(owner_identity, owners_of(resource))]
+    if not of_owner:
         return None
-    nearest = [one for one in own if one.period == draft.period]
-    slugs = {one.slug for one in nearest}
+    nearest = [resource for resource in of_owner if resource.period == draft.period]
+    slugs = {resource.slug for resource in nearest}
     if not nearest:
-        latest = max(one.period.end for one in own)
-        slugs = {one.book_set for one in own if one.period.end == latest}
+        latest = max(resource.period.end for resource in of_owner)
+        slugs = {resource.book_set for resource in of_owner if resource.period.end == latest}
     return slugs.pop() if len(slugs) == 1 else ""
 
 
 def _new_slug(group: str, drafts: Sequence[ParsedTable], stored: Sequence[Resource]) -> str:
     """Return a slug for a group that is new to a village with other ledgers; "" if it needs none."""
-    own = [draft for draft in drafts if _sole_group(draft) == group]
-    periods = {draft.period for draft in own}
+    group_drafts = [draft for draft in drafts if _sole_group(draft) == group]
+    periods = {draft.period for draft in group_drafts}
     # Sheets that are imported together are joined into one file.
     is_joined = any(draft.period in periods and not draft.slug and not _sole_group(draft) for draft in drafts)
-    if is_joined or all(one.slug for one in stored):
+    if is_joined or all(resource.slug for resource in stored):
         return ""
-    if any(_may_be_stored_book(group, draft, one) for draft in own for one in stored):
+    if any(_may_be_stored_book(group, draft, resource) for draft in group_drafts for resource in stored):
         return ""
     slug, _initials = typed(group).rsplit(maxsplit=1)
-    return slug if is_slug(slug) and all(one.slug != slug for one in stored) else ""
+    return slug if is_slug(slug) and all(resource.slug != slug for resource in stored) else ""
 
 
 def _may_be_stored_book(group: str, draft: ParsedTable, stored: Resource) -> bool:

@@ -54,15 +54,17 @@ def without_guessed_income(draft: ParsedTable) -> ParsedTable:
 def _guesses(draft: ParsedTable) -> dict[CellFinding, Record]:
     """Return each note on a guessed category, with the row that it is about."""
     # Income and expense side by side share their line numbers, so the side is part of a row's position.
-    records = {(one.file, one.sheet, one.row + 1, side_of(one)): one for one in draft.records}
-    found = {}
+    records = {
+        (record.file, record.sheet, record.row + 1, side_of(record)): record for record in draft.records
+    }
+    guesses = {}
     for note in draft.findings:
         finding = note.finding
         if finding.code in _GUESSES:
             position = (finding.place.file, note.sheet, finding.place.line or 0, str(finding.facts["side"]))
             if position in records:
-                found[note] = records[position]
-    return found
+                guesses[note] = records[position]
+    return guesses
 
 
 def side_of(record: Record) -> str:

@@ -37,7 +37,7 @@ from generator.read.grids.schema_roles import ledger_sides, opening_words
 
 
 def joined_tables(
-    found: Sequence[tuple[str, ParsedTable]],
+    drafts: Sequence[tuple[str, ParsedTable]],
     closings: Closings,
     carried: Callable[[Sequence[ParsedTable]], Closings] | None = None,
 ) -> list[tuple[str, ParsedTable]]:
@@ -47,7 +47,7 @@ def joined_tables(
     of earlier periods, ``carried`` says which of the ``closings`` may be brought forward.
     """
     result: list[tuple[str, ParsedTable]] = []
-    for file, unsorted in found:
+    for file, unsorted in drafts:
         # Sort each sheet first, because another sheet's balances would keep the joined rows in place.
         draft = _sorted_by_date(unsorted)
         for index, (first_file, first) in enumerate(result):
@@ -66,13 +66,13 @@ def joined_tables(
     return result
 
 
-def closings_before(found: Sequence[ParsedTable], closings: Closings) -> Closings:
-    """Return a lookup like ``closings`` that knows the earlier periods among the unfinished ``found``."""
+def closings_before(drafts: Sequence[ParsedTable], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that knows the earlier periods among the unfinished ``drafts``."""
 
     def before(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
         copies = [
             ("", replace(draft, records=tuple(replace(r, cells=dict(r.cells)) for r in draft.records)))
-            for draft in found
+            for draft in drafts
             if series_columns(item)
             and (draft.village, draft.item.name) == (village, item.name)
             and draft.period.end < period.start
@@ -160,9 +160,9 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
     parts = first.parts or ((first_file, first.sheet),)
     findings = [*first.findings, *(replace(finding, file=finding.file or file) for finding in draft.findings)]
     # The accounts of one table share its header, and the clerk need not be told that they belong together.
-    headers = {(one.file, one.sheet, one.heading) for one in first.added}
-    is_one_table = any((one.file, one.sheet, one.heading) in headers for one in draft.added)
-    if not is_one_table and not any(one.finding.code == "sheet-joined" for one in findings):
+    headers = {(added.file, added.sheet, added.heading) for added in first.added}
+    is_one_table = any((added.file, added.sheet, added.heading) in headers for added in draft.added)
+    if not is_one_table and not any(finding.finding.code == "sheet-joined" for finding in findings):
         message_args = {"period": first.period.title}
         findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **message_args), first.sheet))
     return replace(
@@ -185,7 +185,10 @@ def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) 
     fields = draft.item.schema.book_fields
     if not fields or not last or draft.opening is not None:
         return
-    rows = [FlowRow(one.book, one.net_amount, one.balance, one.is_opening) for one in draft.records]
+    rows = [
+        FlowRow(flow_record.book, flow_record.net_amount, flow_record.balance, flow_record.is_opening)
+        for flow_record in draft.records
+    ]
     shared = shared_books(rows, fields, last)
     for record in draft.records:
         if book := shared.get(record.book):
@@ -199,7 +202,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     if not item.has_check(RunningBalance) or None in names or not draft.records:
         return draft
     balance = schema.field_named(str(names[-1]))
-    has_finding = any(one.finding.place.column == balance.name for one in draft.findings)
+    has_finding = any(cell_finding.finding.place.column == balance.name for cell_finding in draft.findings)
     if has_finding or all(record.cells[balance.name] for record in draft.records):
         return draft
     draft = _sorted_by_date(draft)

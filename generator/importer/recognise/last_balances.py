@@ -29,12 +29,12 @@ def series_columns(item: DisclosureItem) -> tuple[str, ...]:
     return check.by if check else ()
 
 
-def closings_after(found: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
-    """Return a lookup like ``closings`` that includes the tables ``found`` so far for the same period."""
+def closings_after(drafts: Sequence[tuple[str, ParsedTable]], closings: Closings) -> Closings:
+    """Return a lookup like ``closings`` that includes the tables ``drafts`` so far for the same period."""
 
     def after(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
         balances = dict(closings(village, item, period))
-        for _file, draft in found:
+        for _file, draft in drafts:
             if (draft.village, draft.item.name, draft.period) == (village, item.name, period):
                 balances |= _last_balances(draft)
         return balances
@@ -46,12 +46,12 @@ def closings_of(finished: Sequence[ParsedTable], closings: Closings) -> Closings
     """Return a lookup like ``closings`` that prefers a table of this import for the period just before."""
 
     def latest(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        found: dict[Series, Decimal] = {}
+        by_book: dict[Series, Decimal] = {}
         for draft in finished:
             is_same_ledger = (draft.village, draft.item.name) == (village, item.name)
             if series_columns(item) and is_same_ledger and (period.start - draft.period.end).days == 1:
-                found |= _last_balances(draft)
-        return found or closings(village, item, period)
+                by_book |= _last_balances(draft)
+        return by_book or closings(village, item, period)
 
     return latest
 
@@ -81,11 +81,11 @@ def carried_over(finished: Sequence[ParsedTable], read: Callable[[Village], Pack
         lines = [line for line in read(village).publications if line.item in (item.name, item.title)]
         empty = {line.stem for line in lines if line.kind == RegisterKind.NOTHING_TO_REPORT}
         empty |= {draft.stem for draft in drafts if draft.says_nothing}
-        while not (found := closings_of(drafts, stored)(village, item, period)):
+        while not (closings := closings_of(drafts, stored)(village, item, period)):
             period = period_before(period)
             if period.text not in empty:
                 break
-        return found
+        return closings
 
     return carried
 
@@ -124,7 +124,11 @@ def closings_in(read: Callable[[Village], Package]) -> Closings:
             existing for existing in read(village).of_item(item.name) if existing.period.end < period.start
         ]
         day = max((resource.period.end for resource in earlier), default=period.start)
-        ledgers = [one for one in earlier if one.period.end == day and one.item.has_check(RunningBalance)]
+        ledgers = [
+            resource
+            for resource in earlier
+            if resource.period.end == day and resource.item.has_check(RunningBalance)
+        ]
         for account in balance_on(day, ledgers).listed:
             if account.closing is not None:
                 balances[account.series] = balances.get(account.series, Decimal(0)) + account.closing

@@ -18,18 +18,18 @@ from generator.read.registers.village_mappings import records_read_with
 
 
 def with_direction_questions(
-    found: Sequence[tuple[str, ParsedTable]], context: ImportContext
+    drafts: Sequence[tuple[str, ParsedTable]], context: ImportContext
 ) -> list[tuple[str, ParsedTable]]:
     """Ask again about each sheet that took a saved direction, unless the sheet bears that direction out."""
     sheets: dict[tuple[str, str], list[ParsedTable]] = {}
-    for file, draft in found:
+    for file, draft in drafts:
         sheets.setdefault((file, draft.sheet), []).append(draft)
     result = []
-    for file, draft in found:
+    for file, draft in drafts:
         assumed = draft.assumed_direction
         is_doubted = assumed and (
             not _shows_side(assumed.side, file, sheets[file, draft.sheet], context)
-            or any(_are_rivals(draft, other) for _file, other in found)
+            or any(_are_rivals(draft, other) for _file, other in drafts)
             or _is_unlike_record(draft, context)
         )
         questions = assumed.questions() if assumed and is_doubted else ()

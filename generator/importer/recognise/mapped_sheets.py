@@ -53,10 +53,10 @@ def read_mapped(
 
     def attempt(mapping: ColumnMapping) -> RecognisedWorkbook:
         # The earlier sheets' drafts give this one its opening balances.
-        found = RecognisedWorkbook(list(earlier))
-        read(_with_mapping(sheet, mapping), found)
-        del found.drafts[: len(earlier)]
-        return found
+        recognised = RecognisedWorkbook(list(earlier))
+        read(_with_mapping(sheet, mapping), recognised)
+        del recognised.drafts[: len(earlier)]
+        return recognised
 
     def propose(settled: ColumnMapping) -> list[Proposal]:
         if (stored := context.stored_proposals()) is not None:
@@ -67,13 +67,15 @@ def read_mapped(
         proposals = propose_mappings(
             grid, schema, sheet.asked.period, answers, may_set_currency=is_currency_open()
         )
-        return [one for one in proposals if not any(map(context.hides, _quoted_texts(one.mapping)))]
+        return [
+            proposal for proposal in proposals if not any(map(context.hides, _quoted_texts(proposal.mapping)))
+        ]
 
     def ask(proposals: Sequence[Proposal]) -> list[CellFinding]:
-        attempts = [attempt(one.mapping) for one in proposals]
+        attempts = [attempt(proposal.mapping) for proposal in proposals]
         tried = list(map(_with_imported_totals, proposals, attempts))
         covers = frozenset(
-            (draft.village.slug, draft.period.text) for one in attempts for draft in one.drafts
+            (draft.village.slug, draft.period.text) for attempt in attempts for draft in attempt.drafts
         )
         if not tried:
             return []
@@ -84,42 +86,47 @@ def read_mapped(
     given_sides = _given_sides(grid, item, sheet)
     if mapping.headings:
         mapping = merged(mapping, ColumnMapping(given, given_sides))
-    found = attempt(mapping)
+    recognised = attempt(mapping)
     to_save = None
     assumed = None
     if item.is_ledger and not item.is_private:
-        questions = _questions(found, item)
+        questions = _questions(recognised, item)
         proposals = []
         if questions:
             proposals = propose(mapping)
-        elif any(one.finding.code == "sheet-date" for one in _errors(found)) and is_currency_open():
+        elif (
+            any(finding.finding.code == "sheet-date" for finding in _errors(recognised))
+            and is_currency_open()
+        ):
             # Later on, one missing day is a typo. In a village's first ledger it may be a habit.
-            proposals = [one for one in propose(mapping) if "date" in one.mapping.optional]
+            proposals = [proposal for proposal in propose(mapping) if "date" in proposal.mapping.optional]
         elif mapping.headings and context.accepted:
             proposals = propose(ColumnMapping())  # a new answer overrides the saved one
         if to_save := choice.accepted(proposals):
-            found = attempt(to_save)
+            recognised = attempt(to_save)
         elif questions and not proposals and not _has_dates(grid, schema):
-            found.drafts[:] = map(_asking_only_for_dates, found.drafts)
-        elif questions or (proposals and (choice.number or _errors(found))):
-            if not is_one_stray_column([one.finding for one in questions], proposals):
+            recognised.drafts[:] = map(_asking_only_for_dates, recognised.drafts)
+        elif questions or (proposals and (choice.number or _errors(recognised))):
+            if not is_one_stray_column([question.finding for question in questions], proposals):
                 # Most other errors follow from the unknown columns, and go away with them.
                 remaining = _errors(attempt(proposals[0].mapping)) if proposals else ()
-                answered = frozenset(one.identity for one in _errors(found))
-                answered -= {one.identity for one in remaining if one not in questions}
-                found.findings += (replace(one, answers=answered) for one in ask(proposals))
-                found.findings += _new_village_questions(remaining, found)
+                answered = frozenset(finding.identity for finding in _errors(recognised))
+                answered -= {finding.identity for finding in remaining if finding not in questions}
+                recognised.findings += (replace(finding, answers=answered) for finding in ask(proposals))
+                recognised.findings += _new_village_questions(remaining, recognised)
         else:
-            if (given or given_sides) and found.drafts:
+            if (given or given_sides) and recognised.drafts:
                 answered_sides = replace(mapping, values={**mapping.values, **given_sides})
-                to_save = _answered(grid, found.drafts[0], answered_sides, sheet)
+                to_save = _answered(grid, recognised.drafts[0], answered_sides, sheet)
             side = direction_of(mapping, item.schema)
             if side and item.schema.name_of(side) not in given.values():
                 assumed = AssumedDirection(side, cache(lambda: ask(propose(ColumnMapping()))))
-    result.drafts += [replace(draft, mapping=to_save, assumed_direction=assumed) for draft in found.drafts]
-    result.findings += found.findings
-    result.skipped += found.skipped
-    result.dispositions += found.dispositions
+    result.drafts += [
+        replace(draft, mapping=to_save, assumed_direction=assumed) for draft in recognised.drafts
+    ]
+    result.findings += recognised.findings
+    result.skipped += recognised.skipped
+    result.dispositions += recognised.dispositions
 
 
 def _given_sides(grid: Grid, item: DisclosureItem, sheet: SheetContext) -> dict[tuple[str, str], str]:
@@ -142,25 +149,27 @@ def _has_dates(grid: Grid, schema: TableSchema) -> bool:
 def _asking_only_for_dates(draft: ParsedTable) -> ParsedTable:
     """Return a ledger that has no dates with only that error. Proposals need the dates."""
     day = draft.item.schema.name_of("date")
-    errors = [one for one in draft.findings if one.finding.is_error]
-    missing = (one for one in errors if one.finding.code == "sheet-column-missing")
-    question = next((one for one in missing if one.finding.place.column == day), None)
+    errors = [finding for finding in draft.findings if finding.finding.is_error]
+    missing = (error for error in errors if error.finding.code == "sheet-column-missing")
+    question = next((finding for finding in missing if finding.finding.place.column == day), None)
     if question is None:
         return draft
-    later = frozenset(one.identity for one in errors if one is not question)
-    findings = (replace(one, answers=later) if one is question else one for one in draft.findings)
+    later = frozenset(error.identity for error in errors if error is not question)
+    findings = (
+        replace(finding, answers=later) if finding is question else finding for finding in draft.findings
+    )
     return replace(draft, findings=tuple(findings))
 
 
-def _with_imported_totals(proposal: Proposal, found: RecognisedWorkbook) -> Proposal:
+def _with_imported_totals(proposal: Proposal, recognised: RecognisedWorkbook) -> Proposal:
     """Return a proposal with the totals of the import, which also reads file names and saved answers."""
-    if proposal.totals is None or not found.drafts:
+    if proposal.totals is None or not recognised.drafts:
         return proposal
-    for place in (error.finding.place for error in _errors(found)):
+    for place in (error.finding.place for error in _errors(recognised)):
         # A row whose description is unreadable may pass for a total.
         if place.column == proposal.schema.name_of("lead"):
             return replace(proposal, totals=None, unread_line=place.line)
-    records = [record for draft in found.drafts for record in draft.records]
+    records = [record for draft in recognised.drafts for record in draft.records]
     return replace(proposal, totals=totals_of(records))
 
 
@@ -176,22 +185,26 @@ def _with_mapping(sheet: SheetContext, mapping: ColumnMapping) -> SheetContext:
     return replace(sheet, context=replace(sheet.context, confirmed=confirmed), mapping=mapping)
 
 
-def _questions(found: RecognisedWorkbook, item: DisclosureItem) -> list[CellFinding]:
+def _questions(recognised: RecognisedWorkbook, item: DisclosureItem) -> list[CellFinding]:
     """Return a sheet's errors that a proposal can answer."""
-    return [one for one in _errors(found) if is_mapping_question(one.finding, item.schema)]
+    return [finding for finding in _errors(recognised) if is_mapping_question(finding.finding, item.schema)]
 
 
-def _new_village_questions(remaining: Sequence[CellFinding], found: RecognisedWorkbook) -> list[CellFinding]:
+def _new_village_questions(
+    remaining: Sequence[CellFinding], recognised: RecognisedWorkbook
+) -> list[CellFinding]:
     """Return the question about the village that would follow a proposal, so one command can answer both."""
-    asked = {one.identity for one in _errors(found)}
+    asked = {finding.identity for finding in _errors(recognised)}
     return [
-        one for one in remaining if one.finding.code == "sheet-village-absent" and one.identity not in asked
+        finding
+        for finding in remaining
+        if finding.finding.code == "sheet-village-absent" and finding.identity not in asked
     ]
 
 
-def _errors(found: RecognisedWorkbook) -> list[CellFinding]:
-    findings = [*found.findings, *(one for draft in found.drafts for one in draft.findings)]
-    return [one for one in findings if one.finding.is_error]
+def _errors(recognised: RecognisedWorkbook) -> list[CellFinding]:
+    findings = [*recognised.findings, *(finding for draft in recognised.drafts for finding in draft.findings)]
+    return [finding for finding in findings if finding.finding.is_error]
 
 
 def _answered(
@@ -199,7 +212,7 @@ def _answered(
 ) -> ColumnMapping | None:
     """Return the mapping that lets a commit read the sheet as this import did; None if it needs none."""
     schema = draft.item.schema
-    headings = tuple(one.heading for one in ledger_columns(grid, schema))
+    headings = tuple(column.heading for column in ledger_columns(grid, schema))
     # "Debit" is a mark in the rows, and is answered like a heading.
     topics = (*headings, DEBIT)
     is_answered = heading_set(topics) & heading_set(sheet.context.confirmed(None, draft.item.name).columns)

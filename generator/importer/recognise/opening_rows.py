@@ -40,7 +40,10 @@ def with_opening_of_title(draft: ParsedTable, stored: Package) -> ParsedTable:
     if entry.is_opening or entry.has_balance or any(claim.role is Role.CLOSING for claim in draft.claims):
         return draft
     # Importing a sheet again must not add a row to its record.
-    if any(one.stem == draft.stem and len(one.table) == 1 for one in stored.of_item(draft.item.name)):
+    if any(
+        resource.stem == draft.stem and len(resource.table) == 1
+        for resource in stored.of_item(draft.item.name)
+    ):
         return draft
     return with_opening_rows(draft, [with_balance(entry, draft.opening, schema)])
 

@@ -37,7 +37,7 @@ class _SheetList:
             if person and not is_place_name(person):
                 self.payments[batch, person, amount] += 1
                 self.groups.update(filter(None, [group]))
-        self.errors += sum(one.finding.is_error for one in draft.findings)
+        self.errors += sum(finding.finding.is_error for finding in draft.findings)
 
     def includes(self, other: _SheetList) -> bool:
         """Return whether this has all payments of ``other``. Namesakes in other groups are other people."""
@@ -83,13 +83,15 @@ def _sheet_with_whole_list(drafts: Sequence[ParsedTable]) -> str | None:
         if draft.item.pays_in_batches:
             lists.setdefault(draft.sheet, _SheetList()).add(draft)
     complete = [
-        sheet for sheet, own in lists.items() if own.payments and all(map(own.includes, lists.values()))
+        sheet
+        for sheet, sheet_list in lists.items()
+        if sheet_list.payments and all(map(sheet_list.includes, lists.values()))
     ]
     return min(complete, key=lambda sheet: lists[sheet].errors, default=None)
 
 
 def _errors_by_sheet(result: RecognisedWorkbook) -> Counter[str]:
-    errors = Counter(one.sheet for one in result.findings if one.finding.is_error)
+    errors = Counter(finding.sheet for finding in result.findings if finding.finding.is_error)
     for draft in result.drafts:
-        errors.update(draft.sheet for one in draft.findings if one.finding.is_error)
+        errors.update(draft.sheet for finding in draft.findings if finding.finding.is_error)
     return errors

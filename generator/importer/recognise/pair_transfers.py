@@ -48,7 +48,7 @@ def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
 
 
 def _is_same_guess(first: CellFinding, second: CellFinding) -> bool:
-    keys = [(one.sheet, one.finding.code, one.finding.place) for one in (first, second)]
+    keys = [(finding.sheet, finding.finding.code, finding.finding.place) for finding in (first, second)]
     return keys[0] == keys[1]
 
 
@@ -97,7 +97,10 @@ class _DraftEntries:
             finding = Finding.of("sheet-transfer-paired", guess.finding.place, value=self._transfers[0])
             # With cash and bank side by side, both halves are in one row and share their finding.
             paired = replace(guess, finding=finding)
-            self.findings = [paired if _is_same_guess(one, guess) else one for one in self.findings]
+            self.findings = [
+                paired if _is_same_guess(cell_finding, guess) else cell_finding
+                for cell_finding in self.findings
+            ]
 
     def accept_or_ask(self, halves: Sequence[Half], others: Sequence[Half]) -> None:
         """Take ``halves`` for transfers if the clerk or the sheet says so of the ``others``; else ask."""

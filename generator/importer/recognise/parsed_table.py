@@ -279,20 +279,20 @@ def _village(
     if column is None and not text and (item_applies or not plan.villages):
         return origin.village
     name = normalise_label(text)
-    found = county_index.villages_called(name)
-    if len(found) != 1:
+    villages = county_index.villages_called(name)
+    if len(villages) != 1:
         code = "sheet-village-unknown" if name else "sheet-village-absent"
         findings.append(reporter.finding(code, record.row, column, name=reporter.village(text)))
         return None
-    if found[0].kind not in origin.item.applies_to:
-        message_args = {"village": found[0].name, "item": origin.item.title}
+    if villages[0].kind not in origin.item.applies_to:
+        message_args = {"village": villages[0].name, "item": origin.item.title}
         findings.append(reporter.finding("item-not-applicable", record.row, column, **message_args))
         return None
-    if given.village is not None and found[0] != given.village:
-        message_args = {"one": given.village.name, "other": found[0].name}
+    if given.village is not None and villages[0] != given.village:
+        message_args = {"one": given.village.name, "other": villages[0].name}
         findings.append(reporter.finding("sheet-village-conflict", record.row, column, **message_args))
         return None
-    return found[0]
+    return villages[0]
 
 
 def date_field(item: DisclosureItem) -> Field | None:
@@ -313,7 +313,7 @@ def _period(
     kind = origin.item.period_kind
     assert column is not None  # the caller has refused tables without a time and without dates
     assert kind is not None
-    if any(one.finding.code == MONTHS_MISSING for one in plan.findings):
+    if any(finding.finding.code == MONTHS_MISSING for finding in plan.findings):
         return None  # the record has only a temporary date
     text = record.cells.get(column.name, "")
     index = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)

@@ -58,18 +58,22 @@ def rows_like(
     def amounts(cells: Cells) -> list[Decimal]:
         return [cell_number(cells.get(name, "")) for name in money]
 
-    own = summary(record.cells)
+    record_summary = summary(record.cells)
     own_amounts = amounts(record.cells)
-    old = [row for row in published if summary(row) == own]
+    old = [row for row in published if summary(row) == record_summary]
     if not old:
         return [row for row in published if has_masked_name(row[lead]) and amounts(row) == own_amounts]
-    new = [other for other in records if summary(other.cells) == own]
+    new = [other for other in records if summary(other.cells) == record_summary]
     same = [row for row in old if amounts(row) == own_amounts]
     twins = [other for other in new if amounts(other.cells) == own_amounts]
     if same and len(same) == len(twins):
         # Only their order tells equal payments apart.
         return [row for row, twin in zip(same, twins, strict=True) if twin is record]
-    return same or [row for row in old if all(amounts(row) != amounts(one.cells) for one in new)] or old
+    return (
+        same
+        or [row for row in old if all(amounts(row) != amounts(new_record.cells) for new_record in new)]
+        or old
+    )
 
 
 def agreed(cells: Iterable[str]) -> str:

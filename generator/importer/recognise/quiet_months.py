@@ -69,13 +69,15 @@ class _LongTable:
         self.reimported = {
             series
             for series, account in accounts.items()
-            if _lists(series, [one for one in stored if one.period.overlaps(account.first_month)])
+            if _lists(
+                series, [resource for resource in stored if resource.period.overlaps(account.first_month)]
+            )
         }
 
     @cached_property
     def months(self) -> set[Period]:
         """Return the months that have rows, or lie between two stated balances of one account."""
-        spans = {(min(one.stated).start, max(one.stated).end) for one in self.accounts.values()}
+        spans = {(min(account.stated).start, max(account.stated).end) for account in self.accounts.values()}
         return set(self.by_month).union(*(months_between(*span) for span in spans))
 
     def is_beside(self, other: _LongTable) -> bool:
@@ -87,11 +89,11 @@ class _LongTable:
 
 
 def with_quiet_months(
-    found: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package], as_of: date
+    file_drafts: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package], as_of: date
 ) -> list[tuple[str, ParsedTable]]:
     """Return the drafts and their files, with a balance brought forward wherever an account was idle."""
     parts: dict[tuple[str, object], list[ParsedTable]] = {}
-    for position, (file, draft) in enumerate(found):
+    for position, (file, draft) in enumerate(file_drafts):
         table = (draft.sheet, draft.split_from, draft.village) if _is_split(draft) else position
         parts.setdefault((file, table), []).append(draft)
     tables = {
@@ -101,14 +103,20 @@ def with_quiet_months(
     }
     completed = []
     for key, drafts in parts.items():
-        own = tables.get(key)
+        long_table = tables.get(key)
         months: Iterable[ParsedTable] = drafts
-        if own is not None and own.accounts:
-            beside = [other for other in tables.values() if other is own or own.is_beside(other)]
-            others = [
-                one for at in parts if at != key for one in parts[at] if _is_same_ledger(one, own.first)
+        if long_table is not None and long_table.accounts:
+            beside = [
+                other for other in tables.values() if other is long_table or long_table.is_beside(other)
             ]
-            months = _completed(own, beside, others, read(own.first.village))
+            others = [
+                parsed_table
+                for at in parts
+                if at != key
+                for parsed_table in parts[at]
+                if _is_same_ledger(parsed_table, long_table.first)
+            ]
+            months = _completed(long_table, beside, others, read(long_table.first.village))
         completed += [(key[0], draft) for draft in months]
     return completed
 
@@ -128,12 +136,12 @@ def _completed(
 
     ``others`` are the drafts of all other tables of the village's ledger in this import.
     """
-    months = sorted({month for one in beside for month in one.months})
-    everyone = [account for one in beside for account in one.accounts.values()]
-    overlapping = [one for one in others if any(map(one.period.overlaps, months))]
+    months = sorted({month for long_table in beside for month in long_table.months})
+    everyone = [account for long_table in beside for account in long_table.accounts.values()]
+    overlapping = [parsed_table for parsed_table in others if any(map(parsed_table.period.overlaps, months))]
     # This table alone does not give the balance of an account that also has rows in another table.
-    shared = {series for one in overlapping for series in by_account(one.records)}
-    declared = [one.period for one in overlapping if one.says_nothing]
+    shared = {series for parsed_table in overlapping for series in by_account(parsed_table.records)}
+    declared = [parsed_table.period for parsed_table in overlapping if parsed_table.says_nothing]
     declared += [read_stem(line.stem)[0] for line in nil_lines(package, table.first.item.name)]
     blank = replace(table.first, records=(), claims=(), skipped=(), opening=None)
     for month in months:
@@ -161,18 +169,18 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
             rows.setdefault(series, []).extend((draft.period, record) for record in copies)
     opening = drafts[0].opening if len(rows) == 1 else None
     accounts = {}
-    for series, own in rows.items():
+    for series, account_rows in rows.items():
         stated = [] if opening is None else [drafts[0].period]
-        stated += [month for month, record in own if record.balance is not None]
-        records = [record for _month, record in own]
+        stated += [month for month, record in account_rows if record.balance is not None]
+        records = [record for _month, record in account_rows]
         if not stated or not fill_balances(records, schema, opening):
             return {}
-        if any(one.balance != after.balance_before for one, after in pairwise(records)):
+        if any(record.balance != after.balance_before for record, after in pairwise(records)):
             return {}
         accounts[series] = _Account(
-            first_month=own[0][0],
+            first_month=account_rows[0][0],
             first_row=records[0],
-            last_rows=dict(own),
+            last_rows=dict(account_rows),
             stated=stated,
             opening=records[0].balance_before or ZERO,
             closing=records[-1].balance or ZERO,
@@ -186,7 +194,7 @@ def _accounts(drafts: Sequence[ParsedTable]) -> dict[Series, _Account]:
 
 
 def _stated_in(month: Period, accounts: Mapping[Series, _Account]) -> dict[Series, _Account]:
-    return {series: one._replace(stated=[*one.stated, month]) for series, one in accounts.items()}
+    return {series: account._replace(stated=[*account.stated, month]) for series, account in accounts.items()}
 
 
 def _until_end(
@@ -196,7 +204,7 @@ def _until_end(
     end = stated_end(drafts, sum((account.closing for account in accounts.values()), ZERO), as_of)
     if end is None:
         return accounts
-    later = [one for one in stored if drafts[-1].period.end < one.period.start <= end.end]
+    later = [resource for resource in stored if drafts[-1].period.end < resource.period.start <= end.end]
     if any(is_contradicted(series, account.closing, later) for series, account in accounts.items()):
         return accounts
     return _stated_in(end, accounts)
@@ -214,10 +222,16 @@ def _since_start(
     if start is None or start >= account.first_month or not account.opening:
         return account
     # The account may be another one of the sheet under a new name.
-    others = (one for one in accounts.values() if one is not account)
-    if account.opening in (one.closing for one in others if max(one.last_rows) <= account.first_month):
+    others = (other_account for other_account in accounts.values() if other_account is not account)
+    if account.opening in (
+        other_account.closing
+        for other_account in others
+        if max(other_account.last_rows) <= account.first_month
+    ):
         return account
-    earlier = [one for one in stored if start.start <= one.period.end < account.first_month.start]
+    earlier = [
+        resource for resource in stored if start.start <= resource.period.end < account.first_month.start
+    ]
     if is_contradicted(series, account.opening, earlier):
         return account
     opening_row = with_balance(account.first_row, account.opening, drafts[0].item.schema)
@@ -250,16 +264,21 @@ def _is_stored_without(series: Series, draft: ParsedTable, package: Package, *, 
 
     A sheet that is imported for the first time may add a file beside the month's others, but replaces none.
     """
-    stored = [one for one in package.of_item(draft.item.name) if one.period.overlaps(draft.period)]
-    if not is_reimported and all(one.slug != draft.slug for one in stored):
+    stored = [
+        resource for resource in package.of_item(draft.item.name) if resource.period.overlaps(draft.period)
+    ]
+    if not is_reimported and all(resource.slug != draft.slug for resource in stored):
         return False
     return bool(stored) and not _lists(series, stored)
 
 
 def _lists(series: Series, stored: Sequence[Resource]) -> bool:
-    return any(series in LedgerFile(one).series.rows for one in stored if len(one.table))
+    return any(series in LedgerFile(resource).series.rows for resource in stored if len(resource.table))
 
 
 def _with_openings(draft: ParsedTable, idle: Sequence[_Account]) -> ParsedTable:
-    sources = (one.last_rows[max(month for month in one.last_rows if month < draft.period)] for one in idle)
+    sources = (
+        account.last_rows[max(month for month in account.last_rows if month < draft.period)]
+        for account in idle
+    )
     return with_opening_rows(draft, sources)

@@ -330,12 +330,14 @@ def title_texts(grid: Grid) -> list[str]:
     """Return the texts above the first row that is wide enough to be a heading."""
     texts: list[str] = []
     for row in range(min(len(grid.rows), TITLE_ROWS)):
-        found = row_texts(grid, row)
+        row_cells = row_texts(grid, row)
         # A narrow heading has words alone; a title of three cells has a label or a date among them.
-        is_narrow = len(set(found)) == _HEADING_CELLS - 1 and not any(map(_LABEL_OR_DATE.search, found))
-        if len(set(found)) >= _HEADING_CELLS or (is_narrow and row > 0 and texts):
+        is_narrow = len(set(row_cells)) == _HEADING_CELLS - 1 and not any(
+            map(_LABEL_OR_DATE.search, row_cells)
+        )
+        if len(set(row_cells)) >= _HEADING_CELLS or (is_narrow and row > 0 and texts):
             break
-        texts.extend(found)
+        texts.extend(row_cells)
     return texts
 
 

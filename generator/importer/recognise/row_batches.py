@@ -111,9 +111,11 @@ def _with_times(batches: RowBatches, texts: _Texts, item: DisclosureItem) -> Row
     years: dict[int, int] = {}
     months = []
     for label in periods:
-        found = {row: int(match[1]) for row, text in texts[label].items() if (match := _YEAR.fullmatch(text))}
-        if found and len(found) == len(texts[label]):
-            years = found
+        by_row = {
+            row: int(match[1]) for row, text in texts[label].items() if (match := _YEAR.fullmatch(text))
+        }
+        if by_row and len(by_row) == len(texts[label]):
+            years = by_row
         else:
             months.append(label)
     schemes = [label for label in texts if heads_schemes(label.text, item)]
@@ -129,7 +131,7 @@ def _with_times(batches: RowBatches, texts: _Texts, item: DisclosureItem) -> Row
         return replace(
             batches,
             spans=spans,
-            columns=batches.columns | {one.column for one in used},
+            columns=batches.columns | {heading_label.column for heading_label in used},
             time_column=label.column,
             are_paydays=label in paydays,
             times=texts[label],
@@ -150,10 +152,12 @@ def _unknown_kinds(label: HeadingLabel, cells: Mapping[int, str]) -> list[int]:
 
 def _period_labels(labels: Sequence[HeadingLabel]) -> list[HeadingLabel]:
     """Return the headings of periods, with the month paid for (所属月份) before the month paid in."""
-    found = [
+    period_labels = [
         label for label in labels if OF_ANY_PERIOD.search(label.text) or OF_PAID_PERIOD.search(label.text)
     ]
-    return sorted(found, key=lambda label: (not OF_ANY_PERIOD.search(label.text), "月" not in label.text))
+    return sorted(
+        period_labels, key=lambda label: (not OF_ANY_PERIOD.search(label.text), "月" not in label.text)
+    )
 
 
 def column_texts(grid: Grid, rows: Sequence[int], column: int) -> dict[int, str]:
@@ -172,8 +176,12 @@ def _read_words(texts: _Texts, item: DisclosureItem) -> tuple[dict[int, BatchWor
     for label, cells in texts.items():
         distinct = set(cells.values())
         is_scheme = heads_schemes(label.text, item)
-        parsed = {text: own for text in distinct if (own := _cell_words(text, label, is_scheme=is_scheme))}
-        if any(own.kind for own in parsed.values()):
+        parsed = {
+            text: cell_words
+            for text in distinct
+            if (cell_words := _cell_words(text, label, is_scheme=is_scheme))
+        }
+        if any(words.kind for words in parsed.values()):
             parsed |= {text: BatchWords(BatchKind.REGULAR) for text in filter(_REGULAR.fullmatch, distinct)}
         for row, text in cells.items():
             if text in parsed:
@@ -218,7 +226,7 @@ def _span_of(text: str, heading: str, year: int | None) -> Span | None:
     if dates.spans:
         # 7、9月 is parsed as one span, and one month without its year.
         parts = [Period.parse(f"{dates.spans[0][0].year}{part}") for part in dates.parts]
-        days = [day for span in (*dates.spans, *((one.start, one.end) for one in parts)) for day in span]
+        days = [day for span in (*dates.spans, *((part.start, part.end) for part in parts)) for day in span]
     elif period := period_in_name(text):
         days = [period.start, period.end]
     else:

@@ -11,18 +11,18 @@ from generator.read.grids.cell_findings import FindingFactory
 from generator.read.grids.layouts.money_notation import currency_of
 
 
-def with_shared_answers(found: Sequence[tuple[str, ParsedTable]]) -> Iterator[tuple[str, ParsedTable]]:
+def with_shared_answers(drafts: Sequence[tuple[str, ParsedTable]]) -> Iterator[tuple[str, ParsedTable]]:
     """Yield the drafts, with one schema for those that will be joined, and an error for unlike currencies."""
-    if not any(draft.mapping for _file, draft in found):
-        yield from found
+    if not any(draft.mapping for _file, draft in drafts):
+        yield from drafts
         return
     ledgers: dict[tuple[str, str], list[ParsedTable]] = {}
-    for _file, draft in found:
+    for _file, draft in drafts:
         ledgers.setdefault((draft.village.slug, draft.item.name), []).append(draft)
-    for file, draft in found:
+    for file, draft in drafts:
         same_ledger = ledgers[draft.village.slug, draft.item.name]
         unlike = next(
-            (one for one in same_ledger if one.item.schema.currency != draft.item.schema.currency), None
+            (table for table in same_ledger if table.item.schema.currency != draft.item.schema.currency), None
         )
         if unlike:
             error = FindingFactory(file, draft.sheet, bool).finding(
@@ -32,5 +32,7 @@ def with_shared_answers(found: Sequence[tuple[str, ParsedTable]]) -> Iterator[tu
             )
             yield file, replace(draft, findings=(*draft.findings, error))
         else:
-            mappings = [one.mapping for one in same_ledger if one.mapping and one.period == draft.period]
+            mappings = [
+                table.mapping for table in same_ledger if table.mapping and table.period == draft.period
+            ]
             yield file, replace(draft, item=mapped_item(draft.item, mappings))

@@ -27,7 +27,7 @@ class SheetProposals:
     @property
     def number(self) -> int | None:
         """Return the number that was given for this sheet, or else for all sheets."""
-        numbers = (one for one in self.sheet.context.accepted if isinstance(one, int))
+        numbers = (choice for choice in self.sheet.context.accepted if isinstance(choice, int))
         return self._own_number or next(numbers, None)
 
     def accepted(self, proposals: Sequence[Proposal]) -> ColumnMapping | None:
@@ -45,7 +45,7 @@ class SheetProposals:
         listed = numbered(proposals, asks_currency=is_currency_open)
         header_row = proposals[0].header_line - 1
         finding = self.sheet.reporter.finding(PROPOSED, header_row, proposals=listed, command=command)
-        return replace(finding, choices=tuple((self._key(one), one.text) for one in proposals))
+        return replace(finding, choices=tuple((self._key(proposal), proposal.text) for proposal in proposals))
 
     @property
     def _name(self) -> str:

@@ -22,10 +22,10 @@ _Row = Mapping[str, str]
 
 
 def with_stored_groups(
-    found: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package]
+    drafts: Sequence[tuple[str, ParsedTable]], read: Callable[[Village], Package]
 ) -> list[tuple[str, ParsedTable]]:
     """Return the drafts with their files. A draft that repeats a stored group has the stored name."""
-    return [(file, _with_stored_group(draft, read)) for file, draft in found]
+    return [(file, _with_stored_group(draft, read)) for file, draft in drafts]
 
 
 def _with_stored_group(draft: ParsedTable, read: Callable[[Village], Package]) -> ParsedTable:
@@ -49,7 +49,7 @@ def _with_stored_group(draft: ParsedTable, read: Callable[[Village], Package]) -
     records = tuple(replace(record, cells=record.cells | {column: short_name}) for record in draft.records)
     facts = {**note.finding.facts, "value": short_name}
     new_note = replace(note, finding=Finding.of(note.finding.code, note.finding.place, **facts))
-    findings = tuple(new_note if one is note else one for one in draft.findings)
+    findings = tuple(new_note if finding is note else finding for finding in draft.findings)
     return replace(draft, records=records, findings=findings)
 
 
@@ -62,14 +62,14 @@ def repeats_rows(draft: ParsedTable, stored: Resource) -> bool:
 
 def _note_on_filling(draft: ParsedTable, column: str | None) -> CellFinding | None:
     """Return the note that the importer filled ``column``. A name in the clerk's own cells is never cut."""
-    notes = (one for one in draft.findings if one.finding.code == "sheet-column-filled")
-    return next((one for one in notes if one.finding.place.column == column), None)
+    notes = (finding for finding in draft.findings if finding.finding.code == "sheet-column-filled")
+    return next((note for note in notes if note.finding.place.column == column), None)
 
 
 def _stored_tables(draft: ParsedTable, package: Package) -> list[Resource]:
     """Return the stored ledgers of a draft's period, or the stored version of a list."""
-    tables = [one for one in package.of_item(draft.item.name) if one.period == draft.period]
-    return tables if draft.item.is_ledger else [one for one in tables if one.slug == draft.slug]
+    tables = [resource for resource in package.of_item(draft.item.name) if resource.period == draft.period]
+    return tables if draft.item.is_ledger else [table for table in tables if table.slug == draft.slug]
 
 
 def _rows(stored: Resource) -> list[_Row]:

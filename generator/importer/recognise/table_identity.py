@@ -85,26 +85,26 @@ class CountyIndex:
     @cached_property
     def called(self) -> dict[str, list[Village]]:
         """Return the villages by name; several villages may share one."""
-        found: dict[str, list[Village]] = {}
+        by_name: dict[str, list[Village]] = {}
         for village in self.villages:
-            found.setdefault(normalise_label(village.name), []).append(village)
-        return found
+            by_name.setdefault(normalise_label(village.name), []).append(village)
+        return by_name
 
     def villages_called(self, text: str) -> list[Village]:
         """Return the villages that a cell may name: 石桥, 石桥村委会, 白云镇石桥村一组."""
         words = normalise_label(text)
         plain = words.removesuffix("民委员会").removesuffix("委会")
-        if found := [*self.called.get(plain, ()), *self.called.get(f"{plain}村", ())]:
-            return found
+        if villages := [*self.called.get(plain, ()), *self.called.get(f"{plain}村", ())]:
+            return villages
         match = _IN_VILLAGE.fullmatch(words)
         place = match[1] if match else ""
         for start in range(len(place)):
             if (start == 0 or place[start - 1] in "县区市镇乡道") and (
-                found := self.called.get(place[start:], [])
+                villages := self.called.get(place[start:], [])
             ):
-                if len(found) == 1:
-                    return found
-                return [village for village in villages_in(self, place) if village in found]
+                if len(villages) == 1:
+                    return villages
+                return [village for village in villages_in(self, place) if village in villages]
         return []
 
     def is_like_village(self, text: str) -> bool:
@@ -161,15 +161,15 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
             for slug, scheme in version.schemes.items():
                 named.setdefault(scheme, set()).add((name, slug))
     for text in texts:
-        found = {key for title in longest_names(text, named) for key in named[title]}
-        slugged = {key for key in found if key[1]}
-        if slugged and len({name for name, _slug in found}) == 1:
-            found = slugged
-        if len(found) == 1:
-            return next(iter(found))
-        if found:
+        keys = {key for title in longest_names(text, named) for key in named[title]}
+        slugged = {key for key in keys if key[1]}
+        if slugged and len({name for name, _slug in keys}) == 1:
+            keys = slugged
+        if len(keys) == 1:
+            return next(iter(keys))
+        if keys:
             titles = _(", ").join(
-                translate_term(county_index.items[name][-1].title) for name, _slug in sorted(found)
+                translate_term(county_index.items[name][-1].title) for name, _slug in sorted(keys)
             )
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
     raise UnidentifiedTableError("sheet-item-unknown")
@@ -179,20 +179,20 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
     """Return the given or named village; raises UnidentifiedTableError for none or a contradiction."""
     chosen = given.village
     for text in texts:
-        found = villages_in(county_index, text)
-        if chosen is None and (other := foreign_namesake(county_index, text, found)):
+        villages = villages_in(county_index, text)
+        if chosen is None and (other := foreign_namesake(county_index, text, villages)):
             raise UnidentifiedTableError("sheet-village-unknown", name=other)
-        if chosen is None and len(found) > 1:
-            found = _of_the_time(found, given, texts)
-        if chosen is None and (usual := given.usual_village) and usual in found:
-            found = [village for village in found if village == usual or village.name != usual.name]
-        if chosen is None and len(found) > 1:
-            names = distinct_names(found, county_index.townships).values()
+        if chosen is None and len(villages) > 1:
+            villages = _of_the_time(villages, given, texts)
+        if chosen is None and (usual := given.usual_village) and usual in villages:
+            villages = [village for village in villages if village == usual or village.name != usual.name]
+        if chosen is None and len(villages) > 1:
+            names = distinct_names(villages, county_index.townships).values()
             raise UnidentifiedTableError("sheet-village-several", names=_(", ").join(names))
         if chosen is None:
-            chosen = found[0] if found else None
-        elif _contradicts(found, chosen):
-            raise UnidentifiedTableError("sheet-village-conflict", one=chosen.name, other=found[0].name)
+            chosen = villages[0] if villages else None
+        elif _contradicts(villages, chosen):
+            raise UnidentifiedTableError("sheet-village-conflict", one=chosen.name, other=villages[0].name)
     if chosen is not None:
         return chosen
     for text in texts:
@@ -204,20 +204,22 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
     raise UnidentifiedTableError("sheet-village-absent")
 
 
-def _of_the_time(found: list[Village], given: GivenIdentity, texts: Sequence[str]) -> list[Village]:
+def _of_the_time(villages: list[Village], given: GivenIdentity, texts: Sequence[str]) -> list[Village]:
     """Return those of several namesakes that existed at the table's time: a village that moved is two."""
-    if len({village.name for village in found}) > 1:
-        return found
+    if len({village.name for village in villages}) > 1:
+        return villages
     stated = (times_of([find_dates(text)], None).fitting for text in texts)
     periods = (given.period,) if given.period else next(filter(None, stated), ())
     # 2026年10月 says more than the day on which the sheet was made.
     periods = tuple(period for period in periods if period.kind != "day") or periods
-    existing = [one for one in found if any(one.exists_during(p.start, p.end) for p in periods)]
-    return existing or found
+    existing = [
+        village for village in villages if any(village.exists_during(p.start, p.end) for p in periods)
+    ]
+    return existing or villages
 
 
-def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Village]) -> str:
-    """Return what ``text`` calls a village that is not the one ``found`` in it; "" if nothing says so.
+def foreign_namesake(county_index: CountyIndex, text: str, villages: Sequence[Village]) -> str:
+    """Return what ``text`` calls a village that is not the one ``villages`` in it; "" if nothing says so.
 
     大王庄村 is not 王庄村, and 白云乡王庄村 is not the 王庄村 of another township.
     """
@@ -225,7 +227,7 @@ def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Villa
     offices = [office for office in county_index.villages if office.kind == "township"]
     names = longest_names(text, (office.name for office in offices))
     townships = {office.township: office.name for office in offices if office.name in names}
-    for village in (village for village in found if village.kind in ("village", "community")):
+    for village in (village for village in villages if village.kind in ("village", "community")):
         if longer := re.search(f"[大小东西南北前后新老上中下]{re.escape(village.name)}", words):
             return longer[0]
         if townships and village.township not in townships:
@@ -233,11 +235,11 @@ def foreign_namesake(county_index: CountyIndex, text: str, found: Sequence[Villa
     return ""
 
 
-def _contradicts(found: Sequence[Village], chosen: Village) -> bool:
+def _contradicts(villages: Sequence[Village], chosen: Village) -> bool:
     """Return whether villages are named and none is the chosen one; offices never contradict."""
     is_of_villages = chosen.kind in ("village", "community")
-    others = [village for village in found if village.kind in ("village", "community")]
-    return is_of_villages and bool(others) and chosen not in found
+    others = [village for village in villages if village.kind in ("village", "community")]
+    return is_of_villages and bool(others) and chosen not in villages
 
 
 def villages_in(county_index: CountyIndex, text: str) -> list[Village]:
@@ -287,9 +289,12 @@ def time_of(
 
 def _english_years(mentions: Sequence[DateMentions]) -> list[DateMentions]:
     """Return the years in texts such as "Projects 2026", unless any text states another kind of time."""
-    if any(one.spans or one.years or one.parts or _PART_OF_YEAR.search(one.text) for one in mentions):
+    if any(
+        mention.spans or mention.years or mention.parts or _PART_OF_YEAR.search(mention.text)
+        for mention in mentions
+    ):
         return []
-    matches = (_TITLE_WITH_YEAR.fullmatch(one.text) for one in mentions)
+    matches = (_TITLE_WITH_YEAR.fullmatch(mention.text) for mention in mentions)
     return [DateMentions(years=(int(match[1]),), text=match[0]) for match in matches if match]
 
 
@@ -306,7 +311,7 @@ def _period_kind(item: DisclosureItem, given: GivenIdentity, mentions: Sequence[
         return kind
     # A table of sums has no dates by which it could be split into periods of the item's own kind.
     stated = (given.period, *times_of(mentions, None).fitting)
-    return next((one.kind for one in stated if one and item.takes(one.kind)), kind)
+    return next((period.kind for period in stated if period and item.takes(period.kind)), kind)
 
 
 def _fitting_periods(
@@ -344,7 +349,7 @@ def _time_without_period(
 
 
 def _period_conflict(
-    one: Period, other: Period, mentions: Sequence[DateMentions], kind: str | None
+    first: Period, other: Period, mentions: Sequence[DateMentions], kind: str | None
 ) -> UnidentifiedTableError:
     """Return the error that quotes two periods as the texts write them."""
 
@@ -352,9 +357,9 @@ def _period_conflict(
         texts = (m.text for m in mentions if period in times_of([m], kind, period.start.year).fitting)
         return next((as_quoted(words) for words in map(written_time, texts) if words), period.title)
 
-    if written(one) == written(other):
-        return UnidentifiedTableError("sheet-period-several", stated=written(one))
-    return UnidentifiedTableError("sheet-period-conflict", one=written(one), other=written(other))
+    if written(first) == written(other):
+        return UnidentifiedTableError("sheet-period-several", stated=written(first))
+    return UnidentifiedTableError("sheet-period-conflict", one=written(first), other=written(other))
 
 
 def date_mentions_in(text: str, name: TableFileName | None = None) -> DateMentions:

@@ -21,15 +21,15 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
     A word such as 工资 has the category "": the summary must say whose pay it is. So has one whose
     meaning depends on the side, such as 借款.
     """
-    found: dict[str, set[str]] = {}
+    by_spelling: dict[str, set[str]] = {}
     for kinds in item.suggested.values():
         for kind, words in kinds.items():
             for word in decisive_words(kind, words):
-                found.setdefault(word, set()).add(kind)
-    general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if found else (), "")
+                by_spelling.setdefault(word, set()).add(kind)
+    general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if by_spelling else (), "")
     return general | {
         word: kinds.pop() if len(kinds) == 1 and kinds.isdisjoint(item.natures) else ""
-        for word, kinds in found.items()
+        for word, kinds in by_spelling.items()
     }
 
 
@@ -40,17 +40,17 @@ def spellings_for(
 
     ``renamed`` gives accounts by their former names. A clerk's confirmed spellings take precedence.
     """
-    found: dict[tuple[str, str], str] = {}
+    spellings: dict[tuple[str, str], str] = {}
     for column in schema.fields:
         allowed = set(column.constraints.get("enum", ()))
         for word in allowed:
             for spelling in SPELLINGS.get(word, ()):
                 # 其它 may be another word of the same list.
                 if spelling not in allowed:
-                    found[column.name, normalise_label(spelling)] = word
+                    spellings[column.name, normalise_label(spelling)] = word
         for former, word in renamed.items():
             if word in allowed and former not in allowed:
-                found[column.name, normalise_label(former)] = word
+                spellings[column.name, normalise_label(former)] = word
     for (name, spelling), word in confirmed.values.items():
-        found[name, normalise_label(spelling)] = word
-    return found
+        spellings[name, normalise_label(spelling)] = word
+    return spellings

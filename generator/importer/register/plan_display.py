@@ -37,11 +37,11 @@ def plan_displays(
         settled = _SETTLED if is_correction and until is None else (*_SETTLED, "sheet-register-open")
         # Without its name, one subsidy would replace another of the same period.
         table.findings = [
-            replace(one, finding=replace(one.finding, severity=Severity.ERROR))
-            if one.finding.code == UNKNOWN_SCHEME
-            else one
-            for one in table.findings
-            if one.finding.code not in settled
+            replace(finding, finding=replace(finding.finding, severity=Severity.ERROR))
+            if finding.finding.code == UNKNOWN_SCHEME
+            else finding
+            for finding in table.findings
+            if finding.finding.code not in settled
         ]
         table.is_registered = False
     if report.has_errors:
@@ -86,7 +86,9 @@ def _require_no_twin(table: ImportedTable, package: Package) -> None:
 
 def _require_same_list(table: ImportedTable, package: Package) -> None:
     draft, changes = table.draft, table.target.difference
-    if any(one.stem == draft.stem and one.is_forgotten for one in package.of_item(draft.item.name)):
+    if any(
+        resource.stem == draft.stem and resource.is_forgotten for resource in package.of_item(draft.item.name)
+    ):
         raise StatementError(
             _(
                 "This list has been displayed before, but the earlier version is no longer available "
@@ -108,7 +110,11 @@ def _statement(
 ) -> RegisterStatement | None:
     """Return what the register lacks of a list's display: the sheet's own days, or else days online."""
     draft, footer = table.draft, table.draft.footer
-    lines = [one for one in package.publications if (one.item, one.stem) == (draft.item.name, draft.stem)]
+    lines = [
+        publication
+        for publication in package.publications
+        if (publication.item, publication.stem) == (draft.item.name, draft.stem)
+    ]
     last = next(reversed(postings_of(lines)), None)
     if last is not None and last.posted_to is not None:
         if until in (None, last.posted_to):
@@ -123,7 +129,10 @@ def _statement(
     if last is not None:
         return replace(online, kind=RegisterKind.CORRECTED, note=_("Displayed again"))
     cells = table.entry.cells if table.entry is not None else {}
-    was_nil = any(one.stem in (draft.stem, draft.period.text) for one in nil_lines(package, draft.item.name))
+    was_nil = any(
+        publication.stem in (draft.stem, draft.period.text)
+        for publication in nil_lines(package, draft.item.name)
+    )
     is_posted = footer.posted_from is not None and footer.posted_to is not None and until is None
     return replace(
         online,

@@ -143,6 +143,6 @@ def _why_row(file: str, sheet: str, cell: str, report: ImportReport) -> str:
     workbook = report.workbooks.get(file)
     grids = [grid for grid in workbook.grids if sheet in ("", grid.name)] if workbook else []
     rows = [row for grid in grids for number, row in enumerate(grid.rows, 1) if str(number) == line]
-    if rows and all(one.is_blank for row in rows for one in row):
+    if rows and all(row_cell.is_blank for row in rows for row_cell in row):
         return _("that row is a heading, or is empty")
     return ""

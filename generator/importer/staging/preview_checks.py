@@ -148,7 +148,7 @@ def check_drafts(
     with_drafts = replace(package, resources=tuple(with_books(resources)))
     whole = with_staged(with_drafts, waiting, ()) if waiting else with_drafts
     checked = {r.path: r for r in check_village(whole, config, as_of).package.resources}
-    found = []
+    by_draft = []
     for draft, target in drafts:
         strict = map(_strict, checked[target.display_path].findings)
         findings = sorted(strict, key=lambda f: f.place.sort_key)
@@ -156,7 +156,7 @@ def check_drafts(
         if overlap and target.display_path not in old:
             findings = [overlap]
         lines = {line: index for index, line in enumerate(_lines(draft))}
-        found.append([_locate(finding, draft, lines) for finding in findings])
+        by_draft.append([_locate(finding, draft, lines) for finding in findings])
     # What the sheet states is kept, unless the existing tables of its item do without.
     shortened = shortened_items(package)
     derivable = derivable_cells(with_drafts)
@@ -166,7 +166,7 @@ def check_drafts(
         )
         for draft, target in drafts
     }
-    return package, found, changes
+    return package, by_draft, changes
 
 
 def _file_changes(draft: ParsedTable, derivable: DerivableCells, *, is_shortened: bool) -> DraftDifferences:
@@ -250,7 +250,9 @@ def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable
         package = replace(package, words=(*package.words, *table.words))
     ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
     # A staged table may join the other files of its period, so all files are labelled again.
-    unlabelled = [replace(one, position=0, owner="") if one.position else one for one in ordered]
+    unlabelled = [
+        replace(resource, position=0, owner="") if resource.position else resource for resource in ordered
+    ]
     labelled = tuple(told_apart(with_books(unlabelled)))
     return replace(package, resources=labelled, publications=(*package.publications, *lines))
 

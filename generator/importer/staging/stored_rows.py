@@ -37,8 +37,10 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
     if len(table) != len(rows):
         return rows
     ledgers = PackageReader(config).read_package(village).of_item(item.name)
-    own = Resource(village, item, record.period, record.slug, file, "", table)
-    table = with_books([*(one for one in ledgers if one.period < own.period), own])[-1].table
+    resource = Resource(village, item, record.period, record.slug, file, "", table)
+    table = with_books([*(ledger for ledger in ledgers if ledger.period < resource.period), resource])[
+        -1
+    ].table
     columns = (
         table.texts[field.name] if field.name in table.unstated else cells
         for field, cells in zip(fields, zip(*rows, strict=True), strict=True)

@@ -96,31 +96,39 @@ def difference(
     names = [column.name for column in schema.fields]
     old = table_of(names, before)
     new = table_of(names, after)
-    found = compare_tables(old, new, schema)
-    if isinstance(found, CompareProblem):
-        found = compare_tables(old, new, schema, key=())
-    assert not isinstance(found, CompareProblem), "a schema names each column once"
-    followed = _derived_change_lines(found, old, new, item) if item is not None and found.changed else set()
-    edited = [row for row in found.changed if row.after.line not in followed]
+    table_diff = compare_tables(old, new, schema)
+    if isinstance(table_diff, CompareProblem):
+        table_diff = compare_tables(old, new, schema, key=())
+    assert not isinstance(table_diff, CompareProblem), "a schema names each column once"
+    followed = (
+        _derived_change_lines(table_diff, old, new, item)
+        if item is not None and table_diff.changed
+        else set()
+    )
+    edited = [row for row in table_diff.changed if row.after.line not in followed]
     changes = RowsDiff(
-        added=tuple(row.cells for row in found.added),
-        removed=tuple(row.cells for row in found.removed),
+        added=tuple(row.cells for row in table_diff.added),
+        removed=tuple(row.cells for row in table_diff.removed),
         changed=tuple((row.before.cells, row.after.cells) for row in edited),
         changed_cells=tuple(row.cells for row in edited),
         followed=tuple(
-            (row.before.cells, row.after.cells) for row in found.changed if row.after.line in followed
+            (row.before.cells, row.after.cells) for row in table_diff.changed if row.after.line in followed
         ),
     )
-    return replace(changes, is_reordered=found.is_reordered and not changes)
+    return replace(changes, is_reordered=table_diff.is_reordered and not changes)
 
 
-def _derived_change_lines(found: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem) -> set[int]:
+def _derived_change_lines(
+    table_diff: TableDiff, old: TextTable, new: TextTable, item: DisclosureItem
+) -> set[int]:
     """Return the lines of the rows that differ only as a result of others; a new opening is a change."""
-    manual_changes = find_manual_changes(found, old, new, item.schema, item)
+    manual_changes = find_manual_changes(table_diff, old, new, item.schema, item)
     reported = {row.after.line for row in manual_changes.changed}
     if item.has_check(RunningBalance):
         flows = [index for index, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
-        reported |= {row.after.line for row in found.changed if not any(row.after.cells[at] for at in flows)}
+        reported |= {
+            row.after.line for row in table_diff.changed if not any(row.after.cells[at] for at in flows)
+        }
     if not reported and not manual_changes:
-        reported = {found.changed[0].after.line}
-    return {row.after.line for row in found.changed} - reported
+        reported = {table_diff.changed[0].after.line}
+    return {row.after.line for row in table_diff.changed} - reported

@@ -133,15 +133,15 @@ class TableVerdict:
     @property
     def witnesses(self) -> tuple[Witness, ...]:
         """Return what proves the table; nothing unless all of it is proved."""
-        found = {witness for sums in self.tallies for witness in sums.witnesses}
-        return tuple(witness for witness in Witness if witness in found and self.is_proved)
+        present = {witness for sums in self.tallies for witness in sums.witnesses}
+        return tuple(witness for witness in Witness if witness in present and self.is_proved)
 
     def status(self, given: str = _WITNESSES[Witness.GIVEN]) -> str:
         """Return 已核对 and by what, or 未核对 and why; ``given`` names the figure from outside."""
         if self.is_proved:
             by = _(", ").join(
-                translate_message(given if one is Witness.GIVEN else _WITNESSES[one])
-                for one in self.witnesses
+                translate_message(given if witness is Witness.GIVEN else _WITNESSES[witness])
+                for witness in self.witnesses
             )
             return _("Checked: agrees with {witnesses}").format(witnesses=by)
         if any(sums.differs for sums in self.tallies):

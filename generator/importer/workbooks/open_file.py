@@ -258,7 +258,7 @@ def unscrambled(grids: tuple[Grid, ...]) -> tuple[Grid, ...] | None:
     """Return the sheets with wrongly decoded texts repaired, or None where most texts need no repair."""
     texts = {cell.text for grid in grids for row in grid.rows for cell in row if cell.kind is Kind.TEXT}
     non_ascii = [text for text in texts if not text.isascii()]
-    repaired = {text: found for text in non_ascii if (found := _repair_text(text))}
+    repaired = {text: repaired_text for text in non_ascii if (repaired_text := _repair_text(text))}
     if 2 * len(repaired) <= len(non_ascii):
         return None
     return tuple(_repair_grid(grid, repaired) for grid in grids)
@@ -283,11 +283,11 @@ def _repair_text(text: str) -> str:
         return ""
     for encoding in _ENCODINGS:
         try:
-            found = content.decode(encoding)
+            decoded = content.decode(encoding)
         except UnicodeDecodeError:
             continue
-        if any("\u3400" <= character <= "\u9fff" for character in found) and has_common_characters(found):
-            return found
+        if any("\u3400" <= character <= "\u9fff" for character in decoded) and has_common_characters(decoded):
+            return decoded
     return ""
 
 
@@ -301,13 +301,13 @@ def _byte(character: str) -> bytes:
 
 def kind_of_text(content: bytes) -> str:
     """Return the format of a file that is neither zip nor OLE, or "" where it may be plain text."""
-    found = next((word for start, word in _MAGIC_BYTES if content.startswith(start)), "")
-    if found:
-        return found
+    kind = next((word for start, word in _MAGIC_BYTES if content.startswith(start)), "")
+    if kind:
+        return kind
     head = content[:_HEAD_OF_TEXT].replace(b"\0", b"").lower()
-    found = next((word for marker, word in _TEXT_MARKERS if marker in head), "")
-    if found:
-        return found
+    kind = next((word for marker, word in _TEXT_MARKERS if marker in head), "")
+    if kind:
+        return kind
     return N_("XML file") if head.lstrip(b"\xef\xbb\xbf\xff\xfe \r\n\t").startswith(b"<?xml") else ""
 
 
@@ -351,16 +351,16 @@ def with_doubtful_months(grid: Grid) -> Grid:
 
     Where a 2024.10 has kept its zero, the others in its column have too.
     """
-    found = {
+    month_texts = {
         (row, column): cell.text
         for row, cells in enumerate(grid.rows)
         for column, cell in enumerate(cells)
         if ".1" in cell.text and _FIRST_OR_TENTH.fullmatch(cell.text)
     }
-    intact_columns = {column for (_row, column), text in found.items() if text.endswith("0")}
+    intact_columns = {column for (_row, column), text in month_texts.items() if text.endswith("0")}
     doubtful = {
         position: number_cell(float(text))
-        for position, text in found.items()
+        for position, text in month_texts.items()
         if position[1] not in intact_columns
     }
     return grid.with_cells(doubtful)

@@ -49,23 +49,25 @@ def follow_corrections(
         package = read_package(village)
         while True:
             changed = [table for table in tables if table.state in (ImportState.NEW, ImportState.REPLACED)]
-            found = consequences_of(package, [table.staged for table in changed], config, as_of)
-            if (cause := _table_to_hold(found, changed, replaces=replaces)) is None:
+            consequences = consequences_of(package, [table.staged for table in changed], config, as_of)
+            if (cause := _table_to_hold(consequences, changed, replaces=replaces)) is None:
                 break
             cause.hold()
         refused = [table for table in tables if table.state == ImportState.DIFFERENT]
         if refused:
             # Nothing changes yet, but the clerk must see the consequences before asking to replace.
             changed += refused
-            found = consequences_of(package, [table.staged for table in changed], config, as_of)
-        for broken in found.broken:
+            consequences = consequences_of(package, [table.staged for table in changed], config, as_of)
+        for broken in consequences.broken:
             message_args = {"title": broken.resource.title, "problem": broken.finding.message}
             _causes(broken.resource, changed)[-1].report("sheet-other-wrong", **message_args)
-        for carried in found.carried:
+        for carried in consequences.carried:
             causes = _causes(carried.resource, changed)
             report.following.append(_follow_up_table(carried, causes, package, config, is_written=replaces))
         for table in changed:
-            later = [change for change in found.later if _causes(change.resource, changed)[-1] is table]
+            later = [
+                change for change in consequences.later if _causes(change.resource, changed)[-1] is table
+            ]
             if later:
                 table.report("sheet-later-follows", title=later[0].resource.title, change=_all_changes(later))
             table.later = tuple(later)
@@ -92,10 +94,10 @@ def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[Import
 
 
 def _table_to_hold(
-    found: Consequences, changed: Sequence[ImportedTable], *, replaces: bool
+    consequences: Consequences, changed: Sequence[ImportedTable], *, replaces: bool
 ) -> ImportedTable | None:
     """Return one table that cannot be written, with the reason added to its findings."""
-    for broken in found.broken:
+    for broken in consequences.broken:
         same_file = [table for table in changed if table.target.display_path == broken.resource.path]
         if same_file:
             same_file[0].findings.append(CellFinding(broken.finding, same_file[0].draft.sheet))
@@ -106,10 +108,10 @@ def _table_to_hold(
                 "sheet-later-wrong", title=broken.resource.title, problem=broken.finding.message
             )
             return causes[-1]
-    if found.carried and not replaces:
-        first = next(change for change in found.later if change.is_rewritten)
+    if consequences.carried and not replaces:
+        first = next(change for change in consequences.later if change.is_rewritten)
         causes = _causes(first.resource, changed)
-        titles = _(", ").join(carried.resource.title for carried in found.carried)
+        titles = _(", ").join(carried.resource.title for carried in consequences.carried)
         causes[-1].report("sheet-later-differs", title=first.resource.title, change=first.text, all=titles)
         return causes[-1]
     return None

@@ -71,7 +71,7 @@ def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Nam
     old = fit_lines(lines, entry_keys(table))[0]
     places = range(len(NOBODY))
     return (
-        {index: _within(one, columns) for index, one in old.items()},
+        {index: _within(parties, columns) for index, parties in old.items()},
         {
             index: Parties(*(_without_numbers(record.parties.get(at, "")) for at in places))
             for index, record in enumerate(draft.records)
@@ -149,7 +149,7 @@ def _party_columns(draft: ParsedTable) -> set[int]:
 
 def _stored_keys(draft: ParsedTable, package: Package) -> list[EntryKey]:
     """Return the keys of the rows in the stored ledger that ``draft`` replaces."""
-    tables = (one.table for one in package.of_item(draft.item.name) if one.stem == draft.stem)
+    tables = (resource.table for resource in package.of_item(draft.item.name) if resource.stem == draft.stem)
     return [key for table in tables for key in entry_keys(table)]
 
 
@@ -164,7 +164,7 @@ def _match_stored(
     """Match the ``lines`` of the private file, which belong to the ``old`` rows, with the ``new`` rows."""
     carried, lost = _carried(lines, old, new, has_payees=0 in columns, is_own_file=is_own_file)
     # A name that the sheet replaces under a row's number is remembered, however much else of the row changed.
-    numbered = {at: _within(one, columns) for at, one in _by_number(lines, old, new).items()}
+    numbered = {at: _within(parties, columns) for at, parties in _by_number(lines, old, new).items()}
     return _StoredParties(carried, lost, numbered | carried)
 
 
@@ -196,7 +196,7 @@ def _warn_about_names(
     if rows := _repeating(table.draft, named):
         table.report("sheet-parties-public", count=len(rows), rows=_(", ").join(map(str, rows[:_MOST_NAMED])))
     columns = _party_columns(table.draft)
-    stayed = {at for one in carried.values() for at, name in enumerate(one) if name} - columns
+    stayed = {at for parties in carried.values() for at, name in enumerate(parties) if name} - columns
     if columns and stayed:
         table.report("sheet-parties-stayed", columns=_(", ").join(HEADER[4 + at] for at in sorted(stayed)))
 
@@ -226,7 +226,7 @@ def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping
 
 def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:
     """Return the sheet's rows whose public cells have the name of a person who stands beside any row."""
-    names = {name for one in named.values() for cell in one for name in persons_named(cell)}
+    names = {name for parties in named.values() for cell in parties for name in persons_named(cell)}
     starts = {name[0] for name in names}
     lengths = set(map(len, names))
     texts = ((record.row + 1, plain("|".join(record.cells.values()))) for record in draft.records if names)
@@ -289,15 +289,15 @@ def _carried(
     orders = ((matter, [places[x] for x in now[matter] if x in places]) for matter in unsettled)
     shuffled = set() if has_payees else {matter for matter, order in orders if order != sorted(order)}
     for index, parties in fitted.items():
-        told = old[index][1:]
+        description = old[index][1:]
         at = numbered.get(old[index].number)
-        tells = told if at is None else new[at][1:]
-        if tells == told:
-            is_certain = before[told] == after[told] and told[:2] not in shuffled
+        tells = description if at is None else new[at][1:]
+        if tells == description:
+            is_certain = before[description] == after[description] and description[:2] not in shuffled
         else:
-            is_certain = (before[told], after[told], before[tells]) == (1, 0, 0)
-            is_certain &= told[2] == tells[2] or told[:2] not in unsettled
-        is_certain &= sum(a == b for a, b in zip(told, tells, strict=True)) > 1
+            is_certain = (before[description], after[description], before[tells]) == (1, 0, 0)
+            is_certain &= description[2] == tells[2] or description[:2] not in unsettled
+        is_certain &= sum(a == b for a, b in zip(description, tells, strict=True)) > 1
         if at is not None and (is_certain or is_own_file):
             carried[at] = parties
         else:
@@ -306,10 +306,10 @@ def _carried(
 
 
 def _numbers_by_matter(keys: Sequence[EntryKey]) -> dict[object, list[str]]:
-    found: dict[object, list[str]] = {}
+    by_matter: dict[object, list[str]] = {}
     for key in keys:
-        found.setdefault((key.day, key.summary), []).append(key.number)
-    return found
+        by_matter.setdefault((key.day, key.summary), []).append(key.number)
+    return by_matter
 
 
 def _without_numbers(name: str) -> str:

@@ -102,7 +102,7 @@ def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_par
     payee = len(fields) + 1
     voucher = [at for at in every if fields[at].role == "voucher"]
     matter = [at for at in every if fields[at].role in ("date", "lead")]
-    said = [at for at in every if at not in voucher]
+    text_columns = [at for at in every if at not in voucher]
 
     def pair_groups(columns: list[int], fit: Callable[[list[Row], list[Row]], bool]) -> None:
         for before, after in pairing.groups(columns):
@@ -113,17 +113,17 @@ def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_par
         if not has_parties:
             return
         for name in named:
-            pair_groups([*said, name], _are_renumbered)
+            pair_groups([*text_columns, name], _are_renumbered)
             pairing.pair_equal([*columns, name])
 
     pair_named(every, parties, payee)
-    pair_named(said, parties, payee)
+    pair_named(text_columns, parties, payee)
     # Where only names changed, the rows stay; else a payee counts for more than an amount.
     pair_groups(matter, eq)
     pair_named(matter, payee)
-    pair_groups(said, _are_renumbered)
+    pair_groups(text_columns, _are_renumbered)
     pairing.pair_equal(every)
-    pairing.pair_edited(matter, voucher, said)
+    pairing.pair_edited(matter, voucher, text_columns)
 
 
 def _are_renumbered(old: list[Row], new: list[Row]) -> bool:
@@ -152,6 +152,6 @@ def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int
             step += 1
 
 
-def _agreement(one: Row, other: Row, columns: Sequence[int]) -> float:
-    filled = [column for column in columns if one[column] or other[column]]
-    return sum(one[column] == other[column] for column in filled) / len(filled) if filled else 0
+def _agreement(first: Row, other: Row, columns: Sequence[int]) -> float:
+    filled = [column for column in columns if first[column] or other[column]]
+    return sum(first[column] == other[column] for column in filled) / len(filled) if filled else 0

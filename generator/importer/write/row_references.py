@@ -33,22 +33,22 @@ class RowReference:
 def references_to(package: Package, item: DisclosureItem, stem: str) -> list[RowReference]:
     """Return the references to an item's table ``stem`` and to its things, whether or not those exist."""
     prefix = f"{reference_in(package.village.slug, item.name, stem)}-".lower()
-    found = []
+    references = []
     for resource in package.resources:
         if resource.item.is_private:
             continue
         asked = resource.table.texts.get(resource.item.schema.name_of("asked") or "", ())
-        found += [
+        references += [
             RowReference(text[len(prefix) :], _words(resource, index))
             for index, text in enumerate(asked)
             if f"{text}-".lower().startswith(prefix)
         ]
         if item.things is not None:
-            found += [
+            references += [
                 RowReference(key, _words(resource, index), resource.title)
                 for index, key in _citations(resource, item.name, item.things)
             ]
-    return list(dict.fromkeys(found))
+    return list(dict.fromkeys(references))
 
 
 def referred_keys(package: Package, item: DisclosureItem, stem: str) -> set[str]:

@@ -28,7 +28,7 @@ def incomplete_ledgers(report: ImportReport, options: ImportOptions) -> Iterator
     for (village, item), months in ledgers.items():
         waiting = {period for slug, period in proposed if slug == village.slug}
         is_asked_for = (options.asked.village, options.asked.item) == (village, item)
-        has_refused_part = waiting or (unread and is_asked_for) or not all(one.is_sound for one in months)
+        has_refused_part = waiting or (unread and is_asked_for) or not all(month.is_sound for month in months)
         # The item of a refused sheet is a guess: a list of gifts may be the income of a list of expenses.
         may_lack_side = (waiting or has_unknown_sheet or village in troubled) and _is_one_sided(months)
         if may_lack_side:
@@ -43,7 +43,11 @@ def incomplete_ledgers(report: ImportReport, options: ImportOptions) -> Iterator
 def _errors_of_unread_sheets(report: ImportReport) -> list[CellFinding]:
     """Return the errors of the files and sheets that gave no table."""
     read = {(file, name) for table in report.placed for file, sheet in table.sheets for name in (sheet, "")}
-    return [one for file, one in report.findings if one.finding.is_error and (file, one.sheet) not in read]
+    return [
+        finding
+        for file, finding in report.findings
+        if finding.finding.is_error and (file, finding.sheet) not in read
+    ]
 
 
 def _is_one_sided(months: Sequence[ImportedTable]) -> bool:

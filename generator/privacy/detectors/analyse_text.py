@@ -66,10 +66,10 @@ def _analyse_words(text: str) -> TextAnalysis:
     return TextAnalysis((*chinese.facts, *english.facts), tuple(names), chinese.doubtful)
 
 
-def _linked_to(own: TextAnalysis, other: TextAnalysis) -> Iterator[tuple[Span, str]]:
+def _linked_to(analysis: TextAnalysis, other: TextAnalysis) -> Iterator[tuple[Span, str]]:
     """Yield the names of one language, linked also to the nearby keywords of the ``other``."""
     starts = [fact.start for fact in other.facts]
-    for (start, end), kind in own.names:
+    for (start, end), kind in analysis.names:
         lowest = bisect_left(starts, start - _MAX_DISTANCE)
         highest = bisect_left(starts, end + _MAX_DISTANCE)
         nearby = [fact.kind for fact in other.facts[lowest:highest]]

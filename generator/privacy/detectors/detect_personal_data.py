@@ -101,21 +101,25 @@ def detect_row(
         return maskable
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     named_cells = {index for index, hit in maskable if hit.kind not in _VALUE_KINDS}
-    found: list[tuple[int, Match]] = []
+    row_hits: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
-            found += [(index, hit) for hit in hits if index not in named_cells or hit.kind not in NAMED_KINDS]
-    cells_with_error = {index for index, hit in found if hit.is_error}
+            row_hits += [
+                (index, hit) for hit in hits if index not in named_cells or hit.kind not in NAMED_KINDS
+            ]
+    cells_with_error = {index for index, hit in row_hits if hit.is_error}
     if len(cells) > 1:
-        found += [(index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error]
+        row_hits += [
+            (index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error
+        ]
     # A number that is refused anyway needs no second finding as a value to mask.
-    refused = {(index, at) for index, hit in found if hit.is_error for at in range(hit.start, hit.end)}
+    refused = {(index, at) for index, hit in row_hits if hit.is_error for at in range(hit.start, hit.end)}
     for index, hit in maskable:
         is_value = hit.kind in _VALUE_KINDS
         if not is_value or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
-            found.append((index, hit))
-    return sorted(found, key=lambda key: (key[0], key[1].start))
+            row_hits.append((index, hit))
+    return sorted(row_hits, key=lambda key: (key[0], key[1].start))
 
 
 @lru_cache(maxsize=4096)
@@ -181,10 +185,10 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
     headings = [label_of_heading(heading) for heading, _ in cells]
     is_generic_column = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
     for at in numbers.joined.starts:
-        found = _split_at(numbers, at)
-        if found is None:
+        split = _split_at(numbers, at)
+        if split is None:
             continue
-        kind, length = found
+        kind, length = split
         runs = numbers.joined.runs_within(at, length)
         indexes = [bisect_right(starts, run.start) - 1 for run in runs]
         if kind not in ("citizen-id", "residence-permit"):

@@ -70,13 +70,13 @@ def lines_with_facts(text: str) -> list[str]:
         # A phrase may be broken over the lines of a quoted cell, so those lines are returned too.
         lines = (f"{line}\n" for line in text.split("\n"))
         return [line for line in lines if may_state_facts(line) or line.count('"') % 2]
-    found = []
+    fact_lines = []
     end = 0
     while match := _TRACE.search(text, end):
         start = text.rfind("\n", 0, match.start()) + 1
         end = text.find("\n", match.end()) + 1 or len(text)
-        found.append(text[start:end])
-    return found
+        fact_lines.append(text[start:end])
+    return fact_lines
 
 
 def stated_facts(text: str) -> Iterator[Match]:

@@ -122,10 +122,10 @@ def rejoined_lines(text: str) -> Iterator[tuple[int, str]]:
             yield number, line
         has_phones = has_phones or label_of_heading(line) is NumberLabel.PHONE
         if index > last_joined and texts[index][-1:].isdigit():
-            found, count = _wrapped(texts, index, above, has_phones=has_phones)
-            if found and (count > 1 or not any(hit.is_error for hit in detect(line))):
+            wrapped_number, count = _wrapped(texts, index, above, has_phones=has_phones)
+            if wrapped_number and (count > 1 or not any(hit.is_error for hit in detect(line))):
                 last_joined = index + count - 2
-                yield number, found
+                yield number, wrapped_number
 
 
 def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
@@ -147,8 +147,8 @@ def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: b
             is_column = any(other.isdigit() and len(other) == len(tail) for other in around)
             is_cell = has_phones and not follows_figure and _is_phone_in_cell(groups)
             is_prose = bool(prefix) and bool(packed[head.end() :].strip())
-            if found := joined_number(groups, label, is_running=is_cell or is_prose, is_column=is_column):
-                return found, len(groups)
+            if number := joined_number(groups, label, is_running=is_cell or is_prose, is_column=is_column):
+                return number, len(groups)
             if head.end() < len(packed):
                 break
     return ("" if prefix else joined_number(["".join(digit_groups)], label, is_running=False)), 1

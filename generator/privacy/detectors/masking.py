@@ -38,18 +38,18 @@ def possible_hits(cells: Cells, offices: frozenset[str] = NO_OFFICES) -> list[tu
 
     A hit without a mask may be a name or ordinary words. The hits are in reading order, and never overlap.
     """
-    found = named_hits(cells)
+    hits = named_hits(cells)
     if may_hold_contact("\n".join(chain.from_iterable(cells))):
         for index, (heading, text) in enumerate(cells):
             if contacts := contact_hits(text, heading, offices):
                 mask = text_placeholder(text)
-                found += [(index, replace(hit, mask=mask)) for hit in contacts]
+                hits += [(index, replace(hit, mask=mask)) for hit in contacts]
     for index, hit in detail_hits(cells):
-        found.append((index, replace(hit, mask=text_placeholder(cells[index][1]))))
-    if len(found) < 2:
-        return found
+        hits.append((index, replace(hit, mask=text_placeholder(cells[index][1]))))
+    if len(hits) < 2:
+        return hits
     disjoint: list[tuple[int, Match]] = []
-    for index, hit in sorted(found, key=lambda pair: (pair[0], pair[1].start, -pair[1].end)):
+    for index, hit in sorted(hits, key=lambda pair: (pair[0], pair[1].start, -pair[1].end)):
         if not disjoint or disjoint[-1][0] != index or disjoint[-1][1].end <= hit.start:
             disjoint.append((index, hit))
     return disjoint

@@ -65,11 +65,11 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     ]
     category_welfare = _category_welfare(cells) if is_listed else set()
     with_facts = [(index, text, analysis) for index, _heading, text, analysis in free_texts if analysis.facts]
-    found: list[tuple[int, Match]] = []
+    hits: list[tuple[int, Match]] = []
     for index, heading, text, analysis in free_texts:
         cell_facts = _fact_words(text) if is_listed else set()
         if kind := most_sensitive([kind for kind, _word in cell_facts - category_welfare]):
-            found.append((index, _hit(kind, (0, len(text)), text_placeholder(text))))
+            hits.append((index, _hit(kind, (0, len(text)), text_placeholder(text))))
         elif analysis.names:
             neighbour_kinds = {
                 fact.kind
@@ -78,8 +78,8 @@ def named_hits(cells: Cells) -> list[tuple[int, Match]]:
                 for fact in other_analysis.facts
             }
             kind = "" if is_official_column(heading) else most_sensitive(neighbour_kinds)
-            found += [(index, hit) for hit in _name_hits(text, analysis, kind)]
-    return found
+            hits += [(index, hit) for hit in _name_hits(text, analysis, kind)]
+    return hits
 
 
 def cells_with_facts(cells: Cells) -> set[int]:

@@ -84,18 +84,18 @@ def label_of_heading(heading: str) -> NumberLabel:
 def label_before(text: str, start: int) -> NumberLabel:
     """Return the last label between the previous number and ``start``, in a normalised text."""
     window = text[max(0, start - _WINDOW_LENGTH) : start]
-    found = NumberLabel.NONE
+    label = NumberLabel.NONE
     since = _since_last_number(window)
     end = 0
     for match in _ANY_LABEL.finditer(since):
         if match.lastgroup == NumberLabel.PHONE.name and _is_inside_word(match):
             continue
-        found = NumberLabel[match.lastgroup or "NONE"]
+        label = NumberLabel[match.lastgroup or "NONE"]
         end = match.end()
     # 项目合同负责人张三 before a number does not make it the contract's.
-    if found is NumberLabel.DOCUMENT and not _NEXT_TO.fullmatch(since, end):
+    if label is NumberLabel.DOCUMENT and not _NEXT_TO.fullmatch(since, end):
         return NumberLabel.NONE
-    return found
+    return label
 
 
 def _is_inside_word(match: re.Match[str]) -> bool:

@@ -129,7 +129,7 @@ def _numbers_by_layout(view: PictureText, rows: Sequence[Sequence[TextLine]]) ->
     edges = {row[0].box for row in rows}, {row[-1].box for row in rows}
     below = {id(phrase): list(_below(phrase, phrases, *edges)) for phrase in phrases}
     above = {id(lower): (phrase,) for phrase in phrases for lower in below[id(phrase)]}
-    found: list[tuple[str, Phrase]] = []
+    numbers: list[tuple[str, Phrase]] = []
     for phrase in phrases:
         first = phrase[0]
         words = normalise(first.line.text[: first.start])
@@ -147,8 +147,8 @@ def _numbers_by_layout(view: PictureText, rows: Sequence[Sequence[TextLine]]) ->
             around = (*above.get(id(phrase), ()), *below[id(lines[-1])])
             is_column = any(len(_digits(other)) == len(digits[0]) for other in around)
             if text := joined_number(digits, label, is_running=is_running, is_column=is_column):
-                found.append((text, groups))
-    yield from _best_readings(view, found)
+                numbers.append((text, groups))
+    yield from _best_readings(view, numbers)
 
 
 def _label_of(view: PictureText, line: TextLine, words: str) -> NumberLabel:
@@ -159,12 +159,12 @@ def _label_of(view: PictureText, line: TextLine, words: str) -> NumberLabel:
     return label
 
 
-def _best_readings(view: PictureText, found: list[tuple[str, Phrase]]) -> Iterator[ShownRow]:
-    """Yield a row for each number ``found``; of numbers that share a digit group, only the most certain."""
+def _best_readings(view: PictureText, numbers: list[tuple[str, Phrase]]) -> Iterator[ShownRow]:
+    """Yield a row for each number ``numbers``; of numbers that share a digit group, only the most certain."""
     # A valid check digit outweighs a label, because a label would also accept extra digits.
-    found.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
+    numbers.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
     taken: set[Group] = set()
-    for text, groups in found:
+    for text, groups in numbers:
         if taken.isdisjoint(groups):
             taken.update(groups)
             yield ShownRow(view, (TextLine(text, groups[0].line.box, (), (1.0,) * len(text)),), groups)

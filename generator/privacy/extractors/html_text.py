@@ -149,11 +149,11 @@ class _MarkupReader:
         """Return the offset after the next ``terminator``; failures are cached, to keep the time linear."""
         if missing_from.get(terminator, len(self._text)) <= position:
             return len(self._text)
-        found = self._text.find(terminator, position)
-        if found < 0:
+        start = self._text.find(terminator, position)
+        if start < 0:
             missing_from[terminator] = position
             return len(self._text)
-        return found + len(terminator)
+        return start + len(terminator)
 
     def _tag(self, opening: int, closing: int) -> Iterator[Extracted]:
         inside = self._text[opening + 1 : closing].removesuffix(">")

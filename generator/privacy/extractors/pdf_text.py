@@ -137,7 +137,7 @@ def scanned_pages(content: bytes, most: int) -> list[bytes]:
         if reader.is_encrypted and not reader.decrypt(""):
             return []
         pictures = ([image.data for image in page.images if image.data] for page in reader.pages[:most])
-        return [max(found, key=len) for found in pictures if found]
+        return [max(page_pictures, key=len) for page_pictures in pictures if page_pictures]
     except Exception:  # pypdf may raise any exception on a broken file
         return []
 

@@ -17,8 +17,8 @@ def comment_start(line: str) -> int:
         return len(line)
     # Quoted text keeps its length, so that offsets stay true.
     plain = _QUOTED.sub(lambda match: "x" * len(match[0]), line)
-    found = _COMMENT.search(plain)
-    return found.end() - 1 if found else len(line)
+    match = _COMMENT.search(plain)
+    return match.end() - 1 if match else len(line)
 
 
 def comments_of(text: str) -> Iterator[Piece]:

@@ -154,14 +154,14 @@ def _scalar(value: str, line: int, column: str | None, lines: list[str], block_l
         if not is_block and current == line - 1:
             # The first line holds the key as well.
             part = value[: _length_on_first_line(value, source)]
-        found = value.find(part, offset) if part else -1
-        if part and (found < 0 or found > offset + 2):
+        position = value.find(part, offset) if part else -1
+        if part and (position < 0 or position > offset + 2):
             break
         if is_block:
             block_lines.add(current + 1)
         if part:
-            starts.append((found, current + 1))
-            offset = found + len(part)
+            starts.append((position, current + 1))
+            offset = position + len(part)
         current += 1
     return Piece(value, line, column, starts=tuple(starts))
 

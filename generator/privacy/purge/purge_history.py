@@ -131,18 +131,18 @@ def _unrewritable_refs(root: Path, patterns: ValuePatterns) -> Iterator[str]:
             )
 
 
-def require_reachable(found: SearchResult) -> None:
+def require_reachable(result: SearchResult) -> None:
     """Raise PurgeRefusedError if a value is inside a packed file, or a named file never existed."""
-    if found.missing:
+    if result.missing:
         raise PurgeRefusedError(
-            _("There is no such file in the history: {paths}").format(paths=_(", ").join(found.missing))
+            _("There is no such file in the history: {paths}").format(paths=_(", ").join(result.missing))
         )
-    if found.packed:
+    if result.packed:
         raise PurgeRefusedError(
             _(
                 "These files are compressed or binary, and text in them cannot be changed; "
                 "they can only be removed whole, so add a --file for each: {paths}"
-            ).format(paths=_(", ").join(found.packed))
+            ).format(paths=_(", ").join(result.packed))
         )
 
 

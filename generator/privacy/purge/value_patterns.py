@@ -191,8 +191,8 @@ def _encodings_of(content: bytes) -> tuple[str, ...]:
 
 def _replacement(match: re.Match[bytes], encoding: str, mark: str) -> bytes:
     """Return what stands for a value; tabs within one line stay, since they may separate a table's cells."""
-    found = match[0].decode(encoding, "replace")
-    return (mark + ("" if "\n" in found else "\t" * found.count("\t"))).encode(encoding)
+    matched_text = match[0].decode(encoding, "replace")
+    return (mark + ("" if "\n" in matched_text else "\t" * matched_text.count("\t"))).encode(encoding)
 
 
 def _is_inside_character(match: re.Match[bytes], encoding: str) -> bool:
@@ -214,12 +214,12 @@ def _is_inside_character(match: re.Match[bytes], encoding: str) -> bool:
 
 def _joins_records(match: re.Match[bytes], encoding: str) -> bool:
     """Return whether a short value runs over a line's end into the next row or key, outside any quotes."""
-    found = match[0].decode(encoding, "replace")
-    if "\n" not in found or len(_normalise(found)) >= _LONG_ENOUGH_TO_WRAP:
+    matched_text = match[0].decode(encoding, "replace")
+    if "\n" not in matched_text or len(_normalise(matched_text)) >= _LONG_ENOUGH_TO_WRAP:
         return False
     before = match.string[: match.start()].decode(encoding, "replace")
     rest = match.string[match.start() : match.end() + 200].decode(encoding, "replace")
-    return not before.count('"') % 2 and _NEXT_RECORD.match(rest, found.rindex("\n")) is not None
+    return not before.count('"') % 2 and _NEXT_RECORD.match(rest, matched_text.rindex("\n")) is not None
 
 
 def _normalise(text: str) -> str:

@@ -127,7 +127,7 @@ def _masked_line(line: str, key: str, masks: Mapping[str, str]) -> str:
     if start < 0 or any(line.find(value, start) < 0 for value in masks):
         start = 0
     values = "|".join(map(re.escape, sorted(masks, key=len, reverse=True)))
-    return line[:start] + re.sub(values, lambda found: masks[found[0]], line[start:])
+    return line[:start] + re.sub(values, lambda match: masks[match[0]], line[start:])
 
 
 def _hits(

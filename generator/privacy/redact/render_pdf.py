@@ -265,9 +265,9 @@ def _drawn(page: Any, without: Sequence[Any] = (), *, paper: int = 255) -> Image
     return image
 
 
-def _changed(one: Image.Image, other: Image.Image, *, by: int = _CONTRAST) -> Image.Image:
+def _changed(image: Image.Image, other: Image.Image, *, by: int = _CONTRAST) -> Image.Image:
     """Return a mask that is white where two pictures differ."""
-    return ImageChops.difference(one, other).convert("L").point(lambda step: 255 * (step > by))
+    return ImageChops.difference(image, other).convert("L").point(lambda step: 255 * (step > by))
 
 
 def _encoded(image: Image.Image, most_bytes: int) -> bytes:

@@ -91,7 +91,7 @@ class LeakScanner:
         masked is an error in a text that ``is_new``, since git would never forget it.
         """
         redacted_path = self.shown(file)
-        found: list[Leak] = []
+        leaks: list[Leak] = []
         reported: set[tuple[str, str]] = set()
         raw: list[Piece] = []
         for extracted in lifted:
@@ -100,7 +100,7 @@ class LeakScanner:
             elif isinstance(extracted, Notice):
                 is_error = _stops_file(extracted, is_content=is_content, is_new=is_new)
                 severity = Severity.ERROR if is_error else Severity.WARNING
-                found.append(
+                leaks.append(
                     Leak(
                         redacted_path, extracted.kind, severity, where=self._redacted_cached(extracted.where)
                     )
@@ -111,7 +111,7 @@ class LeakScanner:
                 # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
                 text_hash = _hash_of(extracted)
                 if text_hash not in self._clean_hashes and not self._scan_piece_or_row(
-                    extracted, redacted_path, found, reported, is_new
+                    extracted, redacted_path, leaks, reported, is_new
                 ):
                     self._clean_hashes.add(text_hash)
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
@@ -125,12 +125,12 @@ class LeakScanner:
                 counts = piece.is_prose if hit.mask else piece.is_raw and hit.is_error
                 if counts and key not in reported:
                     reported.add(key)
-                    found.append(self._judged(redacted_path, piece, hit, is_new))
-        if found and _WRITTEN_BY_US.fullmatch(file):
-            return [leak for leak in found if not leak.is_maskable]
-        if found and _OF_AUTHORS.fullmatch(file):
-            return [leak for leak in found if leak.kind != CONTACT]
-        return found
+                    leaks.append(self._judged(redacted_path, piece, hit, is_new))
+        if leaks and _WRITTEN_BY_US.fullmatch(file):
+            return [leak for leak in leaks if not leak.is_maskable]
+        if leaks and _OF_AUTHORS.fullmatch(file):
+            return [leak for leak in leaks if leak.kind != CONTACT]
+        return leaks
 
     def scan_schema(
         self, file: str, content: bytes, lifted: Iterable[Extracted], *, is_content: bool
@@ -175,11 +175,11 @@ class LeakScanner:
         self,
         extracted: Piece | PieceRow,
         redacted_path: str,
-        found: list[Leak],
+        leaks: list[Leak],
         reported: set[tuple[str, str]],
         is_new: IsNew,
     ) -> bool:
-        """Add the leaks in a piece or a row to ``found``; return whether it has a leak or a mask."""
+        """Add the leaks in a piece or a row to ``leaks``; return whether it has a leak or a mask."""
         if self._prefilter is not None and not self._prefilter(_as_table(extracted)):
             return False
         has_hits = False
@@ -195,8 +195,8 @@ class LeakScanner:
             if piece in titles:
                 leak = _without_title_name(leak, piece.text[hit.start : hit.end])
             # The names of one cell are masked together.
-            if not hit.mask or found[-1:] != [leak]:
-                found.append(leak)
+            if not hit.mask or leaks[-1:] != [leak]:
+                leaks.append(leak)
         is_masked = self._collect_masks(
             redacted_path, extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
         )

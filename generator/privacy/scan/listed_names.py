@@ -43,8 +43,8 @@ def names_listed(text: str, content: bytes, schema: TableSchema) -> bool:
     else:
         words = re.findall(r"\w+", "\n".join(searchable_texts(content)))
         names = list(filter(names_person, words))
-    said = normalise_label(text)
-    return any(len(name) > 1 and name in said for name in names)
+    label = normalise_label(text)
+    return any(len(name) > 1 and name in label for name in names)
 
 
 def notes_in(register: bytes) -> list[tuple[int, list[str]]]:
@@ -71,5 +71,7 @@ def listed_name_leaks(
                 for p in (private / folder / item.name).glob("*.[cC][sS][vV]")
                 if p.is_file()
             )
-            if any(isinstance(one, bytes) and names_listed(note, one, item.schema) for one in lists):
+            if any(
+                isinstance(content, bytes) and names_listed(note, content, item.schema) for content in lists
+            ):
                 yield Leak(file, LISTED_NAME, severity, line, NOTE)

@@ -62,7 +62,7 @@ class PrivacyGate:
         use_models(config.settings.ocr_models)
         self._allowlist: Allowlist = load_allowances(config.root)
         self._day = day
-        guests = (config.catalogue.guest_of(one.name) for one in config.catalogue.private_items())
+        guests = (config.catalogue.guest_of(item.name) for item in config.catalogue.private_items())
         self._totals = {guest.name: guest.schema for guest in guests if guest}
         self._contacts = {township.folder: township.contacts for township in townships}
 
@@ -75,8 +75,10 @@ class PrivacyGate:
         """
         folders = [root / village.folder for root in self._roots()]
         files = listing or list_files(village, self._config)
-        found = self._scan_paths(filter(Path.is_dir, folders), self._offices(village), files, long_tables)
-        leaks = list(map(oversized_as_warning, found))
+        record_leaks = self._scan_paths(
+            filter(Path.is_dir, folders), self._offices(village), files, long_tables
+        )
+        leaks = list(map(oversized_as_warning, record_leaks))
         register = files.publications
         if register and isinstance(content := register.read(), bytes):
             where = register.display_path, village.folder, self._config
@@ -131,8 +133,8 @@ class PrivacyGate:
 
         Raises SetupError for a PDF or picture of those pages that cannot be cleaned.
         """
-        own = MkDocsFile(self._config.root)
-        paths = self._published_paths(own)
+        mkdocs_file = MkDocsFile(self._config.root)
+        paths = self._published_paths(mkdocs_file)
         # The theme and the custom pages are published, so none of their files may go unscanned.
         published = (f"{THEME}/", *map(self._config.display_path, paths))
         leaks = [
@@ -140,7 +142,7 @@ class PrivacyGate:
             for leak in self._scan_paths(self._setup_paths(paths), self._offices(None))
         ]
         if not any(leak.is_error for leak in leaks):
-            for path in own.files.values():
+            for path in mkdocs_file.files.values():
                 shown_content(path)
         return leaks
 
@@ -155,8 +157,11 @@ class PrivacyGate:
                 leaks += self._scan_paths([folder], self._offices(village))
         return [leak for leak in leaks if leak.is_maskable]
 
-    def _published_paths(self, own: MkDocsFile) -> list[Path]:
-        return [*own.files.values(), *([self._config.root / FILE] if own.menu or own.copyright else [])]
+    def _published_paths(self, mkdocs_file: MkDocsFile) -> list[Path]:
+        return [
+            *mkdocs_file.files.values(),
+            *([self._config.root / FILE] if mkdocs_file.menu or mkdocs_file.copyright else []),
+        ]
 
     def _setup_paths(self, published: Sequence[Path]) -> list[Path]:
         root = self._config.root
@@ -210,12 +215,12 @@ class PrivacyGate:
         # The village's own offices come first: most pages name no others.
         contacts = [*(village.contacts if village else ()), *self._contacts_of(village)]
         links = {link: _count_runs(link) for contact in contacts for link in _links_to(contact)}
-        found: list[Leak] = []
+        leaks: list[Leak] = []
         for file in files:
             if _may_leak(file.path, file.content, links):
-                found += scanner.scan(file.path, read_file(file.path, file.content), is_content=False)
+                leaks += scanner.scan(file.path, read_file(file.path, file.content), is_content=False)
         allowed = page_allowances(self._allowlist, self._config, [village] if village else [], self._day)
-        return [leak for leak in allowed.keep(self._not_allowed(found)) if leak.is_error]
+        return [leak for leak in allowed.keep(self._not_allowed(leaks)) if leak.is_error]
 
     def leaking_files(self, village: Village, folder: Path, names: Sequence[str]) -> list[str]:
         """Return those of the files ``names`` below ``folder`` that hold a blocking leak."""

@@ -147,7 +147,8 @@ def scan_entries(
     limits = LIMITS if listing else PUBLISHED_LIMITS
     entries = [entry if entry.path in read else _limited(entry, ReadingLimits(), limits) for entry in entries]
     entries = [
-        replace(one, problem=TOO_MANY_ROWS) if one.display_path in long_tables else one for one in entries
+        replace(entry, problem=TOO_MANY_ROWS) if entry.display_path in long_tables else entry
+        for entry in entries
     ]
     return list(
         _scan(entries, CountyContext(offices, ("",)), tally or Tally(), ReadingLimits(), sources=sources)

@@ -100,7 +100,7 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until, site.first_line.past_until)]
-    errors, reminders = (list(map(_finding_fields, found)) for found in (site.errors, site.reminders))
+    errors, reminders = (list(map(_finding_fields, findings)) for findings in (site.errors, site.reminders))
     rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records)
     fields = [
         site.source_digest,

@@ -29,7 +29,11 @@ def closed_files(
     page_renderer: PageRenderer,
 ) -> list[File]:
     """Return the replacement pages in each language, and the lists' salted hashes that they link to."""
-    lists = [one for one in village_data.checked_village.package.resources if until_notice(village_data, one)]
+    lists = [
+        closed
+        for closed in village_data.checked_village.package.resources
+        if until_notice(village_data, closed)
+    ]
     contents: dict[str, bytes] = {}
     closings = []
     for resource in lists:

@@ -68,15 +68,15 @@ def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig
 
     config = load_config(root)
     require_valid_checks(config.catalogue)
-    own = MkDocsFile(root)
-    warnings = tuple(own.warnings)
+    mkdocs_file = MkDocsFile(root)
+    warnings = tuple(mkdocs_file.warnings)
     # Unused draft pages are reported here rather than among ``own.warnings``, so that they do not fail
     # ``mkdocs build --strict``.
-    if own.left_out:
+    if mkdocs_file.left_out:
         notice = _(
             "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
         )
-        warnings += (notice.format(files=mask_digits(printable(_(", ").join(own.left_out)))),)
+        warnings += (notice.format(files=mask_digits(printable(_(", ").join(mkdocs_file.left_out)))),)
     return LoadedConfig(config, config_digest(root, program), engine_version(), warnings)
 
 
@@ -248,13 +248,13 @@ class _ValuesUnpickler(pickle.Unpickler):
 
     def find_class(self, module: str, name: str) -> Any:
         """Return a class of plain values, or raise UnpicklingError."""
-        found = super().find_class(module, name) if module.partition(".")[0] in _VALUE_MODULES else None
-        if isinstance(found, type):
+        kind = super().find_class(module, name) if module.partition(".")[0] in _VALUE_MODULES else None
+        if isinstance(kind, type):
             is_ours = module.startswith("generator.")
-            if found in _VALUE_TYPES or (
-                is_ours and (is_dataclass(found) or issubclass(found, Enum | tuple | LazyText))
+            if kind in _VALUE_TYPES or (
+                is_ours and (is_dataclass(kind) or issubclass(kind, Enum | tuple | LazyText))
             ):
-                return found
+                return kind
         raise pickle.UnpicklingError(f"{module}.{name}")
 
 

@@ -53,7 +53,7 @@ def flag_inputs(files: HashedFiles, timeline: Timeline, config: CountyConfig, se
     names = (stored_name(receipt, kind) for receipt in files.receipts for kind in KINDS)
     stored = [name for name in names if store is not None and store.stat_text(name)]
     commits = sorted(
-        (path, [one.commit.id for one in versions]) for path, versions in timeline.by_path.items()
+        (path, [version.commit.id for version in versions]) for path, versions in timeline.by_path.items()
     )
     purges = [_file_digest(path) for path in sorted((config.root / PURGES).glob("*"))]
     county = (setup, day, purges, config.are_lists_unreached, timeline.is_shallow)

@@ -186,8 +186,8 @@ class SiteMaker:
         receipts = receipt_files(self._context.config, site.receipts)
         # A JPEG without metadata, as the importer writes them, has no text to scan.
         receipts_with_text = (file for file in receipts if not is_bare_jpeg(file.content))
-        found = self._gate.leaks_of_files(village, chain(files, receipts_with_text))
-        return Leaks(found) if found else None
+        leaks = self._gate.leaks_of_files(village, chain(files, receipts_with_text))
+        return Leaks(leaks) if leaks else None
 
 
 def receipt_files(config: CountyConfig, receipts: Mapping[str, Stored]) -> Iterator[File]:

@@ -76,11 +76,11 @@ def _last_update(village_data: VillageData) -> str:
     Future dates are ignored. So are private files, so that anyone can reproduce the result from the public
     repository.
     """
-    public = {one.path: one for one in publishable(searchable(village_data))}
+    public = {resource.path: resource for resource in publishable(searchable(village_data))}
     days = (
         *(line.posted_from for line in village_data.checked_village.package.publications),
         *map(village_data.committed_on, public.values()),
-        *(one.since for one in village_data.corrections.entries if one.path in public),
+        *(entry.since for entry in village_data.corrections.entries if entry.path in public),
     )
     return max((day.isoformat() for day in days if day and village_data.has_come(day)), default="")
 
@@ -89,14 +89,16 @@ def _unpublished(village_data: VillageData) -> list[UnpublishedItem]:
     """Return the expected items that are missing after their suggested due date, ledgers first."""
     expected = expected_items(village_data)
     missing: dict[str, list[Obligation]] = {}
-    for one in sorted(village_data.checked_village.obligations, key=lambda one: not one.item.is_ledger):
-        if one.state is ObligationStatus.SUGGESTED and one.item.name in expected:
-            missing.setdefault(one.item.name, []).append(one)
-    return [_newest_run(own) for own in missing.values()]
+    for obligation in sorted(
+        village_data.checked_village.obligations, key=lambda obligation: not obligation.item.is_ledger
+    ):
+        if obligation.state is ObligationStatus.SUGGESTED and obligation.item.name in expected:
+            missing.setdefault(obligation.item.name, []).append(obligation)
+    return [_newest_run(item_obligations) for item_obligations in missing.values()]
 
 
 def _newest_run(missing: Sequence[Obligation]) -> UnpublishedItem:
-    earlier = sorted({one.period for one in missing})
+    earlier = sorted({obligation.period for obligation in missing})
     first = last = earlier.pop()
     while earlier and earlier[-1].following == first:
         first = earlier.pop()
@@ -117,10 +119,10 @@ def obligation_details(checked_village: CheckedVillage, corrections: int) -> Sum
         late=[_late_record(obligation) for obligation in obligations if obligation.days_late],
         newest=_newest(checked_village),
         undated=sum(
-            one.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
-            and one.due is not None
-            and one.due.is_binding
-            for one in obligations
+            duty.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
+            and duty.due is not None
+            and duty.due.is_binding
+            for duty in obligations
         ),
     )
 

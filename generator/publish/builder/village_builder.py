@@ -155,16 +155,16 @@ class VillageBuilder:
                 rendered_from = previous.digest.text + data_digest(village_data)
             return not previous.rendered_the_same(rendered_from)
 
-        made = self._maker.make_site(sources, needs_pages)
+        outcome = self._maker.make_site(sources, needs_pages)
         self._page_renderer.keep()
-        if isinstance(made, Leaks):
-            return self._withhold(sources.village, made.found, previous.on_disk)
-        if isinstance(made, ComparedVillage):
+        if isinstance(outcome, Leaks):
+            return self._withhold(sources.village, outcome.found, previous.on_disk)
+        if isinstance(outcome, ComparedVillage):
             digest = source_digest(previous.digest, previous.logged)
             entry = replace(previous.site, source_digest=digest, first_line=NO_HARMLESS_LINE)
-            flags = self._flags(made.unmasked, sources) if self._context.has_audit_site else None
+            flags = self._flags(outcome.unmasked, sources) if self._context.has_audit_site else None
             return self._keep_pages(previous.slug, entry, flags)
-        return self._write(made, sources, previous, privacy_warnings, rendered_from)
+        return self._write(outcome, sources, previous, privacy_warnings, rendered_from)
 
     def _write_first_pages(self, sources: VillageSources, village_data: VillageData) -> None:
         """Write the pages that somebody at the preview is waiting for."""
@@ -301,6 +301,8 @@ def _valid_until(village_data: VillageData) -> date | None:
 
 
 def _manifest(files: Iterable[File], receipts: Mapping[str, Stored]) -> Manifest:
-    made = manifest_of(files)
+    manifest = manifest_of(files)
     # Receipts need no hashing here: each was verified against its SHA-256 when it was read for the scan.
-    return replace(made, files=made.files | {path: stored.sha256 for path, stored in receipts.items()})
+    return replace(
+        manifest, files=manifest.files | {path: stored.sha256 for path, stored in receipts.items()}
+    )

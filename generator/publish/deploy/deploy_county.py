@@ -596,7 +596,7 @@ class _Deployment(JobRun):
                 failures = self.steps.finish_build().failures if self._owes_audit_site else []
                 if failures and self.exit_code != CRASHED:
                     self.exit_code = CRASHED
-                    raise HaltError("\n".join(f"{one.name}\n{one.reason}" for one in failures))
+                    raise HaltError("\n".join(f"{failure.name}\n{failure.reason}" for failure in failures))
         except StepError as error:
             self.console.warn(str(error))
             self._fail()

@@ -124,10 +124,10 @@ def _never_online(postings: Sequence[_Posting], entries: Sequence[LogEntry]) -> 
     published = state_after(entries)
     for posting in postings:
         record = list_record(posting.folder, posting.line)
-        own = changes.get(record, [])
+        record_changes = changes.get(record, [])
         # The first versions logged only that a list was published, and not what its page showed.
-        is_online = own[-1][1] if own else record in published
-        days_online = (day for day, was_displayed in own if was_displayed)
+        is_online = record_changes[-1][1] if record_changes else record in published
+        days_online = (day for day, was_displayed in record_changes if was_displayed)
         if not is_online and not first_day_within(posting.line, days_online):
             yield posting
 

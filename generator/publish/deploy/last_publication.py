@@ -154,6 +154,6 @@ def _check_out(root: Path, source: str, later: tuple[str, ...]) -> None:
     run_git(root, "checkout", "--force", "--detach", source)
     for commit in later:
         try_git(root, "checkout", commit, "--", PURGES)
-    lines = (line for one in (source, *later) for line in git_lines(root, "show", f"{one}:./{ERASED}"))
+    lines = (line for commit in (source, *later) for line in git_lines(root, "show", f"{commit}:./{ERASED}"))
     if erased := "".join(f"{line}\n" for line in dict.fromkeys(lines)):
         (root / ERASED).write_text(erased, "utf-8", "surrogateescape")

@@ -41,12 +41,12 @@ def fetch_lists(
         top.chmod(0o700)
         # A clone that was made by hand follows its own remote too, as does a pipeline's shallow checkout.
         follows_own = is_server or (not address and (top / ".git/shallow").is_file())
-        own = (
+        own_address = (
             git_output(top, "remote", "get-url", "origin")
             if follows_own and (top / ".git").is_dir()
             else None
         )
-        if own and own != address:
+        if own_address and own_address != address:
             try:
                 _follow(top, "origin", branch)
             except SetupError:

@@ -96,7 +96,9 @@ def _showed_any(package: Package, records: Mapping[str, str], digests: Collectio
         ):
             continue
         lines = [
-            one for one in package.publications if (one.item, one.stem) == (resource.item.name, resource.stem)
+            publication
+            for publication in package.publications
+            if (publication.item, publication.stem) == (resource.item.name, resource.stem)
         ]
         if len(named_receipts(resource, lines, digests)) > int(
             aspects.get("receipts", "0").partition("/")[0]

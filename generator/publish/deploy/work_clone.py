@@ -57,10 +57,10 @@ class WorkClone:
         """Return the clone at ``root``; raises SetupError if there is none."""
         if not (root / "site_config/county.yaml").is_file() and not (root / LOG).is_file():
             raise HaltError(_("This is not a county's repository (no site_config/county.yaml)"))
-        found = git_output(root, "rev-parse", "--is-shallow-repository", "--absolute-git-dir")
-        if found is None:
+        output = git_output(root, "rev-parse", "--is-shallow-repository", "--absolute-git-dir")
+        if output is None:
             raise HaltError(_("There is no history here: install git, and run this in a clone"))
-        shallow, store = found.split("\n", 1)
+        shallow, store = output.split("\n", 1)
         return cls(
             root, Path(store), git_output(root, "config", "remote.origin.url") or "", shallow == "true"
         )
@@ -102,13 +102,13 @@ class WorkClone:
 
     def _is_replaced_by(self, file: Path, served: bytes) -> bool:
         """Return whether ``served`` continues ``file``, or is what was committed before an edit."""
-        own = file.read_bytes() if file.is_file() else b""
-        if own.startswith(served) or not served.endswith(b"\n"):
+        present = file.read_bytes() if file.is_file() else b""
+        if present.startswith(served) or not served.endswith(b"\n"):
             return False
-        if served.startswith(own):
+        if served.startswith(present):
             return True
         blob = git_text(self.root, "hash-object", "--no-filters", "--stdin", content=served)
-        return own.count(b"\n") <= served.count(b"\n") and self._agrees("cat-file", "-e", blob)
+        return present.count(b"\n") <= served.count(b"\n") and self._agrees("cat-file", "-e", blob)
 
     def examined_commit(self, day: date) -> str:
         """Return the commit up to which all was examined on ``day`` under the present settings, or ""."""

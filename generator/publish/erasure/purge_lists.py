@@ -39,7 +39,11 @@ def with_former_names(root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:
     """Return ``paths``, and in the private repository also the names of their earlier versions."""
     if county_beside(root) is None:
         return paths
-    names = (name for path in paths for name in committed_names(root, path, lambda one: (record_key(one),)))
+    names = (
+        name
+        for path in paths
+        for name in committed_names(root, path, lambda list_path: (record_key(list_path),))
+    )
     return tuple(dict.fromkeys(names))
 
 

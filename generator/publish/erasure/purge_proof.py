@@ -72,11 +72,11 @@ def inspect_records(
             inspect_one = partial(
                 _inspect_village, day=day, patterns=patterns if draws_pages else ValuePatterns(())
             )
-            for pages, found, lists in parallel_map(
+            for pages, village_findings, lists in parallel_map(
                 inspect_one, county.villages, make_state=partial(_load_reader, root)
             ):
                 locations += pages
-                findings += found
+                findings += village_findings
                 unseen += lists
     except SetupError as problem:
         errors["", "", ""] = redact(str(problem))

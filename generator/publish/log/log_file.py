@@ -397,10 +397,10 @@ def push_lines(root: Path, remote: str, upstream: str) -> str:
     for _try in range(_TRIES):
         push = try_git(root, "push", "--quiet", remote, f"HEAD:{upstream}", extra=environment)
         if not push.returncode:
-            told = _(
+            message = _(
                 "The commits here and the publication log were pushed to the branch {branch} of {remote}"
             )
-            return told.format(remote=remote, branch=upstream.removeprefix("refs/heads/"))
+            return message.format(remote=remote, branch=upstream.removeprefix("refs/heads/"))
         pull = ("pull", "--quiet", "--rebase", "--autostash", remote, upstream)
         if try_git(root, *author_options(root, _("Publishing")), *pull, extra=with_prompts()).returncode:
             try_git(root, "rebase", "--abort")

@@ -88,18 +88,18 @@ class BucketInventory:
         After an interrupted run, a stale file may be in no manifest. Such a file is recognised by the headers
         that we upload with, provided that it is in a folder of the site or at the address of a list.
         """
-        own = []
+        own_keys = []
         doubtful = []
         for key in keys:
             if key in self.recorded_keys:
-                own.append(key)
+                own_keys.append(key)
             elif self._may_be_own(key, headers):
                 doubtful.append(key)
         with ThreadPoolExecutor(THREADS) as pool:
             for key, (kind, caching) in zip(doubtful, pool.map(self._bucket.headers, doubtful), strict=True):
                 if kind == headers.kind(key) and caching in (headers.caching(key), NO_STORE):
-                    own.append(key)
-        return own
+                    own_keys.append(key)
+        return own_keys
 
     def _may_be_own(self, key: str, headers: Headers) -> bool:
         if key.startswith(self._other_sites):

@@ -224,9 +224,9 @@ class _IndexReader:
 
     def _own(self, key_digests: Mapping[str, str]) -> dict[str, str]:
         """Return the entries that have a digest, and those without one that prove to be ours."""
-        own = {key: digest for key, digest in key_digests.items() if digest}
-        proved = self._inventory.own_among(sorted(key_digests.keys() - own.keys()), self._headers)
-        return own | dict.fromkeys(proved, UNCERTAIN)
+        own_digests = {key: digest for key, digest in key_digests.items() if digest}
+        proved = self._inventory.own_among(sorted(key_digests.keys() - own_digests.keys()), self._headers)
+        return own_digests | dict.fromkeys(proved, UNCERTAIN)
 
 
 def _marked_uncertain(

@@ -197,7 +197,7 @@ def _keeps_to_desk_settings(
     steps = [
         (c.parents[0], c.id)
         for c in commits
-        if len(c.parents) == 1 and any(path in (one.path, one.former) for one in c.changes)
+        if len(c.parents) == 1 and any(path in (change.path, change.former) for change in c.changes)
     ]
     if not steps:
         return False

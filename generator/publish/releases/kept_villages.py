@@ -109,7 +109,9 @@ class SiteChange:
     def waiting(self) -> frozenset[str]:
         """Return the changed records that have an error, so that the site keeps their published version."""
         corrected = (folder for folder, paths in self.changes.items() if any(map(self.logged.get, paths)))
-        villages = (_read_page_states(self.site, self.slugs[one]) for one in corrected if one in self.slugs)
+        villages = (
+            _read_page_states(self.site, self.slugs[folder]) for folder in corrected if folder in self.slugs
+        )
         return frozenset(
             f"{village.folder}/{record}"
             for village in filter(None, villages)

@@ -75,7 +75,7 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
         package = check_receipts(package, config, ask)[0]
         findings = (
             *package.findings,
-            *(found for resource in package.resources for found in resource.findings),
+            *(finding for resource in package.resources for finding in resource.findings),
         )
         receipts += (
             finding.place.file

@@ -23,8 +23,8 @@ def late_displays(entries: Sequence[LogEntry], registers: PublicationRegisters) 
     """Yield a notice for each online display that the last of ``entries`` begins late, or finds over."""
     settings = registers.config.settings
     days = [
-        day_online(settings, published=one.moment.astimezone(CHINA).date(), as_of=one.as_of)
-        for one in entries
+        day_online(settings, published=entry.moment.astimezone(CHINA).date(), as_of=entry.as_of)
+        for entry in entries
     ]
     for folder, records in entries[-1].shown.items():
         lists = [name for name, aspects in records.items() if aspects and name.endswith(COMMITMENT_SUFFIX)]

@@ -278,7 +278,7 @@ def _deleted_file(root: Path, path: str) -> str:
     options = ("--diff-filter=D", "--no-renames", "--name-only", "--relative", "--format=", "-z")
     deleted = (git_output(root, "log", *options, "--", folder) or "").split("\0")
     # A further book has a path of its own in the log, so prefer the file whose only path this is.
-    files = sorted(deleted, key=lambda one: book_path(one) != path)
-    names = (one.rpartition("/")[2] for one in files if path in possible_paths(one))
+    files = sorted(deleted, key=lambda candidate: book_path(candidate) != path)
+    names = (file.rpartition("/")[2] for file in files if path in possible_paths(file))
     name = next(names, "")
     return f"{folder}/{mask_digits(name)}" if name else path

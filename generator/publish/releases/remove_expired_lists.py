@@ -270,7 +270,9 @@ def _package_without(
     if path not in digests:
         return
     package = json.loads((tree.files / path).read_bytes())
-    package["resources"] = [one for one in package["resources"] if f"{slug}/data/{one['path']}" not in gone]
+    package["resources"] = [
+        resource for resource in package["resources"] if f"{slug}/data/{resource['path']}" not in gone
+    ]
     content = json.dumps(package, ensure_ascii=False).encode()
     yield path, content
     for home in digests.keys() & {f"{top_folder}/{_HOME}" for top_folder in tree.metadata.tops}:

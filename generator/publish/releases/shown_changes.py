@@ -122,10 +122,10 @@ def _with_earlier_authors(
 
 
 def _spellings(root: Path, paths: Iterable[str]) -> dict[str, list[str]]:
-    found: dict[str, list[str]] = {}
+    by_record: dict[str, list[str]] = {}
     for path in paths:
-        found.setdefault(logged_path(root, path), []).append(path)
-    return found
+        by_record.setdefault(logged_path(root, path), []).append(path)
+    return by_record
 
 
 def _by_record(root: Path, authors: Mapping[str, set[str]]) -> dict[str, set[str]]:

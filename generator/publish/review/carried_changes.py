@@ -64,6 +64,8 @@ class CarriedFigures:
             return {read_stem(line.stem) for line in nil_lines(package, item)}
 
         return {
-            one.path: {(column, one.table.lines[row], amount) for (column, row), amount in amounts.items()}
-            for one, amounts in complete_as_shown(package.resources, empty_periods)
+            resource.path: {
+                (column, resource.table.lines[row], amount) for (column, row), amount in amounts.items()
+            }
+            for resource, amounts in complete_as_shown(package.resources, empty_periods)
         }

@@ -29,7 +29,7 @@ class ChangeLines:
         assert item is not None
         yield from _filing_lines(change, item)
         if change.meanings:
-            earlier = (one.before for one in self._changes if one.before)
+            earlier = (other_change.before for other_change in self._changes if other_change.before)
             versions = (*earlier, *self._after.of_item(item.name))
             yield from quoted_meanings(change.meanings, versions, self._candidates)
         if change.kind is not ChangeKind.ADDED:
@@ -45,7 +45,10 @@ class ChangeLines:
         items = (change.subject.item for change in self._changes)
         elections = {item.name for item in items if item and item.layout == "election"}
         return {
-            name for item in elections for one in self._after.of_item(item) for name in candidates_in(one)
+            name
+            for item in elections
+            for version in self._after.of_item(item)
+            for name in candidates_in(version)
         }
 
 
@@ -59,7 +62,9 @@ def _filing_lines(change: RecordChange, item: DisclosureItem) -> Iterator[str]:
         title = quoted_title(item, change.before.stem)
         yield _("Filed under another period or name; it was “{title}”").format(title=title)
     if change.refiled:
-        titles = (quoted_title(one.item, one.stem) for one in change.successors if one.item)
+        titles = (
+            quoted_title(successor.item, successor.stem) for successor in change.successors if successor.item
+        )
         yield ngettext(
             "{count} row was moved unchanged to {titles}",
             "{count} rows were moved unchanged to {titles}",
@@ -95,7 +100,9 @@ def removes_text(change: RecordChange) -> bool:
         return False
     if change.rows.refusal is not None or change.withheld or change.masked:
         return True
-    books = (one.names[0] for one in change.meanings if isinstance(one, AccountRenamed | OwnerChanged))
+    books = (
+        meaning.names[0] for meaning in change.meanings if isinstance(meaning, AccountRenamed | OwnerChanged)
+    )
     if not all(map(is_quotable_book, books)):
         return True
     return any(QuotedRows(table, change.subject.item).removes_text() for table in change.rows.tables)

@@ -61,8 +61,8 @@ def has_leaks(root: Path, span: str, day: date) -> bool:
     new_commits, erased = check_push(top, span)
     if erased:
         return True
-    found = scan_range(top, new_commits, is_push=True)
+    new_leaks = scan_range(top, new_commits, is_push=True)
     leaks = load_allowances(root).keep(
-        found, day, named=lambda file: Path(os.path.relpath(top / file, root)).as_posix()
+        new_leaks, day, named=lambda file: Path(os.path.relpath(top / file, root)).as_posix()
     )
     return any(leak.is_error for leak in leaks)

@@ -38,7 +38,11 @@ def quoted_meanings(
     meanings: Iterable[Meaning], versions: Iterable[RecordVersion], candidates: Collection[str]
 ) -> Iterator[str]:
     """Yield the sentences for ``meanings``, which may name the ``versions`` and the ``candidates``."""
-    titles = {one.title: quoted_title(one.subject.item, one.stem) for one in versions if one.subject.item}
+    titles = {
+        version.title: quoted_title(version.subject.item, version.stem)
+        for version in versions
+        if version.subject.item
+    }
 
     def quoted(name: str, meaning: Meaning) -> str:
         if isinstance(meaning, BatchRefiled):

@@ -43,8 +43,10 @@ def _fixed_figures(village: VillageData, resource: Resource) -> str:
     if resource.item.is_private:
         return main_figures(village, resource)
     if vote := public_election(village, resource):
-        candidates = tuple(replace(one, post=_standard_post(one.post)) for one in vote.candidates)
-        recalls = tuple(replace(one, post=_standard_post(one.post)) for one in vote.recalls)
+        candidates = tuple(
+            replace(candidate, post=_standard_post(candidate.post)) for candidate in vote.candidates
+        )
+        recalls = tuple(replace(recall, post=_standard_post(recall.post)) for recall in vote.recalls)
         return vote_figures(replace(vote, candidates=candidates, recalls=recalls))
     if amendment := read_amendment(resource):
         return amendment_sentence(village, amendment)

@@ -44,15 +44,15 @@ class RequestReasons:
             return _("; ").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
         return stated.reason, stated.is_unexplained
 
-    def _causes(self, change: RecordChange, own: list[FileVersion]) -> Iterator[FileVersion]:
+    def _causes(self, change: RecordChange, record_versions: list[FileVersion]) -> Iterator[FileVersion]:
         """Yield the commits with a reason that changed a record without writing one of its cells."""
         folder = change.key.rsplit("/", 2)[0]
-        paths = [] if any(version.reason for version in own) else list(change.sources)
+        paths = [] if any(version.reason for version in record_versions) else list(change.sources)
         if Cause.MAPPING in change.causes:
             paths.append(f"{folder}/{MAPPING_FILE}")
         if Cause.WORDS in change.causes and change.meanings:
             paths.append(f"{folder}/{WORDS}")
-        versions = (*(own if change.meanings else ()), *self._versions_of(paths))
+        versions = (*(record_versions if change.meanings else ()), *self._versions_of(paths))
         return (version for version in versions if version.reason)
 
     def _versions_of(self, paths: Iterable[str]) -> list[FileVersion]:

@@ -125,12 +125,14 @@ class RequestReview:
                     yielded.add(listed.key)
                     yield listed, self._note(change, listed)
 
-    def _note(self, own: RecordChange, listed: RecordChange) -> str:
-        if own.before is not None and own.before.path in self._snapshots.lacking:
+    def _note(self, requested: RecordChange, listed: RecordChange) -> str:
+        if requested.before is not None and requested.before.path in self._snapshots.lacking:
             return _("This clone lacks the published version, so the comparison is with the main branch")
-        own_base, listed_base = (one.before and one.before.content for one in (own, listed))
+        own_base, listed_base = (change.before and change.before.content for change in (requested, listed))
         is_redefined = (
-            own.before and listed.before and has_other_schema(own.before.subject, listed.before.subject)
+            requested.before
+            and listed.before
+            and has_other_schema(requested.before.subject, listed.before.subject)
         )
         if own_base == listed_base and not is_redefined:
             return ""
@@ -169,7 +171,9 @@ class RequestReview:
         if name == REGISTER and change.before:
             # New rows come with every publication.
             differences = (table.difference for table in change.rows.tables)
-            if change.rows.refusal or any(one.changed or one.removed for one in differences):
+            if change.rows.refusal or any(
+                difference.changed or difference.removed for difference in differences
+            ):
                 yield CommentedFile(title, list(row_lines(change.rows, None, self._most_rows)))
         elif (name in (WORDS, MAPPING_FILE) and change.rows) or (name == "village.yaml" and change.before):
             yield CommentedFile(title, (_("Changed; see the file's diff"),))

@@ -59,12 +59,13 @@ class StagedChanges:
         # The deleted file may have had other names when it was published.
         subject = change.subject
         withdrawn = [
-            one
-            for one in self._published_changes.values()
-            if one.after is None
-            and (one.subject.village, one.subject.name) == (subject.village, subject.name)
-            and one.key not in self._snapshots.base.content_ids
-            and one.subject.period.overlaps(subject.period)
+            published_change
+            for published_change in self._published_changes.values()
+            if published_change.after is None
+            and (published_change.subject.village, published_change.subject.name)
+            == (subject.village, subject.name)
+            and published_change.key not in self._snapshots.base.content_ids
+            and published_change.subject.period.overlaps(subject.period)
         ]
         return withdrawn or None
 

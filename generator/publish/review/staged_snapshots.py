@@ -90,13 +90,13 @@ class StagedSnapshots:
     def _versions(self, folder: str, logged: Mapping[str, str], present: Mapping[str, str]) -> dict[str, str]:
         """Return the real path and the blob of each ``logged`` version, or else those of its present file."""
         missing = dict(logged)
-        found = {}
+        by_path = {}
 
         def take(path: str, blob: str) -> None:
             for name in possible_paths(path):
                 if name in missing and self._digest(blob) == missing[name]:
                     del missing[name]
-                    found[path] = blob
+                    by_path[path] = blob
                     return
 
         for path, blob in present.items():
@@ -104,10 +104,10 @@ class StagedSnapshots:
         for path, blob in self._committed_blobs(folder) if missing else ():
             take(path, blob)
         for path, blob in present.items():
-            if path not in found and not missing.keys().isdisjoint(possible_paths(path)):
+            if path not in by_path and not missing.keys().isdisjoint(possible_paths(path)):
                 self.lacking.add(path)
-                found[path] = blob
-        return found
+                by_path[path] = blob
+        return by_path
 
     def _former_blobs(self) -> Iterator[tuple[str, str]]:
         """Yield each file that differs, with its blob in the base; "" if it is new."""
@@ -171,7 +171,7 @@ def _redefined_items(former: Catalogue | None, today: Catalogue) -> Iterator[str
     if former is None:
         return
     for name in former.versions.keys() & today.versions.keys():
-        old, new = (list(map(definition_of, one.versions[name])) for one in (former, today))
+        old, new = (list(map(definition_of, catalogue.versions[name])) for catalogue in (former, today))
         if old != new:
             yield name
 

@@ -135,8 +135,8 @@ def print_report(report: BuildReport, seconds: float, root: Path, console: Conso
     from generator.publish.builder.config_cache import load_county
 
     sources = SourceLines(load_county(root)[0]) if report.errors or report.reminders else None
-    for file, found in by_file((*report.errors, *report.reminders)):
-        findings = sources.in_own_words(file, found) if sources else found
+    for file, file_findings in by_file((*report.errors, *report.reminders)):
+        findings = sources.in_own_words(file, file_findings) if sources else file_findings
         quoted = sources.of(file, findings) if sources and report.errors else {}
         for finding in findings:
             for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):

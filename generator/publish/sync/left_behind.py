@@ -63,12 +63,12 @@ def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
     entries = run_git(folder, *status, "--untracked-files=no", "--", ".")
     if inside:
         entries += run_git(folder, *status, "--untracked-files=all", "--ignored", "--", *inside)
-    found = (
+    unsaved = (
         entry[3:]
         for entry in entries.decode("utf-8", "replace").split("\0")
         if entry and (not entry.startswith("!!") or _is_record(Path(entry[3:])))
     )
-    return list(dict.fromkeys(found))
+    return list(dict.fromkeys(unsaved))
 
 
 def _is_record(path: Path) -> bool:

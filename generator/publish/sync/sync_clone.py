@@ -110,15 +110,15 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
     is_request = upstream != main and not is_own_server(root, address)
     if upstream != main and not is_request:
         unsynced.append(off_main(repo_root, main))
-    said = "\n".join((output, *private_sync.server_output))
-    if lacks_backup(said.splitlines()):
+    server_output = "\n".join((output, *private_sync.server_output))
+    if lacks_backup(server_output.splitlines()):
         unsynced.append(
             _(
                 "Pushed, but the server's backup failed, so purged content may still be in earlier backups: "
                 "ask the administrator to run cunwu doctor"
             )
         )
-    if PUBLISHING_HOOK in said:
+    if PUBLISHING_HOOK in server_output:
         unsynced.append(
             _(
                 "Pushed, but the server's hook did not run and nothing was published: "

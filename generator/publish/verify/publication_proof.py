@@ -177,7 +177,7 @@ def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> li
     content = settings.content.resolve()
     display_path = content.relative_to(root).as_posix() if content.is_relative_to(root) else content.name
     logged = state_after(entries)
-    found = []
+    unlogged = []
     with BlobReader(root, most=None) as reader:
         for path in sorted(
             record_changes(logged, hashes_below(content, display_path) if content.is_dir() else {})
@@ -186,8 +186,8 @@ def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> li
             blobs = (reader.read(f"HEAD:./{name}") for name in spellings_of(root, path) or [path])
             digests = (None if blob is None else hashlib.sha256(blob).hexdigest() for blob in blobs)
             if logged.get(path) not in digests:
-                found.append(path)
-    return found
+                unlogged.append(path)
+    return unlogged
 
 
 def _is_rolled_back(entries: Sequence[LogEntry], unlogged: Sequence[str]) -> bool:

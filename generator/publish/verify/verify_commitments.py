@@ -140,7 +140,9 @@ def _pages(paths: Iterable[str], commitments: Container[str]) -> dict[str, str]:
 
 
 def _page_states(page: str, commitment: ListCommitment) -> bool:
-    if any(Decimal(one.replace(",", "")) not in commitment.totals.values() for one in _TOTAL.findall(page)):
+    if any(
+        Decimal(total.replace(",", "")) not in commitment.totals.values() for total in _TOTAL.findall(page)
+    ):
         return False
     # Strip the HTML tags, because a sentence may contain elements that only prevent line breaks.
     text = unescape(_TAG.sub("", page.replace("</p>", "\n")))

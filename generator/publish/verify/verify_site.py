@@ -226,7 +226,10 @@ def with_lag_told_once(findings: Sequence[Finding], entries: Sequence[LogEntry])
     others = [finding for finding in findings if finding.facts.get("number") not in later]
     if len(others) == len(findings):
         return others
-    return [Finding.of("history-behind", one.place, count=count) if one is behind else one for one in others]
+    return [
+        Finding.of("history-behind", finding.place, count=count) if finding is behind else finding
+        for finding in others
+    ]
 
 
 def verify_head(entries: Sequence[LogEntry], head: str, display_path: str = LOG) -> Iterator[Finding]:

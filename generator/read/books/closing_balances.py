@@ -30,8 +30,10 @@ class ClosingBalances:
         """Return the last balance of ``book``; None if it is unknown."""
         for ledger in self._pending:
             rows_by_book = rows_by_key(ledger.keys(ledger.schema.ledger_columns.book))
-            for own, rows in rows_by_book.items():
-                self._closings[own] = filled_balances(*_figures(ledger, rows), self._closings.get(own))[-1]
+            for row_book, rows in rows_by_book.items():
+                self._closings[row_book] = filled_balances(
+                    *_figures(ledger, rows), self._closings.get(row_book)
+                )[-1]
         self._pending.clear()
         return self._closings.get(book)
 

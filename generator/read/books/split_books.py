@@ -69,9 +69,9 @@ def _omits_same(file: BookFile, other: BookFile) -> bool:
     """Return whether the only books of two files differ in no name that either file states."""
     table = file.ledger.table
     omitted = table.unstated & other.ledger.table.unstated
-    [own] = file.books
+    [only_book] = file.books
     [series] = other.books
-    cells = zip(table.schema.ledger_columns.book, own, series, strict=True)
+    cells = zip(table.schema.ledger_columns.book, only_book, series, strict=True)
     return all(column in omitted or name == other_name for column, name, other_name in cells)
 
 

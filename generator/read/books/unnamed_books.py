@@ -30,7 +30,9 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
     If an omitted name leaves several choices, the ledger gets a finding instead.
     """
     named: list[Resource] = []
-    for (_item, by), group in groupby(resources, lambda one: (one.item.name, one.item.schema.rows.accounts)):
+    for (_item, by), group in groupby(
+        resources, lambda resource: (resource.item.name, resource.item.schema.rows.accounts)
+    ):
         tables = list(group)
         named += _across_files(list(_followed(tables, by))) if by else tables
     return named
@@ -38,8 +40,8 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
 
 def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     """Return one item's ledgers with the books that continue in a file with another slug."""
-    has_slugs = any(one.split or one.book_set for one in ledgers)
-    if not has_slugs or not all(one.item.schema.book_fields for one in ledgers):
+    has_slugs = any(ledger.split or ledger.book_set for ledger in ledgers)
+    if not has_slugs or not all(ledger.item.schema.book_fields for ledger in ledgers):
         # The file from which a ledger took over a book may since have been replaced by another version.
         return [replace(ledger, taken_over={}) if ledger.taken_over else ledger for ledger in ledgers]
     # Imported late, because most villages have no ledger with a slug of its own.
@@ -57,9 +59,9 @@ def _followed(ledgers: Sequence[Resource], by: Sequence[str]) -> Iterator[Resour
     earlier: dict[_Series, None] = {}
     closings = ClosingBalances()
     is_by_book = False
-    for _period, group in groupby(ledgers, key=lambda one: one.period):
+    for _period, group in groupby(ledgers, key=lambda resource: resource.period):
         files = _with_earlier_owners(list(group), earlier)
-        is_by_book = is_by_book or any(one.book_label for one in files)
+        is_by_book = is_by_book or any(resource.book_label for resource in files)
         before = _Before(last, files, by) if is_by_book else None
         for index, file in enumerate(files):
             ledger = file
@@ -95,8 +97,8 @@ class _Before:
     def __init__(self, last: Mapping[str, Resource], files: Sequence[Resource], by: Sequence[str]) -> None:
         self._last = last
         self._by = by
-        newest = max((one.period for one in last.values()), default=None)
-        previous = [one.table for one in last.values() if one.period == newest]
+        newest = max((resource.period for resource in last.values()), default=None)
+        previous = [resource.table for resource in last.values() if resource.period == newest]
         self._books = [book for table in previous for book in _books(table, by)]
         self._by_name: dict[str, list[_Series]] = {}
         for book in self._books:
@@ -149,10 +151,10 @@ def _is_posted_by_committee(ledger: Resource, owner: str | None) -> bool:
 
 
 def _by_identity(names: Collection[str | None]) -> dict[str, list[str]]:
-    found: dict[str, list[str]] = {}
+    by_identity: dict[str, list[str]] = {}
     for name in filter(None, names):
-        found.setdefault(owner_identity(name), []).append(name)
-    return found
+        by_identity.setdefault(owner_identity(name), []).append(name)
+    return by_identity
 
 
 def _renamed(ledger: Resource, column: str, names: Mapping[str, str]) -> Resource:
@@ -189,7 +191,12 @@ def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingB
     """Return ``ledger`` with its omitted names taken from the books ``before``."""
     # Drop the finding of an earlier run. This runs again when the previous ledger is replaced by another
     # version.
-    ledger = replace(ledger, findings=tuple(one for one in ledger.findings if one.code != "book-unnamed"))
+    ledger = replace(
+        ledger,
+        findings=tuple(
+            other_finding for other_finding in ledger.findings if other_finding.code != "book-unnamed"
+        ),
+    )
     table = ledger.table
     if not before:
         return ledger
@@ -202,17 +209,17 @@ def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingB
     has_choice = len(before) > 1 or any(titled)
     balances = {book: closings.of(book) if has_choice else None for book in before}
 
-    found = {}
+    by_book = {}
     for stated, rows in rows_by_key(keys).items():
         opening = opening_of(table, rows) if has_choice else None
-        found[stated] = omitted_names(stated, opening, titled, balances)
+        by_book[stated] = omitted_names(stated, opening, titled, balances)
 
     positions = {name: by.index(name) for name in omitted}
-    if any(at not in names for names in found.values() for at in positions.values()):
+    if any(at not in names for names in by_book.values() for at in positions.values()):
         books = _(", ").join(map(_book_name, before))
         finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(omitted), books=books)
         return replace(ledger, findings=(*ledger.findings, finding))
-    columns = {name: [found[key][at].name for key in keys] for name, at in positions.items()}
+    columns = {name: [by_book[key][at].name for key in keys] for name, at in positions.items()}
     unstated = table.unstated.union(omitted)
     for name, at in positions.items():
         if set(columns[name]) == {titled[at]}:

@@ -92,7 +92,9 @@ def read_document(
     from generator.read.documents.full_form import full_form
     from generator.read.formats.cells.compounds import keys_of
 
-    keys.update(*(keys_of(field, one) for one in (head.schema, *schemas.values()) for field in one.fields))
+    keys.update(
+        *(keys_of(field, schema) for schema in (head.schema, *schemas.values()) for field in schema.fields)
+    )
     typed = parse_yaml(text, keys) if typed.problems and _is_yaml(file) else typed
     document = full_form(typed, head.schema, schemas, file)
     table, tables, findings = _read_tables(document, file, head, parts, keys)
@@ -135,20 +137,22 @@ def read_published_document(
     table, tables, findings = read_document(content, file, head, parts, village=village)
     if notes := limit_notes(findings):
         table, tables, findings = read_document(content, file, head, parts, limits=PUBLISHED_LIMITS)
-    is_too_long = any(one.code in ("cell-length", "cell-too-long") for one in findings)
+    is_too_long = any(finding.code in ("cell-length", "cell-too-long") for finding in findings)
     if is_too_long and format_of(file) in ("md", "txt"):
         # The addresses of links such as [words][1] lengthen a text. Read their definitions as plain lines.
         escaped = text.replace("]:", "]\\:").encode()
         table, tables, findings = read_document(escaped, file, head, parts, limits=PUBLISHED_LIMITS)
-    markers = [one for one in findings if one.code == "row-unmerged"]
+    markers = [finding for finding in findings if finding.code == "row-unmerged"]
     if markers and not len(table):
         table, tables, findings = read_document(
             without_markers(text).encode(), file, head, parts, limits=PUBLISHED_LIMITS
         )
         findings += markers
-    if not len(table) or any(one.is_error and one.code not in _BESIDE_THE_VALUES for one in findings):
+    if not len(table) or any(
+        finding.is_error and finding.code not in _BESIDE_THE_VALUES for finding in findings
+    ):
         return None
-    return table, tables, [as_note(one) if one.is_error else one for one in findings] + notes
+    return table, tables, [as_note(finding) if finding.is_error else finding for finding in findings] + notes
 
 
 def typed_document(
@@ -193,9 +197,11 @@ def known_values(
     known = {key: value for key, value in record.items() if key in names}
     for part, schema in parts.items():
         if isinstance(rows := known.get(part), list):
-            own = {field.name for field in schema.fields}
+            field_names = {field.name for field in schema.fields}
             known[part] = [
-                known_values(row, schema, {}) if isinstance(row, dict) and not row.keys() <= own else row
+                known_values(row, schema, {})
+                if isinstance(row, dict) and not row.keys() <= field_names
+                else row
                 for row in rows
             ]
     return known
@@ -294,16 +300,16 @@ def _read_parts(
     findings: list[Finding] = []
     tables = {}
     for name, reader in parts.items():
-        found: list[Finding] = []
-        tables[name] = _read_part(record.get(name), name, document, file, reader, found)
+        part_findings: list[Finding] = []
+        tables[name] = _read_part(record.get(name), name, document, file, reader, part_findings)
         is_at_top_level = reader.schema.short.in_head and (name,) not in document.lines
         if is_at_top_level and len(tables[name]) == 1:
             own_lines = {key: document.line_of(name, 0, key) for key in record[name][0]}
             tables[name] = replace(tables[name], cell_lines=own_lines)
-            found = [_at_key(finding, own_lines) for finding in found]
+            part_findings = [_at_key(finding, own_lines) for finding in part_findings]
         # A cell that was copied from an invalid top-level field is already reported there.
         repeated = {column for column, source in reader.schema.short.from_head.items() if source in wrong}
-        findings += [finding for finding in found if finding.place.column not in repeated]
+        findings += [finding for finding in part_findings if finding.place.column not in repeated]
     tables = {name: part for name, part in tables.items() if len(part) or not part.schema.is_optional}
     return tables, findings
 
@@ -315,26 +321,27 @@ def _without_unstated(
 
     A finding that another one may explain is left out too, such as an extra key beside a missing one.
     """
-    excused = {one.facts["known"] for one in findings if one.code == "key-unknown"}
+    excused = {finding.facts["known"] for finding in findings if finding.code == "key-unknown"}
     if findings and (document.value.get(main_list(parts)) or excused):
         # Only an omitted key is excused. A key that is present but empty is still reported.
         excused.update(name for name in head.short.may_lack if (name,) not in document.lines)
     findings = [x for x in findings if x.code not in _UNSTATED or x.place.column not in excused]
     # If a key is reported as missing, do not also warn about extra keys: one of them may be the missing key
     # under another name.
-    is_absent = any(one.code == "key-absent" for one in findings)
-    lacks_results = any(one.name_of("outcome") in excused for one in parts.values())
-    has_namesakes = any(one.code == "candidate-repeated" for one in findings)
-    asks_about_columns = any(one.code == "candidate-column" for one in findings)
+    is_absent = any(finding.code == "key-absent" for finding in findings)
+    lacks_results = any(part.name_of("outcome") in excused for part in parts.values())
+    has_namesakes = any(finding.code == "candidate-repeated" for finding in findings)
+    asks_about_columns = any(finding.code == "candidate-column" for finding in findings)
     explained = {
         "candidate-or-count": asks_about_columns,
         "candidate-or-margin": asks_about_columns,
-        "total-wrong": asks_about_columns or any(one.code == "candidate-or-count" for one in findings),
+        "total-wrong": asks_about_columns
+        or any(finding.code == "candidate-or-count" for finding in findings),
         "extra-unshown": is_absent,
         "winner-unmatched": lacks_results,
         "key-duplicate": has_namesakes,
     }
-    return [one for one in findings if not explained.get(one.code)]
+    return [finding for finding in findings if not explained.get(finding.code)]
 
 
 def problem_finding(problem: YamlProblem, file: str) -> Finding:
@@ -385,10 +392,10 @@ def _scalar(value: object) -> str:
     return value if isinstance(value, str) else ""
 
 
-def _unreported(found: Sequence[Finding], reported: Sequence[Finding]) -> list[Finding]:
-    """Return ``found`` without the findings on cells that already have a value-shape finding."""
+def _unreported(findings: Sequence[Finding], reported: Sequence[Finding]) -> list[Finding]:
+    """Return ``findings`` without the findings on cells that already have a value-shape finding."""
     places = {finding.place for finding in reported if finding.code == "value-shape"}
-    return [finding for finding in found if finding.place not in places]
+    return [finding for finding in findings if finding.place not in places]
 
 
 def _read_part(

@@ -103,7 +103,7 @@ def has_checked_titles(item: DisclosureItem) -> bool:
 
 def main_list(parts: Mapping[str, TableSchema]) -> str:
     """Return the name of a document's main list, such as an election's candidates; "" if it has none."""
-    return next((name for name, one in parts.items() if one.short.ask and not one.short.in_head), "")
+    return next((name for name, schema in parts.items() if schema.short.ask and not schema.short.in_head), "")
 
 
 def row_of(written: Mapping[str, Any], lines: Mapping[str, int], line: int, schema: TableSchema) -> KeyedRow:
@@ -141,10 +141,10 @@ def row_about(row: KeyedRow, rows: list[KeyedRow], schema: TableSchema) -> Keyed
     key = {name: row.cells.get(name) for name in schema.primary_key}
     if not all(key.values()):
         return None
-    found = next((one for one in rows if key.items() <= one.cells.items()), None)
-    if found is None:
-        rows.append(found := KeyedRow(key, {}, row.line if rows else 1))
-    return found
+    keyed_row = next((keyed_row for keyed_row in rows if key.items() <= keyed_row.cells.items()), None)
+    if keyed_row is None:
+        rows.append(keyed_row := KeyedRow(key, {}, row.line if rows else 1))
+    return keyed_row
 
 
 def add_note(top: KeyedRow, head: TableSchema, note: str) -> None:
@@ -155,7 +155,7 @@ def add_note(top: KeyedRow, head: TableSchema, note: str) -> None:
 
 def outer_field(key: str, head: TableSchema, parts: Mapping[str, TableSchema]) -> Field | None:
     """Return the field that ``key`` names at the top level of a document, or None."""
-    schemas = (head, *(one for one in parts.values() if one.short.in_head))
+    schemas = (head, *(part for part in parts.values() if part.short.in_head))
     return next(filter(None, (field_for(key, schema) for schema in schemas)), None)
 
 

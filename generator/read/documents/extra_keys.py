@@ -35,8 +35,8 @@ def key_findings(
     """
     record = document.value
     main = main_list(parts)
-    own = {*parts, *(field.name for field in head.schema.fields)}
-    others = {key: value for key, value in record.items() if key not in own}
+    known_keys = {*parts, *(field.name for field in head.schema.fields)}
+    others = {key: value for key, value in record.items() if key not in known_keys}
     if main and not record.get(main) and others:
         # The main list (candidates or articles) is missing, and the record is useless without it. The unknown
         # key with the longest value is probably that list under another name.

@@ -73,7 +73,9 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
         if entries.positions:
             document = replace(document, positions=entries.positions)
         doubts += entries.doubts
-        doubts = [one for one in doubts if one.code != "yaml-folded" or one.line not in entries.unfolded]
+        doubts = [
+            doubt for doubt in doubts if doubt.code != "yaml-folded" or doubt.line not in entries.unfolded
+        ]
     if lists.get(main):
         doubts += _misspelt_list(document, main, head, parts[main])
     top = _head(rest, document, head, parts)
@@ -134,14 +136,14 @@ def _misspelt_list(
 def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText:
     """Return ``document`` with the fields under a wrapper key, such as ``election:``, at the top level."""
     main = main_list(parts)
-    outer = [head, *(one for one in parts.values() if one.short.in_head)]
+    outer = [head, *(part for part in parts.values() if part.short.in_head)]
     for key, inner in document.value.items():
         if not isinstance(inner, dict) or any(names_list(key, name, head) for name in parts if name != main):
             continue
         is_own = main and not field_for(key, head) and not tally_keys(inner, head, parts[main])
         # A nested date or place could describe anything, so it does not make the key a wrapper. Nor is the
         # key a wrapper if it names one round of voting (轮次).
-        fields = [field for name in inner for one in outer if (field := field_for(name, one))]
+        fields = [field for name in inner for schema in outer if (field := field_for(name, schema))]
         is_group = is_own and any(field.is_numeric or field.role in ("lead", "outcome") for field in fields)
         is_group = is_group and 2 * len(fields) > len(inner) and "轮次" not in caption_cell(key, parts[main])
         if (is_group or role_for(key, head) == "lead") and inner.keys().isdisjoint(document.value):
@@ -218,8 +220,10 @@ def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, par
 
 def _take_from_head(top: KeyedRow, head: TableSchema, schema: TableSchema) -> Iterator[KeyedRow]:
     """Remove a list's fields from the top level of the document, and yield them as the list's only row."""
-    own = {field.name for field in head.fields}
-    cells = {key: top.cells.pop(key) for key in list(top.cells) if key not in own and field_for(key, schema)}
+    head_names = {field.name for field in head.fields}
+    cells = {
+        key: top.cells.pop(key) for key in list(top.cells) if key not in head_names and field_for(key, schema)
+    }
     if any(cells.values()):
         yield row_of(cells, top.lines, min(top.lines[key] for key in cells), schema)
 

@@ -61,7 +61,7 @@ def named_votes(value: object, schema: TableSchema) -> list[tuple[str, ...]]:
     if not schema.name_of("votes"):
         return []
     named: list[tuple[str, ...]] = []
-    for entry in (one for text in leaves(value) for one in re.split(r"[、，；](?=\D+\d)", text)):
+    for entry in (piece for text in leaves(value) for piece in re.split(r"[、，；](?=\D+\d)", text)):
         match = _VOTES.fullmatch(entry)
         label, _colon, count = entry.partition("：")
         if match and not field_for(match[1], schema):
@@ -99,8 +99,10 @@ def holds_votes(key: str, value: object, schema: TableSchema) -> bool:
         post = schema.field_named(schema.name_of("post") or "")
         return post.name not in caption_cell(key, schema) or "" in cores(folded(key), post.fillers)
     if isinstance(value, dict):
-        return any(role_for(k, schema) == "votes" or holds_votes(k, one, schema) for k, one in value.items())
-    return isinstance(value, list) and any(holds_votes(key, one, schema) for one in value)
+        return any(
+            role_for(k, schema) == "votes" or holds_votes(k, inner, schema) for k, inner in value.items()
+        )
+    return isinstance(value, list) and any(holds_votes(key, inner, schema) for inner in value)
 
 
 def caption_cell(caption: str, schema: TableSchema) -> dict[str, str]:
@@ -126,7 +128,9 @@ def tally_keys(entry: Mapping[str, Any], head: TableSchema, schema: TableSchema)
         return []
     if all(is_post(key) and named_votes(value, schema) for key, value in entry.items()):
         return list(entry)
-    counts = {key: {*COUNT.findall(str(one))} for key, one in entry.items() if holds_votes(key, one, schema)}
+    counts = {
+        key: {*COUNT.findall(str(inner))} for key, inner in entry.items() if holds_votes(key, inner, schema)
+    }
     lists = [key for key in counts if role_for(key, head) != "outcome" and not isinstance(entry[key], str)]
     return [key for key in counts if key in lists or counts[key].difference(*(counts[x] for x in lists))]
 
@@ -170,7 +174,7 @@ class ListEntries:
         elif isinstance(value, dict):
             yield from self._entry(at, value, ())
         else:
-            styles = [*{style_of(one) for one in value if isinstance(one, str)} - {""}]
+            styles = [*{style_of(element) for element in value if isinstance(element, str)} - {""}]
             for index, entry in enumerate(value):
                 yield from self._entry((*at, index), entry, styles)
 
@@ -205,7 +209,7 @@ class ListEntries:
         elif self._chapter and not has_fields:
             for key, value in entry.items():
                 yield from self._under_key((*at, key), key, value, styles)
-        elif self._chapter and not all(isinstance(one, str) for one in entry.values()):
+        elif self._chapter and not all(isinstance(inner, str) for inner in entry.values()):
             yield from self._with_list(at, entry, lines)
         else:
             yield row_of(entry, lines, self._document.line_of(*at), schema)
@@ -327,11 +331,11 @@ def _is_running_text(value: object) -> bool:
     Prose is a string, or a list of lines that mixes numbered articles with sub-points or headings.
     """
     if not isinstance(value, list) or not all(
-        isinstance(one, str) and _FOLDED_LIST not in one for one in value
+        isinstance(element, str) and _FOLDED_LIST not in element for element in value
     ):
         return isinstance(value, str)
-    texts = [one for one in value if not CHAPTER.fullmatch(one)]
-    is_laid_out = all(is_article(one) or BARE.fullmatch(one) for one in texts)
+    texts = [element for element in value if not CHAPTER.fullmatch(element)]
+    is_laid_out = all(is_article(text) or BARE.fullmatch(text) for text in texts)
     return is_laid_out and len(set(map(style_of, texts))) > 1 and is_article(texts[-1])
 
 

@@ -58,7 +58,7 @@ def belongs_to_article(key: str, value: object, head: TableSchema) -> bool:
 def passage(key: str, value: object, line: int, schema: TableSchema, role: str = "lead") -> KeyedRow:
     """Return the row for an unnumbered passage, with ``key`` as its heading in the column of ``role``."""
     cells = {role: key, "label": UNNUMBERED, "text": "\n".join(leaves(value))}
-    return KeyedRow({schema.name_of(one) or key: cell for one, cell in cells.items()}, {}, line)
+    return KeyedRow({schema.name_of(role) or key: cell for role, cell in cells.items()}, {}, line)
 
 
 def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema: TableSchema) -> None:
@@ -76,8 +76,8 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
         if belongs_to_article(key, row.cells[key], head)
     }
     for cells in (row.cells for row in rows if keys & row.cells.keys()):
-        own = [key for key in cells if cells[key] and key in (text, *keys)]
-        texts = [cells[key] if key == text else {key: cells.pop(key)} for key in own]
+        text_keys = [key for key in cells if cells[key] and key in (text, *keys)]
+        texts = [cells[key] if key == text else {key: cells.pop(key)} for key in text_keys]
         cells[text] = "\n".join(leaves(texts))
     known = {*head.short.keys, *(field.name for field in head.fields)}
     for key in [key for key in top.cells if key not in known and is_rule(key, top.cells[key], head)]:
@@ -101,8 +101,8 @@ def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:
         if isinstance(only, str) and (chapter in cells or (text in cells and CHAPTER.fullmatch(only))):
             headings.append(only)
             cells.clear()
-        elif headings and isinstance(own := cells.get(chapter, ""), str):
-            cells[chapter] = "\n".join(dict.fromkeys(filter(None, (*headings, own))))
+        elif headings and isinstance(chapter_text := cells.get(chapter, ""), str):
+            cells[chapter] = "\n".join(dict.fromkeys(filter(None, (*headings, chapter_text))))
             headings = []
 
 
@@ -115,18 +115,22 @@ def mark_unnumbered(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterator[Y
     bare = [row for row in rows if not {number, label} & row.cells.keys()]
     bare = [row for row in bare if isinstance(row.cells.get(text), str)]
     labels = [read_label(row.cells[text]) for row in bare]
-    clear = [one for one in labels if one and one.is_clear and one.is_set_apart]
+    clear = [
+        written_label
+        for written_label in labels
+        if written_label and written_label.is_clear and written_label.is_set_apart
+    ]
     if len(clear) < 2 or all(entry_labels([row.cells[text] for row in bare])):
         return
     if _fills_gaps(labels):
         return
-    is_run = len({one.style for one in clear}) == 1 and all(
+    is_run = len({clear_label.style for clear_label in clear}) == 1 and all(
         # A gap between other labels than 第一条 may be an article that was read as a chapter.
         after.style == NAMED or after.number in ((1,), (before.number[0] + 1,))
         for before, after in pairwise(clear)
     )
-    for row, own in zip(bare, labels, strict=True):
-        if not (is_run and own and own.is_clear and own.is_set_apart):
+    for row, written_label in zip(bare, labels, strict=True):
+        if not (is_run and written_label and written_label.is_clear and written_label.is_set_apart):
             row.cells[label] = UNNUMBERED
     if not is_run:
         yield YamlProblem("numbering-unclear", bare[0].line)
@@ -134,8 +138,8 @@ def mark_unnumbered(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterator[Y
 
 def _fills_gaps(labels: Sequence[Label | None]) -> bool:
     """Return whether the labels such as 第三条 imply the numbers of all entries without a label."""
-    named = {place: one for place, one in enumerate(labels, 1) if one and one.style == NAMED}
-    return len(labels) in named and all(one.number == (place,) for place, one in named.items())
+    named = {place: label for place, label in enumerate(labels, 1) if label and label.style == NAMED}
+    return len(labels) in named and all(label.number == (place,) for place, label in named.items())
 
 
 def number_articles(rows: Sequence[Cells], schema: TableSchema) -> None:
@@ -180,7 +184,11 @@ def _number_across_chapters(rows: Sequence[Cells], *, number: str, chapter: str,
         if label and heading != counted:
             counted = heading
             before += last if stated == "1" else 0
-        if stated == str(last) and (own := read_label(str(cells.get(label, "")))) and len(own.number) > 1:
+        if (
+            stated == str(last)
+            and (written_label := read_label(str(cells.get(label, ""))))
+            and len(written_label.number) > 1
+        ):
             # 第二条之一 (Article 2a) shares its number with the article above, but needs a row of its own.
             before += 1
         last = int(stated or last + 1)

@@ -126,7 +126,7 @@ class CellWriter:
         position = sheet.columns.index(used[-1]) + 1
         names = [field.name for field in self._schema.fields]
         if self._layout.is_canonical:
-            position = sum(own in entry_list.columns for own in names[: names.index(name)])
+            position = sum(earlier_name in entry_list.columns for earlier_name in names[: names.index(name)])
         sharing = [other for other in self._layout.lists if other.span == entry_list.span]
         # A long sheet repeats its heading on each page.
         headings = [row for row in sheet.rows if any(row.cells == other.heading.cells for other in sharing)]

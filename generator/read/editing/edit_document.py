@@ -84,11 +84,11 @@ def _edited_list(
     if not _is_table(entries) or len(entries) != len(before):
         return text
     entries = with_one_spelling(entries)
-    keys = tuple(dict.fromkeys(own for entry in entries for own in entry))
-    own_keys = {field.name: own for own in keys if (field := field_for(own, schema))}
+    keys = tuple(dict.fromkeys(written_key for entry in entries for written_key in entry))
+    own_keys = {field.name: written_key for written_key in keys if (field := field_for(written_key, schema))}
     sheet = YamlSheet(text, YamlTable(document, key, keys, tuple(entries)), [schema.fields[0].name])
     heading, *stored = sheet.rows
-    columns = {own: column for column, own in heading.cells.items()}
+    columns = {written_key: column for column, written_key in heading.cells.items()}
     # The reader fills in what all the stored entries leave out, such as the round of an election.
     implied = {name: cell for row in before[:1] for name, cell in row.items() if name not in own_keys}
     pairs = paired_rows(schema, before, after)
@@ -101,10 +101,10 @@ def _edited_list(
             row = EditedRow({})
             former = {name: cell for name, cell in implied.items() if cells.get(name) == cell}
         sheet.rows.append(row)
-        for own, cell in _changed_cells(schema, former, cells, own_keys, language).items():
-            if own not in columns:
-                columns[own] = sheet.add_column(own, [heading], len(sheet.columns))
-            row.cells[columns[own]] = cell
+        for written_key, cell in _changed_cells(schema, former, cells, own_keys, language).items():
+            if written_key not in columns:
+                columns[written_key] = sheet.add_column(written_key, [heading], len(sheet.columns))
+            row.cells[columns[written_key]] = cell
     return sheet.text()
 
 

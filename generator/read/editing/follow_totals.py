@@ -64,7 +64,10 @@ class SheetVersion:
 
     def opening(self, book: Book | None) -> Decimal:
         """Return the opening balance of one book or of all."""
-        return sum((amount for own, amount in self.ledger.openings.items() if book in (None, own)), ZERO)
+        return sum(
+            (amount for opening_book, amount in self.ledger.openings.items() if book in (None, opening_book)),
+            ZERO,
+        )
 
 
 _Figure = Callable[[SheetVersion], Decimal]
@@ -119,7 +122,7 @@ class StatedTotals:
         layout = self._layout
         claimed = {(row, column) for row, column, _claim in layout.claims}
         for row in (*self._dividers, *layout.running_totals):
-            self._follow_sums(row, {column for own, column in claimed if own is row})
+            self._follow_sums(row, {column for claimed_row, column in claimed if claimed_row is row})
         # Two accounts that share a heading each report the same claim.
         claims = {(row, column, claim.amount, claim.role): claim for row, column, claim in layout.claims}
         for (row, column, amount, _role), claim in claims.items():
@@ -229,8 +232,8 @@ class StatedTotals:
         return {
             name: entry_list.factor(name)
             for entry_list in self._layout.lists
-            for name, own in entry_list.columns.items()
-            if own == column and self._schema.field_named(name).is_numeric
+            for name, column_index in entry_list.columns.items()
+            if column_index == column and self._schema.field_named(name).is_numeric
         }
 
     def _column_sums(self, column: int, span: _Span) -> Iterator[_Figure]:

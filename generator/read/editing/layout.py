@@ -145,9 +145,9 @@ def _add_lists(layout: SheetLayout, sheet: Sheet, saved: SavedTable) -> None:
 def _entry_list(number: int, sheet: Sheet, reading: TableReading, block: TableBlock) -> EntryList:
     width = min(reading.grid.width, len(sheet.columns))
     # The reader adds columns beyond the sheet's width for the fields that the sheet lacks.
-    own = [column for column in block.columns if column.index < width]
-    columns = {column.field.name: sheet.columns[column.index] for column in own}
-    stated_factors = {column.field.name: column.factor for column in own}
+    block_columns = [column for column in block.columns if column.index < width]
+    columns = {column.field.name: sheet.columns[column.index] for column in block_columns}
+    stated_factors = {column.field.name: column.factor for column in block_columns}
     sides = ledger_sides(reading.schema) or ()
     if block.sides is not None and sides:
         shared = next((name for name in sides if name in columns), None)

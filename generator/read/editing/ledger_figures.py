@@ -34,12 +34,12 @@ class LedgerFigures:
         indexes: dict[Book, list[int]] = {}
         for index, book in enumerate(self.books if self._sides else ()):
             indexes.setdefault(book, []).append(index)
-        self.last_rows = {own[-1] for own in indexes.values()}
-        for book, own in indexes.items():
-            amounts = [self.net_amount(rows[index]) for index in own]
-            stated = [number_in(rows[index].get(self.column, "")) for index in own]
+        self.last_rows = {book_indexes[-1] for book_indexes in indexes.values()}
+        for book, book_indexes in indexes.items():
+            amounts = [self.net_amount(rows[index]) for index in book_indexes]
+            stated = [number_in(rows[index].get(self.column, "")) for index in book_indexes]
             balances = filled_balances(amounts, stated, (carried or {}).get(book))
-            for index, balance in zip(own, balances, strict=True):
+            for index, balance in zip(book_indexes, balances, strict=True):
                 self.balances[index] = balance
             if balances[0] is not None and balances[-1] is not None:
                 self.openings[book] = balances[0] - amounts[0]

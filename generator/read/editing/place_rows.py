@@ -84,7 +84,9 @@ class RowPlacer:
         names = [*self._schema.ledger_columns.book, self._schema.name_of("group") or ""]
         lists = self._layout.lists
         implied = [name for name in names if name not in lists[0].columns or not self._ledger.column]
-        has_sides = any(own.has_captions or not self._has_both_sides(own) for own in lists)
+        has_sides = any(
+            entry_list.has_captions or not self._has_both_sides(entry_list) for entry_list in lists
+        )
         sides = self._ledger.sides_of(cells) if has_sides else ()
         fields = [field for field in self._schema.fields if field.name in implied]
         return (sides, *(meaning(field, cells.get(field.name, "")) for field in fields))

@@ -91,8 +91,10 @@ class VillageFiles:
     @property
     def all_files(self) -> list[SourceFile]:
         """Return the records first, then the supporting files, then publications.csv and village.yaml."""
-        own = filter(None, (self.links, self.words, self.mappings, self.publications, self.village_file))
-        return [*self.files, *self.commitments, *self.parties, *self.bank, *self.invoices, *own]
+        side_files = filter(
+            None, (self.links, self.words, self.mappings, self.publications, self.village_file)
+        )
+        return [*self.files, *self.commitments, *self.parties, *self.bank, *self.invoices, *side_files]
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,13 +118,13 @@ class County:
             lambda village: name in (village.code, *village.former_codes),
             lambda village: village.name == name,
         ):
-            found = [village for village in self.villages if match(village)]
-            if len(found) > 1:
+            matching = [village for village in self.villages if match(village)]
+            if len(matching) > 1:
                 # After a merger, the successor may reuse a former village's code or name. Prefer the village
                 # that still exists.
-                found = [village for village in found if village.valid_to is None]
-            if len(found) == 1:
-                return found[0]
+                matching = [village for village in matching if village.valid_to is None]
+            if len(matching) == 1:
+                return matching[0]
         return None
 
 
@@ -309,7 +311,9 @@ def _files_at(path: Path) -> Iterator[Path]:
             if path.is_symlink() or path.is_file():
                 yield path
             else:
-                pending += (Path(one.path) for one in sorted_entries(path) if not one.name.startswith("."))
+                pending += (
+                    Path(entry.path) for entry in sorted_entries(path) if not entry.name.startswith(".")
+                )
 
 
 def _village_entries(
@@ -400,7 +404,11 @@ def _item_files(
         return
     shown = ShownFiles(config.root / LOG)
     # Use the folder in the county's root: the commit hook reads copies, beside which there is no log.
-    books = further_books(config.root / display_path, [one.name for one in entries]) if item == LEDGER else {}
+    books = (
+        further_books(config.root / display_path, [folder_entry.name for folder_entry in entries])
+        if item == LEDGER
+        else {}
+    )
     for entry in entries:
         if entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
@@ -463,7 +471,9 @@ def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfi
     The table may be in the folder of another item whose schema says that it ``also_holds`` this one.
     """
     versions = config.catalogue.versions
-    for host in (own[-1] for own in versions.values() if own[-1].also_holds == item):
+    for host in (
+        item_versions[-1] for item_versions in versions.values() if item_versions[-1].also_holds == item
+    ):
         path = stored_file(village_folder / host.name, stem)
         if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
             return path

@@ -32,7 +32,11 @@ def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> boo
     from generator.read.formats.csv_layout import SEPARATORS, early_rows
 
     head = as_csv(decode_or_none(content) or "")[:_HEAD_CHARACTERS]
-    tables = ([cells for _index, cells in early_rows(head, one)] for one in SEPARATORS if one in head)
+    tables = (
+        [cells for _index, cells in early_rows(head, separator)]
+        for separator in SEPARATORS
+        if separator in head
+    )
     return any(has_guest_shape(rows, host, guest) for rows in tables)
 
 
@@ -54,7 +58,7 @@ def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: 
             named += (of_host.field_called(cell) for row in rows[index + 1 : index + 2] for cell in row)
             leading = (cell for row in rows[index:] if len(row) > 2 for cell in row[:2])
             # A number alone may be an amount, even if it looks like 20261008.
-            days = (_DAY.fullmatch(one) or is_written_as_day(one) for one in leading if not one.isdigit())
+            days = (_DAY.fullmatch(word) or is_written_as_day(word) for word in leading if not word.isdigit())
             is_single = any(field and field.role in _SINGLE_ROLES for field in named)
             # A table with the host's description column but not the guest's lists single entries, even though
             # their dates are missing.

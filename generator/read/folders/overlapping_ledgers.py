@@ -50,18 +50,20 @@ def without_overlaps(
 
     Among files of equal ``precedence``, the one with the shorter period is kept.
     """
-    longer = [one for one in resources if one.period.kind in one.item.also_covers]
-    if not any(overlap_finding(one, resources) for one in longer):
+    longer = [resource for resource in resources if resource.period.kind in resource.item.also_covers]
+    if not any(overlap_finding(resource, resources) for resource in longer):
         return list(resources), []
     kept: list[Resource] = []
     findings = []
 
-    def rank(one: Resource) -> tuple[bool, bool, int]:
-        return *precedence(one.path, is_online=bool(online(one.unique_path))), len(one.period.months)
+    def rank(resource: Resource) -> tuple[bool, bool, int]:
+        return *precedence(resource.path, is_online=bool(online(resource.unique_path))), len(
+            resource.period.months
+        )
 
-    for one in sorted(resources, key=rank):
-        if finding := overlap_finding(one, kept):
+    for resource in sorted(resources, key=rank):
+        if finding := overlap_finding(resource, kept):
             findings.append(finding)
         else:
-            kept.append(one)
+            kept.append(resource)
     return kept, findings

@@ -14,16 +14,16 @@ from generator.read.folders.find_files import RESERVED_SLUGS, County
 
 def require_free_addresses(config: CountyConfig, county: County) -> None:
     """Raise SetupError if the URL of a custom page, or of a file that it links to, is already taken."""
-    own = MkDocsFile(config.root)
+    mkdocs_file = MkDocsFile(config.root)
     ours = (*(RESERVED_SLUGS - {"assets"}), *PORTAL_FILES, *config.settings.languages)
     owners = dict.fromkeys(ours, _("the program's own pages"))
     owners |= {township.folder: township.name for township in county.townships}
     owners |= {village.slug: village.name for village in county.villages}
-    for name, address in _addresses(own).items():
+    for name, address in _addresses(mkdocs_file).items():
         # Compare in lower case, because some file systems are case-insensitive.
         if owner := owners.get(address.lower()) or owners.get(address.lower().partition("/")[0]):
             problem = _("its address {address} is taken by “{owner}”; rename this file or its folder")
-            file = config.display_path(own.files[name])
+            file = config.display_path(mkdocs_file.files[name])
             raise SetupError(problem.format(address=address, owner=owner), file=file)
         owners[address.lower()] = name
 
@@ -33,5 +33,8 @@ def own_folders(root: Path) -> dict[str, str]:
     return {address.lower().partition("/")[0]: name for name, address in _addresses(MkDocsFile(root)).items()}
 
 
-def _addresses(own: MkDocsFile) -> dict[str, str]:
-    return {name: page_url(name) if name.endswith(".md") else name for name in (*own.pages, *own.linked)}
+def _addresses(mkdocs_file: MkDocsFile) -> dict[str, str]:
+    return {
+        name: page_url(name) if name.endswith(".md") else name
+        for name in (*mkdocs_file.pages, *mkdocs_file.linked)
+    }

@@ -17,16 +17,16 @@ def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
 
     Items with named subsidy schemes get no labels.
     """
-    for _period, group in groupby(resources, key=lambda one: (one.item.name, one.period)):
+    for _period, group in groupby(resources, key=lambda resource: (resource.item.name, resource.period)):
         files = list(group)
         if len(files) == 1 or files[0].item.schemes:
             yield from files
             continue
-        entities = [_entities(one) for one in files]
-        counts = Counter(entity for own in entities for entity in own)
-        for position, (one, own) in enumerate(zip(files, entities, strict=True), 1):
-            is_only = len(own) == 1 and counts[min(own)] == 1
-            yield replace(one, position=position, owner=min(own) if is_only else "")
+        entities = [_entities(file) for file in files]
+        counts = Counter(entity for file_entities in entities for entity in file_entities)
+        for position, (resource, file_entities) in enumerate(zip(files, entities, strict=True), 1):
+            is_only = len(file_entities) == 1 and counts[min(file_entities)] == 1
+            yield replace(resource, position=position, owner=min(file_entities) if is_only else "")
 
 
 def _entities(resource: Resource) -> set[str]:

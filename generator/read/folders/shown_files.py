@@ -121,8 +121,8 @@ class ShownFiles:
     def online_in(self, folder: str) -> dict[str, str]:
         """Return the SHA-256 of each record of ``folder`` that is online now, by its logged path."""
         shown = self._read()
-        own = (path for path in shown.last if path.startswith(f"{folder}/"))
-        return {path: shown.last[path] for path in own if path not in shown.offline}
+        folder_paths = (path for path in shown.last if path.startswith(f"{folder}/"))
+        return {path: shown.last[path] for path in folder_paths if path not in shown.offline}
 
     def supporting(self, path: str) -> str:
         """Return the last logged SHA-256 of a file without a page, such as words.csv; "" if there is none."""

@@ -28,14 +28,14 @@ from generator.read.folders.stored_files import (
 
 def stored_records(folder: Path, formats: Sequence[str] = TABLE_FORMATS) -> dict[str, Path]:
     """Return the file of each record in ``folder``, keyed and sorted by canonical name, such as 2026-10."""
-    found: dict[str, Path] = {}
+    by_stem: dict[str, Path] = {}
     paths = [path for suffix in formats for path in stored_files(folder, suffix)]
     books = further_books(folder, [path.name for path in paths])
     for path in paths:
         stem = record_key(books.get(path.name, path.name))
-        if stem != path.name and found.setdefault(stem, path) != path:
-            found[stem] = standing_file((found[stem], path), formats[0])
-    return dict(sorted(found.items()))
+        if stem != path.name and by_stem.setdefault(stem, path) != path:
+            by_stem[stem] = standing_file((by_stem[stem], path), formats[0])
+    return dict(sorted(by_stem.items()))
 
 
 def stored_file(folder: Path, stem: str, *formats: str) -> Path:
@@ -59,7 +59,7 @@ def further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
     periods: dict[str, dict[str, str]] = {}
     for name in names:
         periods.setdefault(record_key(name), {})[name] = _book_file(folder / name).name
-    found: dict[str, str] = {}
+    by_path: dict[str, str] = {}
     for files in periods.values():
         books = {name: book for name, book in files.items() if book != canonical_path(name)}
         if not books:
@@ -70,15 +70,17 @@ def further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
         first = standing_file(rest) if rest[1:] else next(iter(rest), None)
         # A book may have a file in each format, and these are duplicates of each other.
         first_book = record_key(files[first.name]) if first else ""
-        found |= {name: book for name, book in books.items() if record_key(book) != first_book}
-    return found
+        by_path |= {name: book for name, book in books.items() if record_key(book) != first_book}
+    return by_path
 
 
 def logged_paths(root: Path, paths: Iterable[str]) -> dict[str, str]:
     """Return the canonical path of each file below ``root``, given all files of the same periods."""
     logged = {path: canonical_path(path) for path in paths}
     folders: dict[str, list[str]] = {
-        path.rpartition("/")[0]: [] for path, own in logged.items() if own != path and book_in_name(path)
+        path.rpartition("/")[0]: []
+        for path, logged_path in logged.items()
+        if logged_path != path and book_in_name(path)
     }
     for path in logged if folders else ():
         folder, _slash, name = path.rpartition("/")
@@ -104,7 +106,11 @@ def logged_path(root: Path, path: str) -> str:
 def spellings_of(root: Path, path: str) -> list[str]:
     """Return the files below ``root`` whose canonical path is ``path``."""
     logged = logged_paths(root, _of_period(root, path))
-    return sorted(own for own in logged if logged[own] == path and (root / own).is_file())
+    return sorted(
+        stored_path
+        for stored_path in logged
+        if logged[stored_path] == path and (root / stored_path).is_file()
+    )
 
 
 def _of_period(root: Path, path: str) -> list[str]:
@@ -117,7 +123,7 @@ def _of_period(root: Path, path: str) -> list[str]:
         names = os.listdir(root / folder)  # noqa: PTH208
     except OSError:
         return []
-    return [f"{folder}{slash}{own}" for own in names if record_key(own) in keys]
+    return [f"{folder}{slash}{file_name}" for file_name in names if record_key(file_name) in keys]
 
 
 def logged_file(root: Path, path: str) -> Path | None:

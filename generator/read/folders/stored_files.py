@@ -84,13 +84,15 @@ def record_key(path: str) -> str:
 @lru_cache(maxsize=4_096)
 def _read_name(name: str) -> tuple[str, str]:
     """Return the canonical stem, or "", and the suffix as it is written."""
-    own = next((suffix for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX) if name.endswith(suffix)), "")
-    written = name.removesuffix(own) if own else name.rpartition(".")[0] or name
+    special_suffix = next(
+        (suffix for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX) if name.endswith(suffix)), ""
+    )
+    written = name.removesuffix(special_suffix) if special_suffix else name.rpartition(".")[0] or name
     suffix = name.removeprefix(written)
     with suppress(ValueError):
         return stem_of(*read_stem(written)), suffix
     # The program chooses the names of these files itself, so do not search them for a freely written period.
-    if own or name.endswith(PARTIES_SUFFIX) or name.startswith(".") or name in _OF_VILLAGE:
+    if special_suffix or name.endswith(PARTIES_SUFFIX) or name.startswith(".") or name in _OF_VILLAGE:
         return "", suffix
     # Reject a name that is not valid UTF-8 or has control characters. It is displayed in an altered form,
     # under which git cannot find the file.
@@ -127,7 +129,7 @@ def _read_book(name: str, village: str) -> Mapping[str, str]:
     if names_a_statement(name):
         return {}
     names = {role: name_in_titles(role, [name], village) for role in ("entity", "account")}
-    return {role: found for role, found in names.items() if found}
+    return {role: book_name for role, book_name in names.items() if book_name}
 
 
 def with_short_group(names: Mapping[str, str]) -> Mapping[str, str]:
@@ -205,5 +207,5 @@ def renamed_books(deleted: Iterable[str], added: Iterable[str]) -> dict[str, str
 def stored_files(folder: Path, suffix: str = "", pattern: str = "*.*") -> list[Path]:
     """Return the files of one format in ``folder``, or else its tables, in the order of their periods."""
     formats = (suffix,) if suffix else TABLE_FORMATS
-    found = (path for path in folder.glob(pattern) if format_of(path.name) in formats)
-    return sorted(found, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))
+    paths = (path for path in folder.glob(pattern) if format_of(path.name) in formats)
+    return sorted(paths, key=lambda path: (path.parent, f"{record_stem(path.name)}.", path.name))

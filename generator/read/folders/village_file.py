@@ -102,9 +102,9 @@ def last_readable(
     with BlobReader(path.parent) as reader:
         for commit in commits:
             content = reader.read(f"{commit}:./{path.name}")
-            found = None if content is None else read(content)
-            if found is not None and not isinstance(found, Finding):
-                return found
+            parsed = None if content is None else read(content)
+            if parsed is not None and not isinstance(parsed, Finding):
+                return parsed
     return None
 
 

@@ -18,10 +18,10 @@ def without_yaml_copies(
 ) -> tuple[list[Resource], list[Finding]]:
     """Return the records to keep, and an error for each copy. A table that is online is kept."""
 
-    def rank(one: Resource) -> tuple[bool, bool]:
-        return precedence(one.path, is_online=bool(online(one.unique_path)))
+    def rank(resource: Resource) -> tuple[bool, bool]:
+        return precedence(resource.path, is_online=bool(online(resource.unique_path)))
 
-    tables = [one for one in resources if not one.item.is_document and len(one.table)]
+    tables = [table for table in resources if not table.item.is_document and len(table.table)]
     kept = []
     findings = []
     for resource in resources:

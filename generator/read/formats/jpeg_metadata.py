@@ -20,9 +20,9 @@ _AMONG_PIXELS = frozenset({0x00, *range(0xD0, 0xD8)})
 
 def is_bare_jpeg(content: bytes) -> bool:
     """Return whether ``content`` is a complete JPEG without metadata or trailing bytes."""
-    found = list(_segments(content))
-    is_whole = bool(found) and found[-1][0] == _END and found[-1][2] == len(content)
-    return is_whole and not any(_is_metadata(marker, end - start) for marker, start, end in found)
+    segments = list(_segments(content))
+    is_whole = bool(segments) and segments[-1][0] == _END and segments[-1][2] == len(content)
+    return is_whole and not any(_is_metadata(marker, end - start) for marker, start, end in segments)
 
 
 def bare_jpeg(content: bytes) -> bytes:

@@ -46,7 +46,7 @@ def spelling(name: str) -> str:
 
 def is_spelt_in(name: str, latin: str) -> bool:
     """Return whether some reading of the Chinese ``name`` appears in ``latin``: 青石 in "Qingshi Village"."""
-    pattern = "".join(f"(?:{'|'.join(map(re.escape, _readings_or_itself(one)))})" for one in name)
+    pattern = "".join(f"(?:{'|'.join(map(re.escape, _readings_or_itself(character)))})" for character in name)
     return re.search(pattern, "".join(filter(str.isalpha, latin.lower()))) is not None
 
 
@@ -71,13 +71,13 @@ def typed(name: str) -> str:
 def common_characters(more: str = "") -> dict[str, str]:
     """Return by their usual syllable the 3,755 common characters of GB 2312, and those of ``more``."""
     wanted = set(more)
-    found = {}
+    by_reading = {}
     for entry in SYLLABLES.split():
         characters = entry.lstrip(_LATIN)
         if not entry.startswith(_RARE):
-            kept = (one for one in characters if one in wanted or _is_common(one))
-            found[entry.removesuffix(characters)] = "".join(kept)
-    return found
+            kept = (character for character in characters if character in wanted or _is_common(character))
+            by_reading[entry.removesuffix(characters)] = "".join(kept)
+    return by_reading
 
 
 def _is_common(character: str) -> bool:

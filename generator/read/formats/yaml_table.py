@@ -95,7 +95,7 @@ class YamlTable(NamedTuple):
             entry = entry[step]
         if key in entry:
             return key
-        return next((own for own in entry if folded_key(own) == folded_key(key)), key)
+        return next((entry_key for entry_key in entry if folded_key(entry_key) == folded_key(key)), key)
 
     def as_written(self, index: int, cells: Mapping[str, str]) -> dict[str, str]:
         """Return new ``cells`` for an entry, with the keys as that entry spells them."""

@@ -159,11 +159,11 @@ def answer_address(sheet: str, row: int, column: int) -> str:
 
 def without_answered(findings: Sequence[tuple[str, CellFinding]]) -> list[tuple[str, CellFinding]]:
     """Return an import's findings, each with its file, except the errors that a proposal answers."""
-    answered = {(file, error) for file, one in findings for error in one.answers}
+    answered = {(file, error) for file, finding in findings for error in finding.answers}
     # How the sheets fit together cannot be judged until all are accepted.
     premature = ("sheet-period-skipped", "sheet-period-waiting", "sheet-account-twice") if answered else ()
     return [
-        (file, one)
-        for file, one in findings
-        if (file, one.identity) not in answered and one.finding.code not in premature
+        (file, finding)
+        for file, finding in findings
+        if (file, finding.identity) not in answered and finding.finding.code not in premature
     ]

@@ -138,8 +138,8 @@ def _caption_in(draft: BlockDraft, row: int) -> _Caption | None:
     named = [(text, caption) for text in texts if (caption := _caption_of(draft, text))]
     if len({caption.group for _text, caption in named}) != 1:
         return None
-    own, caption = named[0]
-    is_plain = all(_says_nothing_new(draft, text) for text in texts if text is not own)
+    caption_text, caption = named[0]
+    is_plain = all(_says_nothing_new(draft, text) for text in texts if text is not caption_text)
     return _Caption(caption.group, caption.is_understood and is_plain)
 
 

@@ -43,19 +43,23 @@ def omitted_names(
     if continued := _continued_book(fitting, opening, titled, closings):
         return {at: FoundName(continued[at], Evidence.BALANCE) for at in omitted}
 
-    found = {}
+    by_place = {}
     for at in omitted:
         earlier_names = {book[at] for book in fitting or closings}
         if titled[at]:
-            found[at] = FoundName(titled[at], Evidence.TITLE)
+            by_place[at] = FoundName(titled[at], Evidence.TITLE)
         elif len(earlier_names) == 1:
-            found[at] = FoundName(earlier_names.pop(), Evidence.EARLIER_BOOKS)
-    return found
+            by_place[at] = FoundName(earlier_names.pop(), Evidence.EARLIER_BOOKS)
+    return by_place
 
 
 def fitting_books(stated: Book, books: Sequence[Book]) -> list[Book]:
     """Return the ``books`` that have all the names in ``stated``."""
-    return [book for book in books if all(own in ("", name) for own, name in zip(stated, book, strict=True))]
+    return [
+        book
+        for book in books
+        if all(stated_name in ("", name) for stated_name, name in zip(stated, book, strict=True))
+    ]
 
 
 def _continued_book(

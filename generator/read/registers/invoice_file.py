@@ -30,23 +30,23 @@ def invoice_content(invoices: Invoices, language: str = "") -> bytes:
     lines = (
         (
             digest,
-            _PREFIX + one.number,
-            one.day,
-            one.total,
-            one.net,
-            one.buyer,
-            one.seller,
-            " ".join(one.doubts),
+            _PREFIX + invoice.number,
+            invoice.day,
+            invoice.total,
+            invoice.net,
+            invoice.buyer,
+            invoice.seller,
+            " ".join(invoice.doubts),
         )
         for digest in sorted(invoices)
-        for one in invoices[digest]
+        for invoice in invoices[digest]
     )
     return side_file(_HEADER, lines, language)
 
 
 def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:
     """Return a file's invoices by receipt hash, omitting any receipt with an unreadable date or amount."""
-    found: dict[str, tuple[Invoice, ...]] = {}
+    by_digest: dict[str, tuple[Invoice, ...]] = {}
     damaged = set()
     for _line, row in named_cells(content, _HEADER) or ():
         digest, number, day, total, net, buyer, seller, doubts = (
@@ -58,8 +58,8 @@ def parse_invoices(content: bytes) -> dict[str, tuple[Invoice, ...]]:
         elif SHA256.fullmatch(digest) and number.startswith(_PREFIX):
             doubted = tuple(name for name in FIELDS if name in doubts.split())
             invoice = Invoice(number.removeprefix(_PREFIX), *figures, buyer, seller, doubted)
-            found[digest] = (*found.get(digest, ()), invoice)
-    return {digest: invoices for digest, invoices in found.items() if digest not in damaged}
+            by_digest[digest] = (*by_digest.get(digest, ()), invoice)
+    return {digest: invoices for digest, invoices in by_digest.items() if digest not in damaged}
 
 
 def village_invoices(config: CountyConfig, folder: str) -> dict[str, tuple[Invoice, ...]]:
@@ -84,7 +84,9 @@ def with_invoices_noted(
     # Never replace data with less complete data. Reading a stored receipt again yields less than the XML
     # invoice that originally came with it.
     better = {
-        d: one for d, one in new.items() if _fullness(one) >= _fullness(old.get(d, ())) and one != old.get(d)
+        d: invoices
+        for d, invoices in new.items()
+        if _fullness(invoices) >= _fullness(old.get(d, ())) and invoices != old.get(d)
     }
     if not better:
         return {}
@@ -109,14 +111,16 @@ def erase_invoices(config: CountyConfig, digests: Collection[str]) -> list[Path]
 
 
 def _fullness(invoices: Iterable[Invoice]) -> int:
-    return sum(bool(getattr(one, name)) + 2 * (name in one.doubts) for one in invoices for name in FIELDS)
+    return sum(
+        bool(getattr(invoice, name)) + 2 * (name in invoice.doubts) for invoice in invoices for name in FIELDS
+    )
 
 
 def _read(paths: Iterable[Path], config: CountyConfig) -> dict[str, tuple[Invoice, ...]]:
-    found: dict[str, tuple[Invoice, ...]] = {}
+    by_digest: dict[str, tuple[Invoice, ...]] = {}
     for path in paths:
         if path.is_file():
             for digest, invoices in parse_invoices(path.read_bytes()).items():
-                found[digest] = max(found.get(digest, ()), invoices, key=_fullness)
-    erased = erased_receipts(config.root) if found else ()
-    return {digest: invoices for digest, invoices in found.items() if digest not in erased}
+                by_digest[digest] = max(by_digest.get(digest, ()), invoices, key=_fullness)
+    erased = erased_receipts(config.root) if by_digest else ()
+    return {digest: invoices for digest, invoices in by_digest.items() if digest not in erased}

@@ -59,8 +59,8 @@ def _is_heading(row: list[str]) -> bool:
 
 
 def _rows(content: bytes) -> list[list[str]]:
-    found = headed_rows(content, _is_heading)
-    return [[cell.strip() for cell in row] for row in found[0]] if found else []
+    headed = headed_rows(content, _is_heading)
+    return [[cell.strip() for cell in row] for row in headed[0]] if headed else []
 
 
 def _lines(content: bytes) -> Iterator[tuple[int, LinkedEntry | None, list[str]]]:

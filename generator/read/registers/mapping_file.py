@@ -64,13 +64,13 @@ def load_confirmed(
     if not path.is_file():
         return {}
     section = load_section(path, root)
-    found = {}
+    by_item = {}
     for name in section.names():
         if name not in items and name != STATEMENT:
             section.fail(_("There is no disclosure item “{item}”").format(item=name), name)
-        found[name] = _read(section.section(name), items.get(name, ()))
+        by_item[name] = _read(section.section(name), items.get(name, ()))
     section.close()
-    return found
+    return by_item
 
 
 def _read(section: Section, versions: Sequence[DisclosureItem]) -> ColumnMapping:
@@ -153,20 +153,23 @@ def keeps_shared_answers(
     if isinstance(ours, Finding) or isinstance(theirs, Finding):
         return False
     pairs = ((mappings, theirs.get(item, ())) for item, mappings in ours.items())
-    return all(shared_answers([*own, *other]) == shared_answers(other) for own, other in pairs)
+    return all(
+        shared_answers([*village_mappings, *other]) == shared_answers(other)
+        for village_mappings, other in pairs
+    )
 
 
 def _read_item(section: Section, name: str, versions: Sequence[DisclosureItem]) -> tuple[ColumnMapping, ...]:
     if not versions or versions[-1].is_private or versions[-1].is_document:
         section.fail(_("“{item}” is not the name of a public table").format(item=mask_digits(name)), name)
-    found: dict[frozenset[str], ColumnMapping] = {}
+    by_headings: dict[frozenset[str], ColumnMapping] = {}
     for entry in section.sections(name):
         mapping = _read_headed(entry, versions)
-        if found.setdefault(heading_set(mapping.headings), mapping) is not mapping:
+        if by_headings.setdefault(heading_set(mapping.headings), mapping) is not mapping:
             entry.fail(_("Another mapping has the same headings"), "headings")
-        if len({one.currency for one in found.values()} - {""}) > 1:
+        if len({column_mapping.currency for column_mapping in by_headings.values()} - {""}) > 1:
             entry.fail(_("Another mapping has a different currency"), "currency")
-    return tuple(found.values())
+    return tuple(by_headings.values())
 
 
 def _read_headed(entry: Section, versions: Sequence[DisclosureItem]) -> ColumnMapping:

@@ -96,15 +96,15 @@ def joined_names(place: int, names: Iterable[str]) -> str:
 
 def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     """Parse a .parties.csv file, perhaps hand-edited; None unless it has date, amount and party columns."""
-    found = headed_rows(content, _is_heading)
-    if found is None:
+    headed = headed_rows(content, _is_heading)
+    if headed is None:
         return None
-    rows, top = found
+    rows, top = headed
     headings = _headings(rows[top])
     named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
     kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
-    columns += [[at for (_rank, party), at in named if party in own] for own in kinds]
+    columns += [[at for (_rank, party), at in named if party in kind_parties] for kind_parties in kinds]
     columns += [[headings.index(name)] if name in headings else [] for name in _FORMER]
     body = enumerate(rows[top + 1 :], start=top + 2)
     return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
@@ -122,7 +122,8 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
     texts = [[cells[at].strip() for at in places if at < len(cells)] for places in columns]
     number, written, summary, money = map("".join, texts[:4])
     payee, handler, approver, payer = (
-        joined_names(at, map(party_name, own)) for at, own in zip(PLACES[:4], texts[4:8], strict=True)
+        joined_names(at, map(party_name, party_texts))
+        for at, party_texts in zip(PLACES[:4], texts[4:8], strict=True)
     )
     try:
         day = read_stored_day(written, year)
@@ -130,7 +131,7 @@ def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, yea
         day = None
     amount = read_amount(money)
     key = EntryKey(number, day, summary, amount.number if amount else None)
-    former = Parties(*(_tidy_former_names("".join(own)) for own in texts[8:]))
+    former = Parties(*(_tidy_former_names("".join(former_texts)) for former_texts in texts[8:]))
     return PartyLine(key, Parties(payee or payer, handler, approver), line, former)
 
 
@@ -216,8 +217,8 @@ def fit_lines(lines: Sequence[PartyLine], keys: Sequence[EntryKey]) -> tuple[dic
     for line in lines:
         groups.setdefault((line.key.day, line.key.amount, normalise_label(line.key.summary)), []).append(line)
     claims: dict[int, list[PartyLine]] = {}
-    for told, group in groups.items():
-        alike = rows.get(told, {})
+    for description, group in groups.items():
+        alike = rows.get(description, {})
         if len(group) == len(alike) == 1 and (group[0].key.summary or not group[0].key.number):
             claims.setdefault(next(iter(alike.values())), []).append(group[0])
         elif all(line.key.number.lstrip("0") in alike for line in group):

@@ -88,7 +88,7 @@ def _publications(
 ) -> Iterator[Publication]:
     # A row with other rows or a conflict marker in a cell still registers its table, which may be online.
     readable = (*PUNCTUATION, "row-unmerged")
-    broken = {one.place.line for one in findings if one.is_error and one.code not in readable}
+    broken = {finding.place.line for finding in findings if finding.is_error and finding.code not in readable}
     names = item_by_name(catalogue)
     receipts = reader.schema.name_of(ROLE) or ""
     for record, line in zip(table.records(), table.lines, strict=True):

@@ -83,8 +83,8 @@ class ReceiptFolder:
         """Return a file's size and modification time as text; "" if the file is missing."""
         for folder in self._folders_for(name):
             with suppress(OSError):
-                found = os.stat(f"{folder}/{name}")  # noqa: PTH116 (one for each of a county's receipts)
-                return f"{found.st_size}:{found.st_mtime_ns}"
+                status = os.stat(f"{folder}/{name}")  # noqa: PTH116 (one for each of a county's receipts)
+                return f"{status.st_size}:{status.st_mtime_ns}"
         return ""
 
     def holds(self, sha256: str) -> bool:
@@ -127,10 +127,10 @@ def erased_receipts(root: Path) -> set[str]:
     ``ERASED``.
     """
     try:
-        found = (root / LOG).stat()
+        status = (root / LOG).stat()
     except OSError:
         return set(erasure_reasons(root))
-    return {*erasure_reasons(root), *_erasures_in_log(root / LOG, (found.st_size, found.st_mtime_ns))}
+    return {*erasure_reasons(root), *_erasures_in_log(root / LOG, (status.st_size, status.st_mtime_ns))}
 
 
 def erasure_reasons(root: Path) -> dict[str, str]:

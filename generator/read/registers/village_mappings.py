@@ -30,10 +30,10 @@ def usable_mappings(
     Versions committed after the commit ``as_of`` are not considered.
     """
     read = partial(read_mappings, file=file, items=config.catalogue.versions)
-    found = content if isinstance(content, Finding) else read(content)
-    if isinstance(found, Finding):
-        return last_readable(config.root / file, read, as_of) or {}, found
-    return found, None
+    mappings = content if isinstance(content, Finding) else read(content)
+    if isinstance(mappings, Finding):
+        return last_readable(config.root / file, read, as_of) or {}, mappings
+    return mappings, None
 
 
 def stored_mappings(config: CountyConfig, folder: str) -> tuple[ItemMappings, Finding | None]:
@@ -69,4 +69,8 @@ def item_mappings(config: CountyConfig, folder: str, item: str) -> Sequence[Colu
 
 def records_read_with(mapping: ColumnMapping, records: Sequence[Resource]) -> list[Resource]:
     """Return the records whose committed files have the headings of ``mapping``."""
-    return [one for one in records if one.committed and _saved_for(one.committed, [mapping], one.item.schema)]
+    return [
+        record
+        for record in records
+        if record.committed and _saved_for(record.committed, [mapping], record.item.schema)
+    ]

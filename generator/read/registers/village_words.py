@@ -86,7 +86,9 @@ def _named(line: WordLine, names: Names, catalogue: Catalogue) -> WordLine:
     with_choice = named._replace(standard=names.choice(line.standard))
     if with_choice == line or is_acceptance(with_choice.column, with_choice.standard):
         return with_choice
-    return next((own for own in (with_choice, named) if _resolved(own, catalogue) == line), line)
+    return next(
+        (spelling for spelling in (with_choice, named) if _resolved(spelling, catalogue) == line), line
+    )
 
 
 def added_words(before: bytes | None, after: bytes | None) -> tuple[WordLine, ...]:

@@ -47,12 +47,12 @@ class CanonicalRows:
 
     def index_of(self, cells: Mapping[str, str]) -> int | None:
         """Return the index of the only row that matches ``cells``, or None for none or several."""
-        found = [
+        matching = [
             index
             for index in range(len(self.rows))
             if all(self.cell(index, name) == text for name, text in cells.items())
         ]
-        return found[0] if len(found) == 1 else None
+        return matching[0] if len(matching) == 1 else None
 
 
 def _with_written_accounts(
@@ -72,13 +72,13 @@ def read_rows(
     """Return the table in ``content`` in its canonical form; None if it does not match ``schema``."""
     try:
         text = canonical_csv(content, schema, file, mappings).decode("utf-8")
-        found = list(csv.reader(io.StringIO(text.removeprefix(_BOM), newline=""), strict=True))
+        csv_rows = list(csv.reader(io.StringIO(text.removeprefix(_BOM), newline=""), strict=True))
     except (UnicodeDecodeError, csv.Error):
         return None
-    header = tuple(found[0]) if found else ()
+    header = tuple(csv_rows[0]) if csv_rows else ()
     if not header or header != tuple(field.name for field in schema.columns_of(header)):
         return None
-    rows = tuple(map(tuple, found[1:]))
+    rows = tuple(map(tuple, csv_rows[1:]))
     if any(len(row) != len(header) for row in rows):
         return None
     saved = saved_table(content, schema, file, mappings) if text.encode() != content else None

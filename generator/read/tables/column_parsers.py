@@ -176,9 +176,9 @@ def _with_bounds(field: Field, values_of: _Values) -> _Values:
         return values_of
 
     def values(texts: Sequence[str]) -> Sequence[Any] | None:
-        found = values_of(texts)
-        if found is None or (minimum is not None and min(found) < minimum):
+        parsed = values_of(texts)
+        if parsed is None or (minimum is not None and min(parsed) < minimum):
             return None
-        return None if maximum is not None and max(found) > maximum else found
+        return None if maximum is not None and max(parsed) > maximum else parsed
 
     return values

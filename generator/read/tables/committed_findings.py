@@ -33,31 +33,37 @@ _UNPLACED = ("sheet-row-unplaced", "sheet-table-above", "sheet-total-unread")
 
 def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
     """Return the findings about headers that prevent the rows from being read, such as a missing column."""
-    found: list[Finding] = []
+    findings: list[Finding] = []
     for reading in readings[:1] if are_accounts(readings) else readings:
         schema = reading.schema
         place = Place(reading.reporter.file, reading.table.heading.row + 1)
-        own = [
-            one.finding for one in reading.plan.findings if one.finding.code.startswith(("header-", "key-"))
+        of_headings = [
+            finding.finding
+            for finding in reading.plan.findings
+            if finding.finding.code.startswith(("header-", "key-"))
         ]
         missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
         if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
             missing = {reading.plan.numbered.name: None, **missing}
         if reading.other_currency and missing and not is_ledger(schema):
             # Another heading would not help. A ledger may still be given the currency by a mapping.
-            found += (one.finding for one in reading.rows.findings if one.finding.code == "currency-other")
-        elif any(finding.code in _HEADING_CODES for finding in own):
-            found += own
-        elif lacking := [finding for finding in own if finding.code == "header-missing"]:
-            found.append(lacking[0])
+            findings += (
+                finding.finding
+                for finding in reading.rows.findings
+                if finding.finding.code == "currency-other"
+            )
+        elif any(finding.code in _HEADING_CODES for finding in of_headings):
+            findings += of_headings
+        elif lacking := [finding for finding in of_headings if finding.code == "header-missing"]:
+            findings.append(lacking[0])
         elif missing:
             place = replace(place, column=next(iter(missing)))
-            found += [Finding.of("header-missing", place, column=_(", ").join(missing)), *own]
-    if len(readings) > 1 and not found and not (are_accounts(readings) or _are_two_sides(readings)):
-        found.append(
+            findings += [Finding.of("header-missing", place, column=_(", ").join(missing)), *of_headings]
+    if len(readings) > 1 and not findings and not (are_accounts(readings) or _are_two_sides(readings)):
+        findings.append(
             Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))
         )
-    return found
+    return findings
 
 
 def are_accounts(readings: Sequence[TableReading]) -> bool:
@@ -68,30 +74,37 @@ def are_accounts(readings: Sequence[TableReading]) -> bool:
 def _are_two_sides(readings: Sequence[TableReading]) -> bool:
     """Return whether a file has exactly two tables, one for a ledger's income and one for its expenses."""
     sides = ledger_sides(readings[0].schema) or ()
-    filled = [side for one in readings for side in sides if any(r.cells[side] for r in one.records)]
+    filled = [side for reading in readings for side in sides if any(r.cells[side] for r in reading.records)]
     return len(readings) == len(sides) and len(filled) == len(set(filled))
 
 
 def file_findings(readings: Sequence[TableReading], records: Sequence[Record]) -> list[Finding]:
     """Return the findings about a file's tables, except those that cell validation will report later."""
-    found: dict[object, Finding] = {}
-    asked = [(reading, one) for reading in readings for one in _questions(reading, len(records))]
+    by_key: dict[object, Finding] = {}
+    asked = [
+        (reading, cell_finding) for reading in readings for cell_finding in _questions(reading, len(records))
+    ]
     # Report a wrong total only if everything was read: an unread row or column could explain the mismatch.
     is_whole = not any(
-        one.is_unread or one.finding.code in ("row-cells", *_UNPLACED) for _reading, one in asked
+        cell_finding.is_unread or cell_finding.finding.code in ("row-cells", *_UNPLACED)
+        for _reading, cell_finding in asked
     )
-    shifted = {one.finding.place.line for _reading, one in asked if one.finding.code == "row-cells"}
-    for reading, one in asked:
-        code, place = one.finding.code, one.finding.place
+    shifted = {
+        cell_finding.finding.place.line
+        for _reading, cell_finding in asked
+        if cell_finding.finding.code == "row-cells"
+    }
+    for reading, cell_finding in asked:
+        code, place = cell_finding.finding.code, cell_finding.finding.place
         is_explained = code != "row-cells" and place.line in shifted
         if is_explained or (code in _WRONG_TOTALS and not is_whole):
             continue
-        if finding := _worded(reading, one, records):
+        if finding := _worded(reading, cell_finding, records):
             key = place.column if code in OF_A_COLUMN else place.line
-            found.setdefault((finding.code, key), finding)
+            by_key.setdefault((finding.code, key), finding)
     # A note that has a more specific finding does not need the general one too.
-    reported = {one.place.line for one in found.values() if one.code != "sheet-note"}
-    return [one for one in found.values() if one.code != "sheet-note" or one.place.line not in reported]
+    reported = {kept.place.line for kept in by_key.values() if kept.code != "sheet-note"}
+    return [kept for kept in by_key.values() if kept.code != "sheet-note" or kept.place.line not in reported]
 
 
 def _questions(reading: TableReading, count: int) -> Iterator[CellFinding]:

@@ -120,12 +120,12 @@ def _separator(head: str, field_called: Callable[[str], Field | None], columns: 
     The best separator splits one of the first rows into the most names of the schema's columns.
     """
     best = (",", 0)
-    for separator in (one for one in SEPARATORS if one == "," or one in head):
+    for separator in (candidate for candidate in SEPARATORS if candidate == "," or candidate in head):
         for _index, row in early_rows(head, separator):
             if len(row) <= best[1]:
                 continue
             fields = (field_called(cell) for cell in row[:COLUMN_LIMIT] if len(cell) < _LONGEST_HEADING)
-            best = max(best, (separator, len({f.name for f in fields if f})), key=lambda found: found[1])
+            best = max(best, (separator, len({f.name for f in fields if f})), key=lambda counted: counted[1])
             if 2 * best[1] > columns:
                 return best
     return best

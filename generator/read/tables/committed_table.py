@@ -140,7 +140,7 @@ def read_committed(
     other_periods = [finding for finding in labelled if finding.place.line not in cited]
     saved = replace(
         saved,
-        mistakes=[one for one in findings if one.code in MISTAKES] + markers + other_periods,
+        mistakes=[finding for finding in findings if finding.code in MISTAKES] + markers + other_periods,
         unconfirmed_unit="" if states_closing else unit,
         has_scale_word=any(reading.unit.has_scale_word for reading in readings),
         other_currency=max(reading.other_currency for reading in readings),
@@ -153,9 +153,13 @@ def read_committed(
         book_numbers=book_numbers(records, schema),
         written_accounts={row: record.account for row, record in enumerate(records) if record.account},
     )
-    findings = [one for one in findings if one.code not in MISTAKES]
-    states_opening = any(one.rows.opening is not None for one in readings)
-    has_figures = records or states_opening or any(c.amount for one in readings for c in one.rows.claims)
+    findings = [finding for finding in findings if finding.code not in MISTAKES]
+    states_opening = any(account_reading.rows.opening is not None for account_reading in readings)
+    has_figures = (
+        records
+        or states_opening
+        or any(c.amount for account_reading in readings for c in account_reading.rows.claims)
+    )
     is_idle = _carries_balances(reader) and not has_figures
     return replace(
         saved,
@@ -239,7 +243,7 @@ def _ledger_records(readings: Sequence[TableReading]) -> list[Record]:
         if are_accounts(readings):
             # The rows of one account must keep their order, on which its running balance depends.
             lists = (reading.records for reading in readings)
-            records = list(merge(*lists, key=lambda one: (not one.is_opening, one.cells.get(day), one.row)))
+            records = list(merge(*lists, key=lambda row: (not row.is_opening, row.cells.get(day), row.row)))
         else:
             records.sort(key=lambda record: (not record.is_opening, record.cells.get(day)))
         if schema.rows.counter:
@@ -256,7 +260,14 @@ def _check_claims(readings: Sequence[TableReading], records: Sequence[Record]) -
     claims = [claim for reading in readings for claim in reading.rows.claims]
     if not records or not claims:
         return None
-    opening = next((one.rows.opening for one in readings if one.rows.opening is not None), None)
+    opening = next(
+        (
+            account_reading.rows.opening
+            for account_reading in readings
+            if account_reading.rows.opening is not None
+        ),
+        None,
+    )
     reading = readings[0]
     schema = reading.schema
     balance = schema.ledger_columns.balance
@@ -310,7 +321,12 @@ def _cell(amount: Decimal, field: Field) -> str:
 def _columns(readings: Sequence[TableReading], records: Sequence[Record]) -> dict[str, list[str]]:
     """Return the cells by schema column. A cell that could not be parsed keeps its original text."""
     schema, grid = readings[0].schema, readings[0].grid
-    mapped = {c.field.name: c.index for one in readings for block in one.plan.blocks for c in block.columns}
+    mapped = {
+        c.field.name: c.index
+        for account_reading in readings
+        for block in account_reading.plan.blocks
+        for c in block.columns
+    }
     for reading in readings:
         unread = [finding for finding in reading.rows.findings if finding.is_unread]
         by_place = {(r.row, r.block): r for r in reading.records} if unread else {}

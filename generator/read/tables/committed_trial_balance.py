@@ -30,8 +30,8 @@ def trial_balance_in(text: str) -> tuple[Grid, TrialBalance] | None:
 
 def trial_balance_findings(text: str, file: str) -> list[Finding]:
     """Return the error that a file is a trial balance, if it is one."""
-    found = trial_balance_in(text)
-    if found is None:
+    trial = trial_balance_in(text)
+    if trial is None:
         return []
     reason = _("it has no entries, and its sub-accounts may name people")
-    return [Finding.of("trial-balance-unused", Place(file, found[1].heading.row + 1), reason=reason)]
+    return [Finding.of("trial-balance-unused", Place(file, trial[1].heading.row + 1), reason=reason)]

@@ -60,8 +60,8 @@ def read_csv(
     decoded = decode_table(content, file, reader, village)
     if isinstance(decoded, Finding):
         return Table.empty(reader.schema), [decoded]
-    found = _read_text(decoded, file, reader, village)
-    return _at_own_lines(found, decoded, file, reader)
+    table_and_findings = _read_text(decoded, file, reader, village)
+    return _at_own_lines(table_and_findings, decoded, file, reader)
 
 
 def _read_text(
@@ -69,12 +69,12 @@ def _read_text(
 ) -> tuple[Table, list[Finding]]:
     text, is_utf8, _source = decoded
     plain = plain_columns(text, reader)
-    if is_utf8 and plain and (found := read_canonical(plain, file, reader)):
-        return found
+    if is_utf8 and plain and (canonical := read_canonical(plain, file, reader)):
+        return canonical
     if plain and (saved := _respelt(plain, file, reader)):
-        found = _validated(saved, file, reader, is_utf8=is_utf8)
-        if not _has_error(found[1]):
-            return found
+        canonical = _validated(saved, file, reader, is_utf8=is_utf8)
+        if not _has_error(canonical[1]):
+            return canonical
     saved = _read_saved(text, file, reader, village)
     table, findings = _validated(saved, file, reader, is_utf8=is_utf8)
     return table, with_mistakes(findings, saved.mistakes)
@@ -93,10 +93,10 @@ def read_as_shown(
     if isinstance(decoded, Finding):
         return None
     reader = reader.with_partial_matches()
-    found = _read_leniently(decoded, file, reader, village)
-    if found is None:
-        found = _read_partial_matches(decoded, file, reader, village)
-    return _at_own_lines(found, decoded, file, reader) if found else None
+    table_and_findings = _read_leniently(decoded, file, reader, village)
+    if table_and_findings is None:
+        table_and_findings = _read_partial_matches(decoded, file, reader, village)
+    return _at_own_lines(table_and_findings, decoded, file, reader) if table_and_findings else None
 
 
 def _read_partial_matches(
@@ -133,22 +133,24 @@ def _read_leniently(
     reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
     lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]
     for saved in (_read_saved(text, file, reader, village, lines, PUBLISHED_LIMITS), asked):
-        found = _validated(replace(saved, findings=reminders + notes), file, reader, is_utf8=False)
-        if not _has_error(found[1]):
-            return found
+        table_and_findings = _validated(
+            replace(saved, findings=reminders + notes), file, reader, is_utf8=False
+        )
+        if not _has_error(table_and_findings[1]):
+            return table_and_findings
     return None
 
 
 def _at_own_lines(
-    found: tuple[Table, list[Finding]], decoded: TableText, file: str, reader: TableReader
+    table_and_findings: tuple[Table, list[Finding]], decoded: TableText, file: str, reader: TableReader
 ) -> tuple[Table, list[Finding]]:
     """Return a table and its findings with the lines of the file, which differ from the rows in YAML."""
     if decoded.source is None:
-        return found
+        return table_and_findings
     # Imported late, because most tables are CSV.
     from generator.read.tables.yaml_file import at_yaml_lines
 
-    return at_yaml_lines(*found, decoded.source, file, reader)
+    return at_yaml_lines(*table_and_findings, decoded.source, file, reader)
 
 
 def _validated(
@@ -162,10 +164,10 @@ def _validated(
         lines = {finding.place.line for finding in findings if finding.code == "row-doubt"}
         columns = {finding.place.column for finding in findings if finding.code in OF_A_COLUMN}
         findings += (
-            one
-            for one in cell_findings
-            if not (one.code == "cell-required" and one.place.line in lines)
-            and one.place.column not in columns
+            cell_finding
+            for cell_finding in cell_findings
+            if not (cell_finding.code == "cell-required" and cell_finding.place.line in lines)
+            and cell_finding.place.column not in columns
         )
     elif not _has_error(findings) and not saved.is_idle:
         findings.append(Finding.of("rows-missing", Place(file, 1)))
@@ -219,7 +221,7 @@ def saved_table(
     if isinstance(decoded, Finding):
         return None
     saved = _read_saved(decoded.text, file, reader, None)
-    if _has_error([one for one in saved.findings if one.code not in BESIDE_THE_ROWS]):
+    if _has_error([finding for finding in saved.findings if finding.code not in BESIDE_THE_ROWS]):
         return None
     if decoded.source is None:
         return saved

@@ -36,22 +36,24 @@ def with_questions(
     """Return a ledger with the question about its signs, if that is open, and with the proposed mappings."""
     findings = list(ledger.findings)
     signed = ledger.table.signed_amount
-    others = [one for one in resources if one.item.name == ledger.item.name]
-    rest = [one for one in others if one is not ledger]
+    others = [resource for resource in resources if resource.item.name == ledger.item.name]
+    rest = [resource for resource in others if resource is not ledger]
     is_open = signed and ledger not in shown and not _follows_a_balance(ledger, others, shown)
     if signed and is_open and not are_signs_settled(signed.headings, others, shown):
         place = Place(ledger.path, signed.line)
         findings.append(Finding.of("amount-direction", place, heading=signed.heading))
-    questions = [one for one in findings if is_mapping_question(one, ledger.item.schema)]
+    questions = [finding for finding in findings if is_mapping_question(finding, ledger.item.schema)]
     if questions and mapping_errors:
         # The answers may be in the broken mappings.yaml, so its error is what holds the ledger back.
-        return replace(ledger, findings=(*(one for one in findings if one not in questions), *mapping_errors))
+        return replace(
+            ledger, findings=(*(finding for finding in findings if finding not in questions), *mapping_errors)
+        )
     is_first = bool(questions) and not ledger.item.schema.currency and is_currency_open(rest, shown)
     proposals = proposals_for(ledger, {}, may_set_currency=is_first) if questions else []
     if proposals and not is_one_stray_column(questions, proposals):
         place = Place(ledger.path, questions[0].place.line)
         command = f"cunwu import {typed(ledger.path)} --accept 1"
-        findings = [one for one in findings if one not in questions]
+        findings = [finding for finding in findings if finding not in questions]
         listed = numbered(proposals, asks_currency=is_first)
         findings.append(Finding.of(PROPOSED, place, proposals=listed, command=command))
     if not questions and ledger.mappings and ledger not in shown:
@@ -65,26 +67,28 @@ def _doubt_direction(ledger: Resource, others: Sequence[Resource]) -> Iterator[F
     schema = ledger.item.schema
     side = direction_of(mapping, schema)
     # The first file with these headings is the one whose totals the clerk confirmed.
-    earlier = [one for one in others if (one.period, one.slug) < (ledger.period, ledger.slug)]
-    if not side or not any(one.mappings == ledger.mappings for one in earlier):
+    earlier = [
+        resource for resource in others if (resource.period, resource.slug) < (ledger.period, ledger.slug)
+    ]
+    if not side or not any(resource.mappings == ledger.mappings for resource in earlier):
         return
-    own = descriptions_by_side([ledger])
-    if all(own.values()):
+    ledger_descriptions = descriptions_by_side([ledger])
+    if all(ledger_descriptions.values()):
         return  # the signs show each entry's direction
-    if likely_side(own[side], schema, descriptions_by_side(earlier)) not in ("", side):
+    if likely_side(ledger_descriptions[side], schema, descriptions_by_side(earlier)) not in ("", side):
         heading = next(text for text, name in mapping.columns.items() if name == schema.name_of(side))
         yield Finding.of("amount-direction", Place(ledger.path, 1), heading=heading)
 
 
 def descriptions_by_side(ledgers: Iterable[Resource]) -> dict[str, set[str]]:
     """Return the descriptions of the ledgers' "income" and of their "expense", without those of refunds."""
-    found: dict[str, set[str]] = {"income": set(), "expense": set()}
-    for table in (one.table for one in ledgers if len(one.table)):
+    by_side: dict[str, set[str]] = {"income": set(), "expense": set()}
+    for table in (ledger.table for ledger in ledgers if len(ledger.table)):
         texts = table.texts.get(table.schema.name_of("lead") or "", ())
-        for side, own in found.items():
+        for side, descriptions in by_side.items():
             amounts = table.amounts(table.schema.name_of(side) or "")
-            own.update(text for text, amount in zip(texts, amounts, strict=False) if amount > 0)
-    return found
+            descriptions.update(text for text, amount in zip(texts, amounts, strict=False) if amount > 0)
+    return by_side
 
 
 def _follows_a_balance(ledger: Resource, ledgers: Sequence[Resource], shown: ShownFiles) -> bool:
@@ -92,9 +96,10 @@ def _follows_a_balance(ledger: Resource, ledgers: Sequence[Resource], shown: Sho
     signed = ledger.table.signed_amount
     if signed is None or shown.mapping(ledger.unique_path):
         return False
-    earlier = (one for one in ledgers if one.period.end < ledger.period.start)
+    earlier = (resource for resource in ledgers if resource.period.end < ledger.period.start)
     return any(
-        _states_a_balance(one.table) and _has_headings(one.committed, signed.headings) for one in earlier
+        _states_a_balance(resource.table) and _has_headings(resource.committed, signed.headings)
+        for resource in earlier
     )
 
 
@@ -132,7 +137,7 @@ def proposals_for(
 
 def is_currency_open(ledgers: Iterable[Resource], shown: ShownFiles) -> bool:
     """Return whether a new currency would relabel none of ``ledgers``: all still wait for their mapping."""
-    return all(not shown.last(one) and any(map(_asks_for_mapping, one.errors)) for one in ledgers)
+    return all(not shown.last(ledger) and any(map(_asks_for_mapping, ledger.errors)) for ledger in ledgers)
 
 
 def _asks_for_mapping(finding: Finding) -> bool:
@@ -142,10 +147,10 @@ def _asks_for_mapping(finding: Finding) -> bool:
 def are_signs_settled(headings: Sequence[str], ledgers: Sequence[Resource], shown: ShownFiles) -> bool:
     """Return whether a ledger with these headings has an opening balance, or has been published."""
     wanted = heading_set(headings)
-    amounts = filter(None, (one.table.signed_amount for one in ledgers))
-    if any(one.has_opening and heading_set(one.headings) == wanted for one in amounts):
+    amounts = filter(None, (ledger.table.signed_amount for ledger in ledgers))
+    if any(amount.has_opening and heading_set(amount.headings) == wanted for amount in amounts):
         return True
-    return any(_has_headings(_published_content(one, shown), headings) for one in reversed(ledgers))
+    return any(_has_headings(_published_content(ledger, shown), headings) for ledger in reversed(ledgers))
 
 
 def _published_content(ledger: Resource, shown: ShownFiles) -> bytes | None:

@@ -93,8 +93,11 @@ def duplicate_finding(file: SourceFile, other: SourceFile, config: CountyConfig)
             "Both names end with --{taken}. If this file is a copy, delete it; o"
             "therwise end its name with --{free}"
         ).format(taken=slug, free=free)
-    own, guest = sorted((placed(one, config) for one in (file, other)), key=lambda one: one.item != file.item)
-    if own.item != guest.item:
+    of_host, guest = sorted(
+        (placed(source_file, config) for source_file in (file, other)),
+        key=lambda source_file: source_file.item != file.item,
+    )
+    if of_host.item != guest.item:
         folder = _from_root(guest, config).parent.with_name(guest.item)
         command = _move_command(guest, folder / guest.name, config)
         if not (config.root / folder).is_dir():
@@ -156,7 +159,9 @@ def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:
     around = (
         Period.holding(first, kind) for kind in ("month", "quarter", "half", "year") if item.takes(kind)
     )
-    return next((one for one in around if all(one.start <= a and b <= one.end for a, b in spans)), None)
+    return next(
+        (period for period in around if all(period.start <= a and b <= period.end for a, b in spans)), None
+    )
 
 
 def _from_root(file: SourceFile, config: CountyConfig) -> PurePosixPath:

@@ -129,12 +129,12 @@ def limit_notes(findings: Sequence[Finding]) -> list[Finding]:
     return [
         Finding.of(
             NOTE,
-            Place(one.place.file),
+            Place(finding.place.file),
             problem=_("The file exceeds the current limit on size, rows or columns"),
-            answer=one.hint,
+            answer=finding.hint,
         )
-        for one in findings
-        if one.code in _ABOVE_A_LIMIT
+        for finding in findings
+        if finding.code in _ABOVE_A_LIMIT
     ]
 
 
@@ -143,5 +143,5 @@ def with_mistakes(findings: Sequence[Finding], mistakes: Sequence[Finding]) -> l
     if causes := [mistake for mistake in mistakes if mistake.code in _OF_THE_LAYOUT]:
         return causes
     lines = {mistake.place.line for mistake in mistakes}
-    kept = [one for one in findings if one.code != "row-doubt" or one.place.line not in lines]
+    kept = [finding for finding in findings if finding.code != "row-doubt" or finding.place.line not in lines]
     return [*kept, *mistakes]

@@ -43,7 +43,7 @@ def skipped_tables(
             continue
         item = versions[-1]
         content = file.read() if is_text else None
-        counted = [one for one in publishable(resources) if one.item.name == item.name]
+        counted = [resource for resource in publishable(resources) if resource.item.name == item.name]
         if isinstance(content, bytes):
             periods = _periods_of_text(file, content, item, counted, reader_of(item))
         else:
@@ -84,14 +84,16 @@ def _periods_of_text(
 ) -> Sequence[Period | None]:
     """Return the periods of a text file's money; none for a blank form or a copy of ``counted`` tables."""
     has_figures = any(digit in content for digit in b"123456789")
-    if not has_figures or any(content == one.committed for one in counted):
+    if not has_figures or any(content == resource.committed for resource in counted):
         return []
     table, findings = read_csv(content, file.display_path, reader)
     period = _named_period(file)
     if any(finding.is_error for finding in findings):
         if not (file.item and len(table)):
             return _periods_by_name(file, item)
-    elif _is_copy(table, [one.table for one in counted if period is None or period.overlaps(one.period)]):
+    elif _is_copy(
+        table, [resource.table for resource in counted if period is None or period.overlaps(resource.period)]
+    ):
         return []
     if period is not None:
         return [period]

@@ -32,7 +32,7 @@ def standard_word(item: DisclosureItem, field: Field, word: str, side: str, line
     from generator.read.grids.account_words import category_of
 
     stated = (line.standard for line in reversed(lines) if line[:3] == (item.name, field.name, word))
-    title = read_title(next((one for one in stated if is_chart_category(one, side)), word))
+    title = read_title(next((word for word in stated if is_chart_category(word, side)), word))
     # Only the whole table shows whether cash or bank means a transfer: see ``standard_words``.
     if title is None or title.is_money:
         return word
@@ -106,7 +106,7 @@ def word_without_chart(
     spelt.append(named)
     unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
     unfit.update(item.schema.rows.openings)
-    return next((one for one in (*stated, *spelt) if one in standards and one not in unfit), word)
+    return next((word for word in (*stated, *spelt) if word in standards and word not in unfit), word)
 
 
 def formerly_unknown_english(

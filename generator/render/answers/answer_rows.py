@@ -20,15 +20,15 @@ ALL = object()
 
 
 class AnswerRows:
-    """The rows of a record's ``files`` and of earlier records, by their cell in the column ``each``."""
+    """The rows of a record's ``files`` and of earlier records, by their cell in ``each_column``."""
 
     def __init__(
-        self, village_data: VillageData, resource: Resource, files: Sequence[Resource], each: str
+        self, village_data: VillageData, resource: Resource, files: Sequence[Resource], each_column: str
     ) -> None:
         self._village = village_data
         self._resource = resource
         self._files = files
-        self._each = each
+        self._each = each_column
         self._total_row = declared_total(resource.item)
         self._rows: dict[tuple[str, str, bool, bool], dict[Any, Rows]] = {}
         self._years: dict[str, list[Resource]] = {}
@@ -48,7 +48,7 @@ class AnswerRows:
         if key not in self._rows:
             files = self._files if resource is self._resource else files_of(self._village, resource)
             resources = self.year(resource) if choice.is_over_year else files
-            tables = [self.table(one, choice.part) for one in resources]
+            tables = [self.table(record, choice.part) for record in resources]
             entries = [
                 (table, index)
                 for table in tables
@@ -74,7 +74,9 @@ class AnswerRows:
         """Return the tables of the year up to ``resource`` that can be added to it."""
         if resource.path not in self._years:
             others = self.same_year(resource)
-            self._years[resource.path] = [one for one in others if one is resource or self.is_comparable(one)]
+            self._years[resource.path] = [
+                record for record in others if record is resource or self.is_comparable(record)
+            ]
         return self._years[resource.path]
 
     def is_comparable(self, other: Resource) -> bool:

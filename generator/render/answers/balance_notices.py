@@ -55,10 +55,12 @@ def balance_notices(village_data: VillageData, ledger: str, newest: Resource) ->
     """Return the notices on the balance in ``newest``, a table of the item ``ledger`` or a statement."""
     coverage = counted_books(village_data, ledger)
     end = newest.period.end
-    recent = [one for one in coverage.published if timedelta(0) <= end - one.period.end < _RECENT]
+    recent = [
+        resource for resource in coverage.published if timedelta(0) <= end - resource.period.end < _RECENT
+    ]
     gaps = list(_gaps(village_data, coverage, end))
-    tables = (one for name in (ledger, STATEMENTS) for one in village_data.items.get(name, ()))
-    is_last = all(one.period.end <= end for one in tables)
+    tables = (resource for name in (ledger, STATEMENTS) for resource in village_data.items.get(name, ()))
+    is_last = all(table.period.end <= end for table in tables)
     is_behind = (
         is_last and not village_data.village.valid_to and _is_next_period_late(village_data, coverage, newest)
     )
@@ -73,14 +75,14 @@ def balance_notices(village_data: VillageData, ledger: str, newest: Resource) ->
 
 
 def _behind_notice(village_data: VillageData, ledger: str, end: date) -> str:
-    if later := [one for one in withdrawn_periods(village_data, ledger) if one.end > end]:
+    if later := [period for period in withdrawn_periods(village_data, ledger) if period.end > end]:
         return withdrawn_notice(min(later).title)
     return _("No later accounts have been published.")
 
 
 def waiting_notice(tables: Sequence[Resource]) -> str:
     """Return the notice on those ``tables`` whose newer version has errors; "" if there are none."""
-    periods = sorted({one.period for one in tables if one.waiting})
+    periods = sorted({table.period for table in tables if table.waiting})
     if not periods:
         return ""
     wording = _("A newer version of the accounts for {period} has errors, so the last published one is used.")
@@ -105,7 +107,7 @@ def _gaps(village_data: VillageData, coverage: Coverage, end: date) -> Iterator[
 def _missing_notice(
     gaps: Sequence[Period], held_back: Sequence[Resource], withdrawn: Sequence[Period]
 ) -> str:
-    held = [gap for gap in gaps if any(one.period.overlaps(gap) for one in held_back)]
+    held = [gap for gap in gaps if any(resource.period.overlaps(gap) for resource in held_back)]
     removed = [gap for gap in withdrawn if gap not in held]
     absent = [gap for gap in gaps if gap not in (*held, *removed)]
     notices = []

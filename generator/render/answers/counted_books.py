@@ -31,9 +31,17 @@ def counted_books(village_data: VillageData, ledger: str) -> Coverage:
 def _counted_books(village_data: VillageData, ledger: str) -> Coverage:
     ledgers = money_tables(village_data, ledger)
     statements = money_tables(village_data, STATEMENTS)
-    stated = counted_once([one for one in statements if _tells_more(village_data, one, ledgers)])
-    rest = [one for one in ledgers if not any(one.period.overlaps(other.period) for other in stated)]
-    return coverage_of(village_data, ledger or STATEMENTS, sorted(stated + rest, key=lambda one: one.period))
+    stated = counted_once(
+        [statement for statement in statements if _tells_more(village_data, statement, ledgers)]
+    )
+    rest = [
+        resource
+        for resource in ledgers
+        if not any(resource.period.overlaps(other.period) for other in stated)
+    ]
+    return coverage_of(
+        village_data, ledger or STATEMENTS, sorted(stated + rest, key=lambda resource: resource.period)
+    )
 
 
 def money_tables(village_data: VillageData, item: str) -> list[Resource]:
@@ -49,13 +57,13 @@ def money_tables(village_data: VillageData, item: str) -> list[Resource]:
 def _tells_more(village_data: VillageData, statement: Resource, ledgers: Sequence[Resource]) -> bool:
     """Return whether a statement has all that the ledgers of its days have, and a month that they lack."""
     year = statement.period.end.year
-    if not statement.item.ledger and any(one.period.end.year == year for one in ledgers):
+    if not statement.item.ledger and any(ledger.period.end.year == year for ledger in ledgers):
         return False
-    within = [one for one in ledgers if one.period.overlaps(statement.period)]
+    within = [ledger for ledger in ledgers if ledger.period.overlaps(statement.period)]
     if not within:
         return True
     empty = item_coverage(village_data, within[0].item.name).empty_months(year)
-    if statement.period.months <= months_of(one.period for one in within) | empty:
+    if statement.period.months <= months_of(resource.period for resource in within) | empty:
         return False
     if statement.is_held_back or not village_data.is_whole(statement):
         return False

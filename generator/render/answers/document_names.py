@@ -11,16 +11,16 @@ from generator.render.data.village_data import VillageData
 
 def document_name(village_data: VillageData, resource: Resource) -> str:
     """Return the words that tell a public document from its period's others, or name its group; else ""."""
-    if own := _own_name(village_data, resource):
-        return own
+    if own_name := _own_name(village_data, resource):
+        return own_name
     title = _names(resource)[0] if is_part(resource) and _is_public(village_data, resource) else ""
     return resource.as_part(title) if title else ""
 
 
 def document_span(village_data: VillageData, span: str, resource: Resource) -> str:
     """Return a span of time, with whose or which of its period's files is meant."""
-    own = "" if resource.owner and not _is_of_group(resource) else _own_name(village_data, resource)
-    return _("{name} ({unit})").format(name=span, unit=own) if own else part_span(span, resource)
+    own_name = "" if resource.owner and not _is_of_group(resource) else _own_name(village_data, resource)
+    return _("{name} ({unit})").format(name=span, unit=own_name) if own_name else part_span(span, resource)
 
 
 def _own_name(village_data: VillageData, resource: Resource) -> str:
@@ -30,9 +30,9 @@ def _own_name(village_data: VillageData, resource: Resource) -> str:
     title, group = _names(resource)
     others = {
         name
-        for one in files_of(village_data, resource)
-        if one.path != resource.path and one.path in village_data.tables
-        for name in _names(one)
+        for record in files_of(village_data, resource)
+        if record.path != resource.path and record.path in village_data.tables
+        for name in _names(record)
     }
     if not is_part(resource) and not _is_of_group(resource) and village_data.village.name in title:
         return title if group and group in title else ""
@@ -62,6 +62,6 @@ def _names(document: Resource) -> tuple[str, str]:
     titles = document.table.values.get(document.table.schema.name_of("lead") or "", ())
     tables = (document.table, *document.parts.values())
     groups = {
-        cell for one in tables for cell in one.values.get(one.schema.name_of("group") or "", ()) if cell
+        cell for table in tables for cell in table.values.get(table.schema.name_of("group") or "", ()) if cell
     }
     return str(next(iter(titles), None) or ""), str(groups.pop()) if len(groups) == 1 else ""

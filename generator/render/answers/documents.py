@@ -29,13 +29,13 @@ def head_cell(document: Resource, role: str) -> Any:
 
 def day_of(document: Resource) -> date:
     """Return a document's own day; one that is filed under a year may be of any day in it."""
-    own = None if document.is_held_back else head_cell(document, "date")
-    return own if isinstance(own, date) else document.period.start
+    stated_day = None if document.is_held_back else head_cell(document, "date")
+    return stated_day if isinstance(stated_day, date) else document.period.start
 
 
 def announced_days(document: Resource) -> list[date]:
     """Return the days of which a public document's head reminds."""
-    columns = (one.column for one in document.item.reminders if not one.part)
+    columns = (reminder.column for reminder in document.item.reminders if not reminder.part)
     return [cell for name in columns for cell in document.table.values.get(name, ()) if cell]
 
 
@@ -65,8 +65,8 @@ def rejection_of(meeting: Resource) -> str:
 
 def public_documents(village_data: VillageData) -> list[Resource]:
     """Return the notices and meetings that are shown, oldest first."""
-    documents = (one for name in (MEETING, NOTICE) for one in village_data.items.get(name, ()))
-    return sorted((one for one in documents if one.path in village_data.tables), key=day_of)
+    documents = (resource for name in (MEETING, NOTICE) for resource in village_data.items.get(name, ()))
+    return sorted((document for document in documents if document.path in village_data.tables), key=day_of)
 
 
 def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
@@ -74,10 +74,10 @@ def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
     is_public = document.item.is_document and document.path in village_data.tables
     cell = head_cell(document, "changes") if is_public else None
     return [
-        one
+        resource
         for item, _slash, stem in (name.partition("/") for name in split_cell(cell or ""))
-        for one in village_data.items.get(item, ())
-        if one.stem == stem.partition(".")[0] and one.path != document.path
+        for resource in village_data.items.get(item, ())
+        if resource.stem == stem.partition(".")[0] and resource.path != document.path
     ]
 
 
@@ -86,13 +86,13 @@ def changes_of(village_data: VillageData, resource: Resource) -> list[Resource]:
     changes = village_data.once(_changes)
     if resource.path not in changes:
         return []
-    found = []
+    changing = []
     paths = [resource.path]
     for path in paths:
-        further = [one for one in changes.get(path, ()) if one.path not in paths]
-        found += further
-        paths += (one.path for one in further)
-    return sorted(found, key=day_of)[::-1]
+        further = [record for record in changes.get(path, ()) if record.path not in paths]
+        changing += further
+        paths += (record.path for record in further)
+    return sorted(changing, key=day_of)[::-1]
 
 
 def _changes(village_data: VillageData) -> dict[str, list[Resource]]:
@@ -129,7 +129,7 @@ def title_notes(village_data: VillageData, resource: Resource) -> list[str]:
     """Return the words below a record's title in a list: that its vote failed, or that it was changed."""
     if resource.path not in village_data.tables:
         return []
-    is_short = any(one.code in SHORT_VOTES for one in resource.findings)
+    is_short = any(finding.code in SHORT_VOTES for finding in resource.findings)
     vote = rejection_of(resource) or (
         _("a vote lacked a quorum or enough votes in favour") if is_short else ""
     )
@@ -144,8 +144,12 @@ def public_books(village_data: VillageData) -> Books:
 
 def meetings_named(village_data: VillageData, cell: str, near: date) -> list[Resource]:
     """Return the public minutes that a cell of the column 决议 names, by their files or their days."""
-    named = (one.row.resource for one in meetings_of(village_data.once(public_books)).named(cell, near))
-    return [one for one in named if one.item.is_document and one.path in village_data.tables]
+    named = (
+        meeting.row.resource for meeting in meetings_of(village_data.once(public_books)).named(cell, near)
+    )
+    return [
+        resource for resource in named if resource.item.is_document and resource.path in village_data.tables
+    ]
 
 
 def meeting_title(village_data: VillageData, meeting: Resource) -> str:

@@ -81,17 +81,17 @@ def _edition_status(village_data: VillageData, resource: Resource) -> EditionSta
     if (text := read_edition(resource)) is None:
         return None
     series = _series(village_data, resource)
-    effective = [one for one in series if _has_begun(village_data, one)]
+    effective = [record for record in series if _has_begun(village_data, record)]
     in_force = latest(effective)
-    others = [one for one in series if one.path != resource.path]
-    before = latest([one for one in others if precedes(one, resource) and not is_draft(one)])
-    rivals = tuple(one for one in in_force if one.path != resource.path)
+    others = [record for record in series if record.path != resource.path]
+    before = latest([record for record in others if precedes(record, resource) and not is_draft(record)])
+    rivals = tuple(record for record in in_force if record.path != resource.path)
     is_in_force = len(rivals) < len(in_force)
-    newer = [] if is_in_force else latest([one for one in effective if precedes(resource, one)])
+    newer = [] if is_in_force else latest([record for record in effective if precedes(resource, record)])
     return EditionStatus(
         text,
         former=before[0] if len(before) == 1 else None,
-        later=tuple(one for one in others if _may_follow(one, resource)),
+        later=tuple(record for record in others if _may_follow(record, resource)),
         replaced_by=next(iter(newer), None),
         is_coming=not _has_begun(village_data, resource),
         amended=amended_rules(village_data, text),
@@ -124,10 +124,10 @@ def current_editions(village_data: VillageData, item_name: str = RULES) -> list[
     records = village_data.items.get(item_name, ())
     if in_force := rules_in_force(records, village_data.has_come):
         return in_force
-    editions = [one for one in records if read_edition(one)]
+    editions = [record for record in records if read_edition(record)]
     if not editions:
         return []
-    return current_versions(village_data, min(editions, key=lambda one: bool(text_key(one))))
+    return current_versions(village_data, min(editions, key=lambda resource: bool(text_key(resource))))
 
 
 def current_edition(village_data: VillageData, item_name: str = RULES) -> EditionStatus | None:
@@ -138,7 +138,7 @@ def current_edition(village_data: VillageData, item_name: str = RULES) -> Editio
 
 def neighbouring_editions(edition: EditionStatus) -> tuple[Resource | None, Resource | None]:
     """Return the editions directly before and after ``edition``, where the records show which they are."""
-    following = earliest([one for one in edition.later if precedes(edition.resource, one)])
+    following = earliest([resource for resource in edition.later if precedes(edition.resource, resource)])
     return edition.former, following[0] if len(following) == 1 else None
 
 
@@ -269,14 +269,14 @@ def _is_surely_in_force(edition: EditionStatus) -> bool:
     """Return whether an edition may be called current."""
     if edition.is_coming or not edition.text.records_procedure:
         return False
-    return not any(one.is_held_back for one in edition.later)
+    return not any(resource.is_held_back for resource in edition.later)
 
 
 def _later_texts(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the later texts with another title. No field says whether they replace ``resource``."""
     records = village_data.items[resource.item.name]
-    later = (one for one in records if precedes(resource, one) and _has_begun(village_data, one))
-    return [one for one in later if _may_replace(one, resource)]
+    later = (record for record in records if precedes(resource, record) and _has_begun(village_data, record))
+    return [record for record in later if _may_replace(record, resource)]
 
 
 def _may_replace(other: Resource, resource: Resource) -> bool:
@@ -312,8 +312,8 @@ def predates_edition(village_data: VillageData, text: Edition, stated: date) -> 
     amendment = text.amendment
     if amendment and stated < amendment.day:
         return True
-    earlier = (one for one in _series(village_data, resource) if precedes(one, resource))
-    return any(stated <= _start_of(one) for one in earlier if not is_draft(one))
+    earlier = (record for record in _series(village_data, resource) if precedes(record, resource))
+    return any(stated <= _start_of(resource) for resource in earlier if not is_draft(resource))
 
 
 def _start_of(resource: Resource) -> date:

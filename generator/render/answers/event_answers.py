@@ -20,7 +20,7 @@ def events_answer(
     village_data: VillageData, events: Sequence[Resource], leads: Mapping[str, Answer]
 ) -> Answer:
     """Return ``events``, oldest first, each with its lead; those without one in ``leads`` are held back."""
-    shown = [one for one in events if one.path in leads]
+    shown = [resource for resource in events if resource.path in leads]
     newest, end = leads[shown[-1].path], shown[-1].period.end
     first = events[0].period.end.year
     lines = []
@@ -38,8 +38,10 @@ def events_answer(
         "They are not added up, because some money may be recorded more than once."
     ).format(span=span, count=len(events))
     held = (
-        _("{title} is awaiting correction; its figures are not published until then").format(title=one.title)
-        for one in only_held_back(events)
+        _("{title} is awaiting correction; its figures are not published until then").format(
+            title=resource.title
+        )
+        for resource in only_held_back(events)
     )
     return Answer(
         item=newest.item,

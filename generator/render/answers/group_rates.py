@@ -41,7 +41,11 @@ def averaged_column(resource: Resource) -> str:
     if rule is None or rule.groups is None:
         return ""
     rates = [rate for rate in resource.table.column(rule.rate) if rate is not None]
-    differs = any(own != rate for rate in rates for _group, own in group_rates(resource, rule.groups, rate))
+    differs = any(
+        group_rate != rate
+        for rate in rates
+        for _group, group_rate in group_rates(resource, rule.groups, rate)
+    )
     return rule.rate if differs else ""
 
 

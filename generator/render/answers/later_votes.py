@@ -21,8 +21,10 @@ def later_votes(village_data: VillageData, resource: Resource) -> Iterator[str]:
         return
     item = resource.item
     name = item.name if item.layout == _ELECTION else _ELECTION if item.name == _ROSTER else ""
-    votes = (one for one in village_data.items.get(name, ()) if village_data.has_come(one.period.start))
-    if later := [one for one in votes if one.period.start > resource.period.end and _changes(one)]:
+    votes = (
+        record for record in village_data.items.get(name, ()) if village_data.has_come(record.period.start)
+    )
+    if later := [vote for vote in votes if vote.period.start > resource.period.end and _changes(vote)]:
         yield _("For later changes see “{records}”.").format(records=record_name(later[-1]))
 
 
@@ -42,7 +44,7 @@ def record_name(resource: Resource) -> str:
 
 def _cells(vote: Resource, role: str) -> set[object]:
     return {
-        cell for one in vote.parts.values() for cell in one.values.get(one.schema.name_of(role) or "", ())
+        cell for part in vote.parts.values() for cell in part.values.get(part.schema.name_of(role) or "", ())
     }
 
 

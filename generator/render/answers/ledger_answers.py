@@ -54,9 +54,9 @@ _CASH = stored_word("现金", "Cash")
 
 def _last_day(village_data: VillageData, resources: Sequence[Resource]) -> date | None:
     # One book that was finished does not finish the others.
-    short = [one for one in resources if not village_data.is_whole(one)]
+    short = [resource for resource in resources if not village_data.is_whole(resource)]
     if 0 < len(short) < len(resources):
-        return max(filter(None, (covered_until(one, date.min) for one in resources)), default=None)
+        return max(filter(None, (covered_until(resource, date.min) for resource in resources)), default=None)
     return max(filter(None, map(village_data.covered_until, resources)), default=None)
 
 
@@ -99,13 +99,20 @@ def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> An
     if not month.remarks:
         # A month's details are folded away, so show the known part of its money in as the note instead.
         month = month._replace(remarks=month.details, details=())
-    before = [one for one in previous(village_data, resources[-1]) if one.path in village_data.summaries]
-    is_alike = all(one.period.kind == period.kind for one in before)
+    before = [
+        resource
+        for resource in previous(village_data, resources[-1])
+        if resource.path in village_data.summaries
+    ]
+    is_alike = all(resource.period.kind == period.kind for resource in before)
     if month.end == period.end and is_alike and can_compare(village_data, resources, before):
         sums = village_data.sums_of(resources, beside=before)
-        spent = [one.total("expense") for one in (sums, village_data.sums_of(before, beside=resources))]
+        spent = [
+            money_sums.total("expense")
+            for money_sums in (sums, village_data.sums_of(before, beside=resources))
+        ]
         # A total below zero is refunds; a difference from it is not what was spent more or less.
-        if min(spent) >= 0 and (compared := change(*(number(one, YUAN) for one in spent))):
+        if min(spent) >= 0 and (compared := change(*(number(amount, YUAN) for amount in spent))):
             sentence = sums.choose(_("Spending: {change}."), _("Money out: {change}.")).format(
                 change=compared.text
             )
@@ -205,21 +212,21 @@ def entity_balances(village_data: VillageData, resources: Sequence[Resource]) ->
             heading.format(entity=name),
             value,
         )
-        own = [account for account in books.balance.carried if account.name("entity") == entity]
-        yield with_remark(answer, carried_remark(books.balance, own))
+        accounts = [account for account in books.balance.carried if account.name("entity") == entity]
+        yield with_remark(answer, carried_remark(books.balance, accounts))
 
 
 def account_balances(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[Answer]:
     """Yield what is left in cash, and what in the bank, at the end of the ledgers of one period."""
-    if any(one.table.has_default(one.table.schema.name_of("account")) for one in resources):
+    if any(resource.table.has_default(resource.table.schema.name_of("account")) for resource in resources):
         return
     books = Ledgers(village_data, resources)
     accounts: dict[str, list[AccountBalance]] = {}
-    for one in books.balance.counted:
+    for balance in books.balance.counted:
         # An account with a name of its own also counts under its kind, so that "the bank" means all of them.
-        for word in dict.fromkeys((account_kind(one.name("account")).value, one.name("account"))):
-            accounts.setdefault(word, []).append(one)
-    closing = {word: by_entity(own) for word, own in accounts.items() if word}
+        for word in dict.fromkeys((account_kind(balance.name("account")).value, balance.name("account"))):
+            accounts.setdefault(word, []).append(balance)
+    closing = {word: by_entity(word_accounts) for word, word_accounts in accounts.items() if word}
     owners = balance_scope(books.sums.summaries)
     wording = LedgerWording(books, _total_balance(books, owners, names_carried=False), "")
     for account, shares in closing.items():
@@ -244,7 +251,7 @@ def _balance_remarks(
     village_data: VillageData, resources: Sequence[Resource], *, names_carried: bool
 ) -> tuple[str, ...]:
     """Return what the balance of the ledgers of one period leaves out."""
-    count = sum(not one.is_held_back for one in files_of(village_data, resources[-1]))
+    count = sum(not resource.is_held_back for resource in files_of(village_data, resources[-1]))
     others = [] if len(resources) >= count else [_("Other tables for this period are not included.")]
     if village_data.unfinished:
         others += unfinished_gaps(village_data, _computed_from(village_data, resources[-1]))

@@ -86,7 +86,7 @@ class Payment(NamedTuple):
 
 def refunds_among(payments: Iterable[Payment]) -> tuple[str, ...]:
     """Return what follows a sum of ``payments`` if some of it was taken back."""
-    back = sum(one.refunded + one.unplaced for one in payments)
+    back = sum(payment.refunded + payment.unplaced for payment in payments)
     return (
         (_("Of this, {amount} was later refunded or reversed.").format(amount=number(back, YUAN).text),)
         if back
@@ -116,16 +116,17 @@ def largest_unsorted(
     """Return the sentence that quotes the largest entry of a catch-all category; none for another."""
     if category not in _CATCH_ALL:
         return ()
-    entries = (entry for one in resources for entry in village_data.once(entries_in, one, False))
-    own = [
-        one
-        for one in entries
-        if one.filed_as == one.written_category == category and one.is_income == (category == _CATCH_ALL[0])
+    entries = (entry for resource in resources for entry in village_data.once(entries_in, resource, False))
+    of_category = [
+        category_entry
+        for category_entry in entries
+        if category_entry.filed_as == category_entry.written_category == category
+        and category_entry.is_income == (category == _CATCH_ALL[0])
     ]
-    if not own:
+    if not of_category:
         return ()
-    ledger = village_data.once(ledger_of, own[0].row.resource.item.name)
-    left = {entry: entry.amount for entry in own}
+    ledger = village_data.once(ledger_of, of_category[0].row.resource.item.name)
+    left = {entry: entry.amount for entry in of_category}
     for entry, taken in ledger.taken_back(left).items():
         left[entry] -= taken.subtracted
     largest = max(left, key=left.__getitem__)
@@ -186,13 +187,13 @@ def listed_payments(village_data: VillageData, summaries: Iterable[LedgerSummary
 
 def decision_on(village_data: VillageData, payment: Payment) -> str:
     """Return the meeting that a payment's row names, or else the row of its project or contract."""
-    own = Row(payment.resource, payment.resource.table, payment.row).role("meeting")
+    cited_meeting = Row(payment.resource, payment.resource.table, payment.row).role("meeting")
     things = village_data.things.by_row.get(payment.place, ())
-    cell = own or next(filter(None, (one.newest.cell(_DECISION) for one in things)), "")
+    cell = cited_meeting or next(filter(None, (thing.newest.cell(_DECISION) for thing in things)), "")
     if not cell or cell == payment.note:
         return ""
     meetings = meetings_named(village_data, str(cell), payment.day or payment.resource.period.end)
-    titles = (meeting_title(village_data, one) for one in meetings)
+    titles = (meeting_title(village_data, meeting) for meeting in meetings)
     return _("Resolution: {meetings}").format(meetings=_(", ").join(titles) or cell)
 
 

@@ -68,7 +68,7 @@ class Ledgers:
 
     def closings(self) -> dict[str, Decimal | None]:
         """Return what each entity has left in ledgers of one period; None where that is unknown."""
-        accounts = sorted(self.balance.listed, key=lambda one: one.source.position)
+        accounts = sorted(self.balance.listed, key=lambda account: account.source.position)
         closings = by_entity([*accounts, *self.balance.carried])
         return {entity: closings[entity] for entity in sorted(closings, key=owner_rank)}
 
@@ -150,7 +150,11 @@ class LedgerWording:
         )
         base = self.base
         entity = category if rule.startswith("entity") else ""
-        passing = [one for one in passing_sums(self.sums.summaries, entity) if one[0] in _SUMS.get(rule, ())]
+        passing = [
+            passing
+            for passing in passing_sums(self.sums.summaries, entity)
+            if passing[0] in _SUMS.get(rule, ())
+        ]
         return Answer(
             base.item,
             name,
@@ -168,11 +172,11 @@ class LedgerWording:
         """Return the wording for one entity, with a remark if its books cover only some of the months."""
         resources, summaries = self.books.resources, self.books.village.summaries
         months = months_of(
-            one.period
-            for one in resources
-            if any(own.entity == entity for own in summaries[one.path].accounts)
+            resource.period
+            for resource in resources
+            if any(totals.entity == entity for totals in summaries[resource.path].accounts)
         )
-        if months == months_of(one.period for one in resources):
+        if months == months_of(resource.period for resource in resources):
             return self
         coverage = item_coverage(self.books.village, resources[-1].item.name)
         for month in sorted(coverage.empty_months(resources[-1].period.end.year)):

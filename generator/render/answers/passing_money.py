@@ -64,8 +64,8 @@ def passing_lines(sums: Iterable[tuple[str, str, Decimal]]) -> Iterator[tuple[st
 def passing_remarks(sums: Iterable[Sequence[Any]]) -> Iterator[str]:
     """Yield one remark on ``passing_sums``, whose amounts may be texts."""
     clauses = []
-    for side, own in groupby(sums, itemgetter(0)):
-        parts = [labelled(kind, number(Decimal(value), YUAN).text) for _side, kind, value in own]
+    for side, side_sums in groupby(sums, itemgetter(0)):
+        parts = [labelled(kind, number(Decimal(value), YUAN).text) for _side, kind, value in side_sums]
         wording = _("Income excludes {parts}") if side == SIDES[0] else _("Spending excludes {parts}")
         clauses.append(wording.format(parts=join_words(parts)))
     if clauses:
@@ -96,7 +96,7 @@ def _moved_away(village_data: VillageData, item_name: str) -> dict[Period, Decim
     away = ZERO
     by_period = {}
     for period, files in village_data.once(files_by_period, item_name).items():
-        for summary in filter(None, (village_data.summaries.get(one.path) for one in files)):
+        for summary in filter(None, (village_data.summaries.get(file.path) for file in files)):
             factor = money_factor(summary.unit) or 1
             away += factor * moved_away(summary.resource.item, summary.accounts, summary.passing)
         by_period[period] = away = max(away, ZERO)

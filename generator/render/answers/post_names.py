@@ -22,7 +22,7 @@ def tells_of_pay(item: DisclosureItem, rule: AnswerRule) -> bool:
 
 def names_of(post: str) -> set[str]:
     """Return the plain name of a post, and those of the posts that it joins."""
-    return {plain_name(one) for one in (post, *_JOINS.split(post))} - {""}
+    return {plain_name(post_name) for post_name in (post, *_JOINS.split(post))} - {""}
 
 
 def plain_name(post: str) -> str:

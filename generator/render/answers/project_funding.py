@@ -51,7 +51,7 @@ def funding_of(village_data: VillageData, project_id: ThingId) -> Funding:
 
 def current_projects(village_data: VillageData) -> list[Thing]:
     """Return the projects in the newest table whose period has begun; none if that table is held back."""
-    periods = (one.period for one in village_data.items.get(PROJECTS, ()))
+    periods = (resource.period for resource in village_data.items.get(PROJECTS, ()))
     newest = max((period for period in periods if village_data.has_come(period.start)), default=None)
     projects = (thing for thing in village_data.things.by_id.values() if thing.id[0] == PROJECTS)
     return [project for project in projects if project.newest.resource.period == newest]
@@ -106,7 +106,7 @@ def _payments(village_data: VillageData, project: Thing) -> list[LedgerEntry]:
 def _linked_funds(village_data: VillageData, project: Thing, payments: Sequence[LedgerEntry]) -> list[Thing]:
     """Return the funds that cite the project, or that the project's rows or payments cite."""
     things = village_data.things
-    paid = {(one.row.resource.path, one.row.index) for one in payments}
+    paid = {(payment.row.resource.path, payment.row.index) for payment in payments}
     rows = [row for row in project.others if (row.resource.path, row.index) in paid]
     cited = {thing.id for entry in (*project.own, *rows) for thing in things.cited_by(entry)}
     citing = {(entry.resource.path, entry.index) for entry in project.others}

@@ -32,7 +32,7 @@ class DueColumns(NamedTuple):
 
 def due_columns(schema: TableSchema) -> DueColumns | None:
     """Return the two columns, if a table has both."""
-    due = next((one.name for one in schema.fields if one.name in _DUE and one.type == "date"), None)
+    due = next((field.name for field in schema.fields if field.name in _DUE and field.type == "date"), None)
     amount = due and (schema.name_of("balance") or schema.name_of("closing"))
     return DueColumns(amount, due) if amount and due else None
 
@@ -41,7 +41,7 @@ def due_phrases(village_data: VillageData, files: Sequence[Resource], rows: Rows
     """Return when the unpaid of ``rows`` are due, by their table or by a meeting, if all on one day."""
     if (columns := due_columns(rows.schema)) is None:
         return []
-    owners = {id(village_data.once(with_remainders, one)): one for one in files}
+    owners = {id(village_data.once(with_remainders, file)): file for file in files}
     terms = {
         _term(village_data, Row(owners[id(table)], table, index), columns) if id(table) in owners else ""
         for (table, index), amount in zip(rows.rows, rows.cells(columns.amount), strict=True)
@@ -54,11 +54,17 @@ def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
     books = village_data.once(public_books)
     decided = Decided()
     due = row.day(columns.day)
-    if row.resource.item.name in ITEM_OF.values() and any(one.decisions for one in meetings_of(books).all):
+    if row.resource.item.name in ITEM_OF.values() and any(
+        meeting.decisions for meeting in meetings_of(books).all
+    ):
         decided = meetings_of(books).decided(things_of(books).of_row(row))
     # A deferral of last year's rent says nothing of this year's.
     if decided.deferred_to and decided.deferred_to > (due or row.resource.period.start):
-        sums = [one.number(one.table.schema.name_of("amount")) for one in decided.rows if one.role("until")]
+        sums = [
+            decided_row.number(decided_row.table.schema.name_of("amount"))
+            for decided_row in decided.rows
+            if decided_row.role("until")
+        ]
         is_part = 0 < (sums[-1] or 0) < (row.number(columns.amount) or 0)
         wording = (
             _("partly deferred to {day} by a meeting") if is_part else _("deferred to {day} by a meeting")

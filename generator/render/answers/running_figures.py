@@ -29,12 +29,14 @@ def is_running(item: DisclosureItem, rule: AnswerRule | None) -> bool:
     """Return whether a rule says how much money is paid, left or owed so far."""
     if rule is None or item.is_ledger:
         return False
-    told = {column for one in rule.sentences for _words, column, _form in pieces_of(one.say)}
+    quoted_columns = {
+        column for sentence in rule.sentences for _words, column, _form in pieces_of(sentence.say)
+    }
     return any(
         (field.role in ("closing", "balance") or _SO_FAR.search(field.name))
         and (money_factor(field.unit) if field.unit else field.is_numeric and item.schema.name_of("measure"))
         for field in item.schema.fields
-        if field.name in told
+        if field.name in quoted_columns
     )
 
 
@@ -62,18 +64,20 @@ def _days_of(village_data: VillageData, resource: Resource) -> tuple[date | None
         posted = posting.posted_from
     if posted is None:
         return None, None
-    entries = (one for one in village_data.corrections.entries if not one.shown and one.day > posted)
-    changes = [one.day for one in entries if one.path == resource.path and (one.is_update or not named)]
+    entries = (entry for entry in village_data.corrections.entries if not entry.shown and entry.day > posted)
+    changes = [
+        entry.day for entry in entries if entry.path == resource.path and (entry.is_update or not named)
+    ]
     return (None, max(changes)) if changes else (named, posted)
 
 
 def _named_day(posting: Publication, resource: Resource) -> date | None:
     note = "".join(posting.note.split())
-    found = note and (_AS_OF.search(note) or _AS_OF_IN_ENGLISH.search(note))
-    if found and (posted := posting.posted_from):
-        month = int(found[2])
-        day = int(found[3])
+    match = note and (_AS_OF.search(note) or _AS_OF_IN_ENGLISH.search(note))
+    if match and (posted := posting.posted_from):
+        month = int(match[2])
+        day = int(match[3])
         with suppress(ValueError):
-            named = date(int(found[1] or posted.year - (month > posted.month)), month, day)
+            named = date(int(match[1] or posted.year - (month > posted.month)), month, day)
             return named if resource.period.start <= named <= posted else None
     return None

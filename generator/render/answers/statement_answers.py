@@ -27,13 +27,13 @@ def statement_answers(
 ) -> Iterator[Answer]:
     """Yield the answer that ``rule`` names, if ``files`` are statements that list its side."""
     sides = STATEMENT_ANSWERS.get(rule.name)
-    if sides is None or not all(one.path in village_data.summaries for one in files):
+    if sides is None or not all(file.path in village_data.summaries for file in files):
         return
     # The sentences are in yuan, so a statement in another currency has only its table.
     if not money_factor(village_data.summaries[files[0].path].unit or YUAN):
         return
     main = sides[0]
-    if not any(_lists_side(one, main) for one in files):
+    if not any(_lists_side(file, main) for file in files):
         return
     wording = period_wording(village_data, files)
     sums = wording.sums
@@ -72,6 +72,6 @@ def _details(sums: MoneySums, sides: Sequence[str]) -> Iterator[str]:
         if sums.total(side):
             yield _sentence(sums, side)
     yield from sums.known_part()
-    yield from passing_remarks(one for one in passing_sums(sums.summaries) if one[0] in sides)
+    yield from passing_remarks(passing for passing in passing_sums(sums.summaries) if passing[0] in sides)
     if (closing := closing_of(sums.summaries)) is not None:
         yield capitalised(_("the balance was {amount}.").format(amount=money_text(closing)))

@@ -100,11 +100,11 @@ def _remarks(village_data: VillageData, schemes: Sequence[Scheme], year: Period)
     """Yield the doubts about the year's records, and the records that ``schemes`` leave out."""
     batches = [batch for scheme in schemes for batch in scheme.within(year)]
     counted = {batch.resource.path for batch in batches}
-    tables = [one for one in village_data.items.get(TOTALS, ()) if one.period.overlaps(year)]
-    shown = [one for one in tables if one.path in counted]
+    tables = [resource for resource in village_data.items.get(TOTALS, ()) if resource.period.overlaps(year)]
+    shown = [table for table in tables if table.path in counted]
     yield from batch_doubts(village_data, batches)
     yield from filter(is_note, remarks_on(village_data, shown, is_year=len(shown) > 1))
     for held in only_held_back(tables):
         yield Omission(awaiting_remark([held.title]))
-    lists = (one for one in village_data.once(payment_lists) if one.period.overlaps(year))
-    yield lists_remark(village_data, (one for one in lists if one.resource.path not in counted), shown)
+    lists = (batch for batch in village_data.once(payment_lists) if batch.period.overlaps(year))
+    yield lists_remark(village_data, (batch for batch in lists if batch.resource.path not in counted), shown)

@@ -41,13 +41,15 @@ def months_of(periods: Iterable[Period]) -> set[int]:
 
 def counted_once(resources: Sequence[Resource]) -> list[Resource]:
     """Return one item's tables without those whose days another has: a sound one, then the longer, stays."""
-    if not any(one.strand for one in resources):
+    if not any(resource.strand for resource in resources):
         return list(resources)
     kept: list[Period] = []
-    for one in sorted(resources, key=lambda one: (one.is_held_back, -len(one.period.months))):
-        if not any(map(one.period.overlaps, kept)):
-            kept.append(one.period)
-    return [one for one in resources if one.period in kept]
+    for resource in sorted(
+        resources, key=lambda resource: (resource.is_held_back, -len(resource.period.months))
+    ):
+        if not any(map(resource.period.overlaps, kept)):
+            kept.append(resource.period)
+    return [resource for resource in resources if resource.period in kept]
 
 
 def months_text(months: Iterable[int]) -> str:
@@ -105,8 +107,8 @@ def _recorded_until(village_data: VillageData, span: str, resource: Resource) ->
 
 def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> Iterator[str]:
     """Yield a remark on the tables before the last that stop short of their period's end."""
-    short = [one for one in counted[:-1] if one.path in village_data.unfinished]
-    if spans := [_recorded_until(village_data, one.period.title, one) for one in short]:
+    short = [resource for resource in counted[:-1] if resource.path in village_data.unfinished]
+    if spans := [_recorded_until(village_data, resource.period.title, resource) for resource in short]:
         yield _("The tables for {months} were submitted before the period ended. ").format(
             months=_(", ").join(spans)
         )
@@ -120,19 +122,19 @@ def year_gaps(
 ) -> Iterator[str]:
     """Yield a remark on the tables that are ``held`` back, and on owed months that have none or only sums."""
     last = counted[-1].period
-    coverages = [item_coverage(village_data, name) for name in {one.item.name for one in counted}]
+    coverages = [item_coverage(village_data, name) for name in {resource.item.name for resource in counted}]
     empty = months_of(period for coverage in coverages for period in coverage.empty_in(last.end.year))
     until = max({last.end.month, *empty})
     earlier = (Period.holding(date(last.end.year, month, 1), last.kind) for month in range(1, until))
     first_day = village_data.first_day(counted[0].item.name)
-    owed = months_of(one for one in earlier if one.start >= first_day)
+    owed = months_of(period for period in earlier if period.start >= first_day)
     if held:
-        yield awaiting_remark([one.title for one in held])
+        yield awaiting_remark([resource.title for resource in held])
     known = months_of(resource.period for resource in (*counted, *held)).union(empty)
     summed = months_of(stated) - known
     missing = owed - known - summed
     removed = withdrawn_periods(village_data, counted[-1].item.name)
-    withdrawn = missing & months_of(one for one in removed if one.end.year == last.end.year)
+    withdrawn = missing & months_of(period for period in removed if period.end.year == last.end.year)
     if withdrawn:
         yield _("The figures exclude {months}, for which the table was withdrawn.").format(
             months=months_text(withdrawn)
@@ -149,11 +151,14 @@ def year_gaps(
 
 def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Resource]:
     """Return those of ``resources`` that have begun or taken effect, or else the first to come."""
-    records = [(one, read_edition(one)) for one in resources]
-    final = [(one, rules) for one, rules in records if rules is None or not rules.is_draft]
-    starts = [(one, rules.earliest_start if rules else one.period.start) for one, rules in final or records]
+    records = [(resource, read_edition(resource)) for resource in resources]
+    final = [(resource, rules) for resource, rules in records if rules is None or not rules.is_draft]
+    starts = [
+        (resource, rules.earliest_start if rules else resource.period.start)
+        for resource, rules in final or records
+    ]
     first = min((start for _one, start in starts), default=date.min)
-    return [one for one, start in starts if village_data.has_come(start) or start == first]
+    return [resource for resource, start in starts if village_data.has_come(start) or start == first]
 
 
 def series_of(village_data: VillageData, resource: Resource) -> list[Resource]:
@@ -173,7 +178,10 @@ def files_by_period(village_data: VillageData, item_name: str) -> dict[Period, l
 def one_of_each_period(resources: Iterable[Resource]) -> list[Resource]:
     """Return ``resources`` with only one of those that are files of the same period and item."""
     return list(
-        {(one.item.name, one.period) if one.position else one.path: one for one in resources}.values()
+        {
+            (resource.item.name, resource.period) if resource.position else resource.path: resource
+            for resource in resources
+        }.values()
     )
 
 
@@ -196,7 +204,7 @@ def ledgers_together(village_data: VillageData, resource: Resource) -> list[Reso
 
 
 def _published_files(village_data: VillageData, first: Resource) -> list[Resource]:
-    return [one for one in files_of(village_data, first) if one.path in village_data.summaries]
+    return [resource for resource in files_of(village_data, first) if resource.path in village_data.summaries]
 
 
 def whole_period_url(village_data: VillageData, resource: Resource) -> str:
@@ -220,7 +228,9 @@ def shows_whole_period(village_data: VillageData, resource: Resource) -> bool:
 def previous(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the files of the record before ``resource``; of periods only the directly preceding one."""
     series = series_of(village_data, resource)
-    earlier = [one for one in series if one.period < resource.period and one.strand == resource.strand]
+    earlier = [
+        record for record in series if record.period < resource.period and record.strand == resource.strand
+    ]
     if not earlier:
         return []
     if resource.item.period_kind is None:
@@ -274,7 +284,8 @@ def events_of(village_data: VillageData, resource: Resource) -> Sequence[Resourc
         return ()
     # Sums of a period are no events: a year's may contain a quarter's.
     if any(
-        one[-1].also_holds == resource.item.name for one in village_data.config.catalogue.versions.values()
+        version[-1].also_holds == resource.item.name
+        for version in village_data.config.catalogue.versions.values()
     ):
         return ()
     # A list under one scheme's name may add to a list of all.
@@ -288,7 +299,9 @@ def events_of(village_data: VillageData, resource: Resource) -> Sequence[Resourc
 def events_of_year(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the ``events_of`` a record's year."""
     return [
-        one for one in events_of(village_data, resource) if one.period.end.year == resource.period.end.year
+        record
+        for record in events_of(village_data, resource)
+        if record.period.end.year == resource.period.end.year
     ]
 
 

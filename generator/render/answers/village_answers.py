@@ -102,8 +102,12 @@ def _page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
         return answer
     if resource.item.period_kind is None:
         return answer
-    later = (one for one in series_of(village_data, resource) if one.period > resource.period)
-    return _with_later(village_data, resource, answer) if all(one.is_held_back for one in later) else answer
+    later = (record for record in series_of(village_data, resource) if record.period > resource.period)
+    return (
+        _with_later(village_data, resource, answer)
+        if all(record.is_held_back for record in later)
+        else answer
+    )
 
 
 def period_lead(village_data: VillageData, resource: Resource) -> Answer | None:
@@ -128,7 +132,13 @@ def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
     first, *others = current
     if not first.item.schemes or lead.url != village_data.resource_url(first):
         return lead
-    if not (names := [one.subject for one in others if one.period == first.period and not is_part(one)]):
+    if not (
+        names := [
+            resource.subject
+            for resource in others
+            if resource.period == first.period and not is_part(resource)
+        ]
+    ):
         return lead
     remark = _("This period also has {names}, which the figures do not include.").format(
         names=_(", ").join(names)
@@ -156,7 +166,7 @@ def thing_answer(village_data: VillageData, thing: Thing) -> Answer | None:
     """Return the first answer that the newest record of a thing declares for it."""
     url = village_data.thing_url(thing.id)
     resource = thing.newest.resource
-    answer = next((one for one in resource_answers(village_data, resource) if one.url == url), None)
+    answer = next((answer for answer in resource_answers(village_data, resource) if answer.url == url), None)
     return _with_later(village_data, resource, answer) if answer is not None else None
 
 
@@ -183,7 +193,9 @@ def _is_ledger(village_data: VillageData, resource: Resource) -> bool:
 
 
 def _ledgers(village_data: VillageData, item_name: str) -> list[Resource]:
-    return [one for one in village_data.items.get(item_name, ()) if _is_ledger(village_data, one)]
+    return [
+        resource for resource in village_data.items.get(item_name, ()) if _is_ledger(village_data, resource)
+    ]
 
 
 def _leads(village_data: VillageData, resource: Resource) -> Iterator[Answer]:
@@ -235,7 +247,7 @@ def _of_resource(village_data: VillageData, resource: Resource) -> Iterator[Answ
 def _of_files(village_data: VillageData, resource: Resource) -> Iterator[Answer]:
     """Yield the answers of all files of a split period together; none unless they add up."""
     files = files_of(village_data, resource)
-    if len(ledgers := [one for one in files if _is_ledger(village_data, one)]) > 1:
+    if len(ledgers := [file for file in files if _is_ledger(village_data, file)]) > 1:
         yield month_answer(village_data, ledgers)
         yield from largest_answers(village_data, ledgers)
     elif is_part(resource) and not resource.item.is_ledger and _can_add(village_data, resource, files):
@@ -256,9 +268,9 @@ def _widest_first(resource: Resource) -> int:
     schema = resource.table.schema
     name = schema.name_of("entity")
     entities = schema.field_named(name).constraints.get("enum", ()) if name else ()
-    own = set(resource.table.values.get(name or "", ()))
-    own |= {standard_name("entity", entity) for entity in own if entity}
-    return next((place for place, entity in enumerate(entities) if entity in own), 0)
+    covered = set(resource.table.values.get(name or "", ()))
+    covered |= {standard_name("entity", entity) for entity in covered if entity}
+    return next((place for place, entity in enumerate(entities) if entity in covered), 0)
 
 
 def _of_year(village_data: VillageData, item_name: str, year: int) -> tuple[Answer, ...]:
@@ -274,14 +286,17 @@ def _current(village_data: VillageData, item_name: str) -> list[Resource]:
         by_text: dict[str, list[Resource]] = {}
         for resource in shown:
             by_text.setdefault(text_key(resource), []).append(resource)
-        newest = (one for series in by_text.values() for one in latest(begun(village_data, series[::-1])))
+        newest = (
+            resource for series in by_text.values() for resource in latest(begun(village_data, series[::-1]))
+        )
         return sorted(
-            newest, key=lambda one: (not village_data.has_come(one.period.start), _is_secondary(one))
+            newest,
+            key=lambda resource: (not village_data.has_come(resource.period.start), _is_secondary(resource)),
         )
     shown = begun(village_data, shown)
     last = [resource for resource in shown if resource.period == shown[0].period]
     return (
-        sorted(last, key=lambda one: (_widest_first(one), one.position))
+        sorted(last, key=lambda resource: (_widest_first(resource), resource.position))
         if last and is_part(last[0])
         else last
     )
@@ -296,7 +311,9 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
     current = village_data.once(_current, item_name)
     if voted := list(current_answers(village_data, item_name)):
         yield from voted
-        yield from (one for one in _of_each(village_data, current) if one.name.partition("@")[0] != ELECTED)
+        yield from (
+            answer for answer in _of_each(village_data, current) if answer.name.partition("@")[0] != ELECTED
+        )
         return
     nil = [
         obligation
@@ -327,7 +344,7 @@ def _with_last_table(village_data: VillageData, nothing: Answer, last: Resource)
     """Return a nil declaration with how things stood before it: no news of a debt is not no debt."""
     item = last.item
     lead = None if item.is_private or item.period_kind is None else period_lead(village_data, last)
-    rule = next((one for one in item.answers if lead is not None and one.name == lead.name), None)
+    rule = next((answer for answer in item.answers if lead is not None and answer.name == lead.name), None)
     if lead is None or rule is None or (rule.time == "during" and not is_running(item, rule)):
         return nothing
     return nothing._replace(
@@ -351,10 +368,10 @@ def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Ans
 def _events(village_data: VillageData, newest: Resource) -> Answer | None:
     """Return the list of all events, if there are several and the newest would lead with a figure."""
     events = [] if newest.item.is_private or newest.item.schemes else events_of(village_data, newest)
-    leads = {one.path: lead for one in events if (lead := lead_answer(village_data, one))}
+    leads = {event.path: lead for event in events if (lead := lead_answer(village_data, event))}
     if len(leads) < 2 or newest.path not in leads or leads[newest.path].value is None:
         return None
-    return events_answer(village_data, [one for one in events if one.period <= newest.period], leads)
+    return events_answer(village_data, [event for event in events if event.period <= newest.period], leads)
 
 
 def _with_later(village_data: VillageData, resource: Resource, answer: Answer) -> Answer:
@@ -380,14 +397,14 @@ def _of_village(village_data: VillageData) -> Iterator[Answer]:
 
 def _searched(village_data: VillageData, item: DisclosureItem) -> Iterator[Answer]:
     answers = item_answers(village_data, item.name)
-    now = [one for one in answers if one.name.partition("@")[0] not in (ROWS, CLOSED)]
+    now = [answer for answer in answers if answer.name.partition("@")[0] not in (ROWS, CLOSED)]
     url = village_data.item_url(item.name)
-    yield from (one._replace(url=url) for one in now) if item.is_private else now
+    yield from (answer._replace(url=url) for answer in now) if item.is_private else now
     if item.is_ledger:
         yield from _earlier_ledgers(village_data, item.name)
     elif item.cadence == "event":
         earlier = _earlier_events(village_data, item.name, now)
-        yield from (one._replace(url=url) for one in earlier) if item.is_private else earlier
+        yield from (answer._replace(url=url) for answer in earlier) if item.is_private else earlier
     elif now and not item.is_private:
         yield from _earlier_pay(village_data, item.name, now)
         if item.entitlement is not None and item.entitlement.per_share:
@@ -396,11 +413,11 @@ def _searched(village_data: VillageData, item: DisclosureItem) -> Iterator[Answe
 
 def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answer]:
     ledgers = _ledgers(village_data, item_name)[::-1]
-    for resource in list({one.period: one for one in ledgers}.values())[1:_MONTHS]:
+    for resource in list({ledger.period: ledger for ledger in ledgers}.values())[1:_MONTHS]:
         if lead := next(_of_files(village_data, resource), None) or lead_answer(village_data, resource):
             yield _dated(lead, resource.period.text)
         balance = balance_answer(
-            village_data, [one for one in ledgers if one.period == resource.period][::-1]
+            village_data, [ledger for ledger in ledgers if ledger.period == resource.period][::-1]
         )
         question = _("What was the balance at the end of {period}?").format(period=resource.period.title)
         balance = balance._replace(
@@ -416,16 +433,16 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
 
 def _earlier_pay(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
     """Yield what the last twelve months paid to posts that later tables lack, each from its last table."""
-    told = {answer.name.partition("@")[0] for answer in now}
+    answered = {answer.name.partition("@")[0] for answer in now}
     for resource in reversed(village_data.items.get(item_name, ())):
         rules = [rule for rule in resource.item.answers if tells_of_pay(resource.item, rule)]
         is_recent = timedelta(0) < now[0].end - resource.period.end < _A_YEAR
         if not (rules and is_recent and resource.path in village_data.tables):
             continue
-        posts = {post for name in told for post in names_of(name.partition("/")[2])}
-        for rule in (one for one in rules if one.name not in told):
+        posts = {post for name in answered for post in names_of(name.partition("/")[2])}
+        for rule in (answer_rule for answer_rule in rules if answer_rule.name not in answered):
             for answer in DeclaredAnswer(village_data, resource, rule).outdated_answers(posts):
-                told.add(answer.name)
+                answered.add(answer.name)
                 yield _dated(answer, resource.stem)
 
 
@@ -447,9 +464,9 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
     current = village_data.once(_current, item_name)
     paths = {resource.path for resource in current}
     lengths = {
-        answer.name: length_of(village_data, one)
-        for one in filter(lists_recipients, current)
-        for answer in resource_answers(village_data, one)
+        answer.name: length_of(village_data, resource)
+        for resource in filter(lists_recipients, current)
+        for answer in resource_answers(village_data, resource)
     }
     for resource in reversed(village_data.items.get(item_name, ())[-_EVENTS:]):
         if resource.path not in paths:

@@ -53,21 +53,23 @@ def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[A
     """Yield income and expense of each quarter and half year that is over and wholly published."""
     coverage = item_coverage(village_data, item)
     finished = finished_months(village_data, coverage, year)
-    stated = {one.period for one in publishable(village_data.items.get(STATEMENTS, ()))}
+    stated = {resource.period for resource in publishable(village_data.items.get(STATEMENTS, ()))}
     periods = [Period.holding(date(year, month, 1), "quarter") for month in (1, 4, 7, 10)]
     for period in (*periods, *(Period.holding(date(year, month, 1), "half") for month in (1, 7))):
-        own = coverage.files(year, period.months)
-        is_made_of_parts = bool(own) and all(one.period.months < period.months for one in own)
+        year_files = coverage.files(year, period.months)
+        is_made_of_parts = bool(year_files) and all(
+            resource.period.months < period.months for resource in year_files
+        )
         if is_made_of_parts and period.months <= finished and period not in stated:
             source = _("{what}, {period}").format(
-                period=period.title, what=translate_term(own[-1].item.title)
+                period=period.title, what=translate_term(year_files[-1].item.title)
             )
             url = village_data.item_url(item)
-            remarks = tuple(remarks_on(village_data, own, is_year=True))
+            remarks = tuple(remarks_on(village_data, year_files, is_year=True))
             base = Answer(
                 item, "", (), "", period.title, period.start, period.end, source, url, remarks=remarks
             )
-            wording = LedgerWording(Ledgers(village_data, own), base, period.title)
+            wording = LedgerWording(Ledgers(village_data, year_files), base, period.title)
             yield wording.flows(f"part_of_year/{period.text}", period.title)
 
 
@@ -78,7 +80,7 @@ def year_remarks(
     # Missing months come last: the span of time shows them too.
     doubts = remarks_on(village_data, counted, is_year=True, first=unfinished_gaps(village_data, counted))
     stated = item_coverage(village_data, STATEMENTS).files(counted[-1].period.end.year)
-    summed = (one.period for one in stated if village_data.is_whole(one))
+    summed = (resource.period for resource in stated if village_data.is_whole(resource))
     gaps = list(year_gaps(village_data, counted, held, summed))
     if held:
         return [uncounted_remark(village_data, counted, held), *doubts, *gaps[1:]]
@@ -175,11 +177,11 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
     ):
         total = books.total(side)
         lines = books.category_lines(side)
-        said = text.format(amount=money_text(total))
+        sentence = text.format(amount=money_text(total))
         details = sums.known_part(side)
         if side == "income":
             details += (_surplus(wording, total, books.total("expense")),)
-        answer = wording.answer(name, question.format(period=title), said, heading, total)
+        answer = wording.answer(name, question.format(period=title), sentence, heading, total)
         answer = answer._replace(lines=lines, lines_title=_("By category") if lines else "", details=details)
         yield with_shares(answer, books.by_entity(side))
 
@@ -208,7 +210,7 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
     sums = wording.sums
     for entity in income:
         words = {"period": title, "entity": book_name(entity)}
-        own = wording.of_entity(entity)
+        entity_wording = wording.of_entity(entity)
         details = []
         if net := moved[entity]:
             text = (
@@ -226,7 +228,7 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
         text = sums.choose(
             _("{entity} received {amount}."), pgettext("unclassified", "{entity} received {amount}.")
         ).format(amount=money_text(income[entity]), **words)
-        yield own.answer(
+        yield entity_wording.answer(
             f"entity_income/{entity}",
             sums.choose(
                 _("How much did {entity} receive in {period}?"),
@@ -236,7 +238,7 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
             sums.choose(_("Income of {entity}"), _("Money in: {entity}")).format(**words),
             income[entity],
         )._replace(details=(_surplus(wording, income[entity], expense[entity]), *details))
-        yield own.answer(
+        yield entity_wording.answer(
             f"entity_spending/{entity}",
             sums.choose(
                 _("How much did {entity} spend in {period}?"), _("How much did {entity} pay out in {period}?")
@@ -253,7 +255,7 @@ def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
     """Yield the sum of each category that the ledgers state."""
     books = wording.books
     # The default category is filled in by the program, also where a ledger's own column was left out.
-    fields = (field for one in books.resources for field in one.table.schema.fields)
+    fields = (field for resource in books.resources for field in resource.table.schema.fields)
     unstated = {field.default for field in fields if field.role == "category"}
     sums = wording.sums
     for name, side, question, text in (
@@ -284,9 +286,9 @@ def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
         for category, value, shares in categories:
             if category and category not in unstated:
                 label = category_name(category, is_rest=category in divided)
-                said = text.format(category=label, amount=money_text(value))
+                sentence = text.format(category=label, amount=money_text(value))
                 asked = question.format(period=title, category=label)
-                answer = wording.answer(f"{name}/{category}", asked, said, label, value)
+                answer = wording.answer(f"{name}/{category}", asked, sentence, label, value)
                 quote = largest_unsorted(books.village, books.resources, category)
                 yield with_shares(answer._replace(details=quote), shares)
 
@@ -326,13 +328,15 @@ def _large(wording: LedgerWording, title: str) -> Answer:
         _("Which payments were ¥10,000 or more in {period}?"),
         pgettext("unclassified", "Which payments were ¥10,000 or more in {period}?"),
     ).format(period=title)
-    said = text.format(size=size, count=len(large), amount=money_text(total))
+    sentence = text.format(size=size, count=len(large), amount=money_text(total))
     heading = sums.choose(_("Total of large payments"), pgettext("unclassified", "Total of large payments"))
-    answer = wording.answer("large", question, said, heading, total if large else None)
+    answer = wording.answer("large", question, sentence, heading, total if large else None)
     lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
     if rest := large[_MOST_LINES:]:
         lines.append(
-            money_line(_("{count} others").format(count=len(rest)), sum((one.amount for one in rest), ZERO))
+            money_line(
+                _("{count} others").format(count=len(rest)), sum((payment.amount for payment in rest), ZERO)
+            )
         )
     return answer._replace(
         lines=tuple(lines),

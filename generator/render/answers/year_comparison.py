@@ -41,7 +41,9 @@ def compare_with_last_year(village_data: VillageData, coverage: Coverage, year: 
 def _compare(village_data: VillageData, coverage: Coverage, year: int) -> YearComparison:
     years = (year, year - 1)
     months = coverage.summable_months(village_data.once(comparable_months, coverage, *years), years)
-    now, before = (counted_summaries(village_data, coverage.files(one, months)) for one in years)
+    now, before = (
+        counted_summaries(village_data, coverage.files(compared_year, months)) for compared_year in years
+    )
     return YearComparison(
         common=_common_months(village_data, coverage, *years),
         months=months if now or before else set(),
@@ -79,12 +81,17 @@ def comparable_months(village_data: VillageData, coverage: Coverage, year: int, 
         month
         for month in _common_months(village_data, coverage, year, other)
         if not _changed_entities(coverage, year, other, month)
-        and all(is_beyond_doubt(village_data, coverage.files(one, [month])) for one in (year, other))
+        and all(
+            is_beyond_doubt(village_data, coverage.files(compared_year, [month]))
+            for compared_year in (year, other)
+        )
     }
 
 
 def _changed_entities(coverage: Coverage, year: int, other: int, month: int) -> set[str]:
-    now, before = (entities_of(coverage.listing_files(one, month)) for one in (year, other))
+    now, before = (
+        entities_of(coverage.listing_files(compared_year, month)) for compared_year in (year, other)
+    )
     return now ^ before
 
 
@@ -103,7 +110,7 @@ def no_year_before(village_data: VillageData, item: str, first: Period) -> str:
 
 def not_compared(coverage: Coverage, year: int) -> str:
     """Return why months that a year has in common with the year before are not compared."""
-    now, before = (entities_of(coverage.files(one)) for one in (year, year - 1))
+    now, before = (entities_of(coverage.files(compared_year)) for compared_year in (year, year - 1))
     if changed := sorted(now ^ before):
         return _("Only one of the two years has accounts for {entities}, so they are not compared.").format(
             entities=_(", ").join(map(translate_term, changed))

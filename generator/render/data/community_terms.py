@@ -27,7 +27,7 @@ def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
     if village_data.village.kind == "community":
         items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
         for text in {text for item in items for text in (item.title, item.question, item.description)}:
-            for word, own in _WORDS.items():
-                if word in text and own not in text:
-                    terms[text] = terms.get(text, text).replace(word, own)
+            for word, community_word in _WORDS.items():
+                if word in text and community_word not in text:
+                    terms[text] = terms.get(text, text).replace(word, community_word)
     return use_terms(terms)

@@ -9,4 +9,8 @@ from generator.subjects.finance.ledger import Ledger
 def ledger_of(village_data: VillageData, item_name: str) -> Ledger:
     """Return the ledger of an item's published money tables. Call it through ``village_data.once``."""
     summaries = village_data.summaries
-    return Ledger(summaries[one.path].file for one in village_data.items[item_name] if one.path in summaries)
+    return Ledger(
+        summaries[resource.path].file
+        for resource in village_data.items[item_name]
+        if resource.path in summaries
+    )

@@ -136,15 +136,19 @@ def sides_of(resource: Resource) -> tuple[str, str]:
 
 def summarise_all(package: Package) -> dict[str, LedgerSummary]:
     """Return the summary of each of a village's money tables by path."""
-    tables = [one for one in package.resources if is_money_table(one)]
-    summaries = {one.path: summarise(one, package.resources, package.words) for one in tables}
-    for item in dict.fromkeys(one.item.name for one in tables if not one.item.is_private):
-        own = [one for one in summaries.values() if one.resource.item.name == item]
-        if all(one.resource.item.has_check(RunningBalance) for one in own):
-            balances = ledger_balances(package, item, Ledger(one.file for one in own))
+    tables = [resource for resource in package.resources if is_money_table(resource)]
+    summaries = {resource.path: summarise(resource, package.resources, package.words) for resource in tables}
+    for item in dict.fromkeys(resource.item.name for resource in tables if not resource.item.is_private):
+        item_summaries = [
+            item_summary for item_summary in summaries.values() if item_summary.resource.item.name == item
+        ]
+        if all(ledger_summary.resource.item.has_check(RunningBalance) for ledger_summary in item_summaries):
+            balances = ledger_balances(
+                package, item, Ledger(ledger_summary.file for ledger_summary in item_summaries)
+            )
         else:
-            balances = dict(closing_balances(one.resource for one in own))
-        for summary in own:
+            balances = dict(closing_balances(ledger_summary.resource for ledger_summary in item_summaries))
+        for summary in item_summaries:
             table = summary.resource
             summaries[table.path] = replace(summary, period_balance=balances[table.period])
     return summaries
@@ -193,7 +197,7 @@ def _is_closing_written(resource: Resource) -> bool | None:
 
 
 def _are_closings_written(files: Sequence[LedgerSummary]) -> bool | None:
-    answers = [one.is_closing_written for one in files if one.is_closing_written is not None]
+    answers = [file.is_closing_written for file in files if file.is_closing_written is not None]
     return all(answers) if answers else None
 
 
@@ -215,8 +219,10 @@ def _is_opening_assumed(resource: Resource, others: Sequence[Resource], *, has_u
     flows = known_flows(resource)
     if all(flow.opening or flow.is_declared for flow in flows):
         return False
-    ledgers = (one for one in others if one.item.name == resource.item.name and not one.is_held_back)
-    if any(one.period.leads_to(resource.period) and known_flows(one) for one in ledgers):
+    ledgers = (
+        record for record in others if record.item.name == resource.item.name and not record.is_held_back
+    )
+    if any(ledger.period.leads_to(resource.period) and known_flows(ledger) for ledger in ledgers):
         return False
     # If every entry has a category, none is an opening balance, so an empty account beside others is new.
     return has_unclassified or not any(flow.opening for flow in flows)
@@ -231,7 +237,7 @@ def as_ledger(summary: LedgerSummary, natures: Container[str]) -> LedgerSummary:
     totals.add_lines(lines, natures)
     return replace(
         summary,
-        accounts=tuple(without_passing(one, totals.passing) for one in summary.accounts),
+        accounts=tuple(without_passing(account, totals.passing) for account in summary.accounts),
         income_by=_labelled_sums(totals, "income", {}),
         expense_by=_labelled_sums(totals, "expense", {}),
         passing=totals.passing,
@@ -293,7 +299,7 @@ def balance_of(summaries: Sequence[LedgerSummary]) -> VillageBalance:
     """Return the balance at the end of the last period. Only all of its files together include idle books."""
     last = summaries[-1]
     period = last.resource.period
-    files = [file for one in summaries if one.resource.period == period for file in one.resources]
+    files = [file for summary in summaries if summary.resource.period == period for file in summary.resources]
     whole = last.period_balance
     paths = {file.path for file in files}
     if whole is not None and paths == {path for account in whole.listed for path in account.paths}:
@@ -324,14 +330,14 @@ def with_idle_books(summary: LedgerSummary) -> LedgerSummary:
     for entity, amount in by_entity(carried).items():
         kept = (amount or ZERO) / factor
         parts.setdefault(entity, []).append(EntityTotals(entity, kept, ZERO, ZERO, ZERO, kept))
-    return replace(summary, accounts=tuple(added_up(entity, own) for entity, own in parts.items()))
+    return replace(summary, accounts=tuple(added_up(entity, accounts) for entity, accounts in parts.items()))
 
 
 def of_entities(summary: LedgerSummary, entities: Container[str]) -> LedgerSummary:
     """Return a summary with the amounts of some entities only. Its counts and words remain those of all."""
     return replace(
         summary,
-        accounts=tuple(one for one in summary.accounts if one.entity in entities),
+        accounts=tuple(account for account in summary.accounts if account.entity in entities),
         income_by={key: value for key, value in summary.income_by.items() if key[0] in entities},
         expense_by={key: value for key, value in summary.expense_by.items() if key[0] in entities},
         passing={key: value for key, value in summary.passing.items() if key[1] in entities},
@@ -348,7 +354,10 @@ def by_period(summaries: Iterable[LedgerSummary]) -> list[LedgerSummary]:
     files: dict[Period, list[LedgerSummary]] = {}
     for summary in summaries:
         files.setdefault(summary.resource.period, []).append(summary)
-    return [_added(own) if own[1:] else own[0] for own in files.values()]
+    return [
+        _added(period_summaries) if period_summaries[1:] else period_summaries[0]
+        for period_summaries in files.values()
+    ]
 
 
 def _added(files: Sequence[LedgerSummary]) -> LedgerSummary:
@@ -361,20 +370,23 @@ def _added(files: Sequence[LedgerSummary]) -> LedgerSummary:
             accounts[totals.entity].append(totals)
     largest = [entry for file in files for entry in file.largest.items()]
     return replace(
-        max(files, key=lambda one: covered_until(one.resource, date.min) or date.min),
-        accounts=tuple(added_up(entity, own) if own[1:] else own[0] for entity, own in accounts.items()),
-        added_files=tuple(resource for one in files for resource in one.resources),
-        income_count=sum(one.income_count for one in files),
-        expense_count=sum(one.expense_count for one in files),
-        income_by=_added_sums(one.income_by for one in files),
-        expense_by=_added_sums(one.expense_by for one in files),
+        max(files, key=lambda summary: covered_until(summary.resource, date.min) or date.min),
+        accounts=tuple(
+            added_up(entity, entity_totals) if entity_totals[1:] else entity_totals[0]
+            for entity, entity_totals in accounts.items()
+        ),
+        added_files=tuple(resource for summary in files for resource in summary.resources),
+        income_count=sum(summary.income_count for summary in files),
+        expense_count=sum(summary.expense_count for summary in files),
+        income_by=_added_sums(summary.income_by for summary in files),
+        expense_by=_added_sums(summary.expense_by for summary in files),
         largest=dict(sorted(largest, key=lambda entry: entry[1].amount)),
-        passing=_added_sums(one.passing for one in files),
-        misplaced=reduce(or_, (one.misplaced for one in files)),
-        passing_counts=reduce(add, (one.passing_counts for one in files)),
-        unclassified=_added_sums(one.unclassified for one in files),
+        passing=_added_sums(summary.passing for summary in files),
+        misplaced=reduce(or_, (summary.misplaced for summary in files)),
+        passing_counts=reduce(add, (summary.passing_counts for summary in files)),
+        unclassified=_added_sums(summary.unclassified for summary in files),
         is_closing_written=_are_closings_written(files),
-        is_opening_assumed=any(one.is_opening_assumed for one in files),
+        is_opening_assumed=any(summary.is_opening_assumed for summary in files),
     )
 
 
@@ -383,7 +395,9 @@ def _handed_on(files: Sequence[LedgerSummary]) -> Iterator[EntityTotals]:
 
     Such a balance is in both parts' totals, but is neither the period's opening nor its closing.
     """
-    for account in joined_parts(one for file in files if file.resource.split for one in file.file.accounts):
+    for account in joined_parts(
+        balance for file in files if file.resource.split for balance in file.file.accounts
+    ):
         for part in account.earlier_parts:
             twice = known_sum([part.closing], -1)
             yield EntityTotals(account.name("entity"), twice, ZERO, ZERO, ZERO, twice)

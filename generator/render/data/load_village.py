@@ -59,7 +59,7 @@ def load_village(
     package, stored = records
     versions, timeline = history
     checked_village, corrections = checked or check_with_corrections(package, config, as_of, timeline)
-    if kept := [one for one in checked_village.package.resources if one.waiting]:
+    if kept := [resource for resource in checked_village.package.resources if resource.waiting]:
         versions, timeline = until_shown(history, kept)
         stored = check_receipts(checked_village.package, config, partial(look_up, store_of(config.settings)))[
             1
@@ -73,7 +73,9 @@ def load_village(
     loaded = village_data(checked_village, config, versions, stored, corrections, timeline)
     fingerprint = describe(loaded) if describe is not None else None
     if fingerprint is not None and config.are_lists_unreached:
-        lacks_masks = any(one.is_forgotten and one.item.names_after == "mask" for one in package.resources)
+        lacks_masks = any(
+            resource.is_forgotten and resource.item.names_after == "mask" for resource in package.resources
+        )
         fingerprint = marked_if_lacking(fingerprint, timeline.logged, lacks_masks=lacks_masks)
     combined = with_shown(corrections, timeline.logged, checked_village, config, fingerprint)
     if combined.entries != corrections.entries:

@@ -25,11 +25,15 @@ def public_correction(village_data: VillageData, correction: Correction) -> Corr
     gone = _former_rows(village_data, correction.gone, item, withdrawal)
     if is_on_site(village_data, correction.path):
         return replace(correction, gone=gone)
-    own = village_data.corrections.of(correction.path)
-    removals = [one for one in own if one.kind == CorrectionKind.REMOVED]
-    removals += (one for one in village_data.corrections.rearranged if one.path == correction.path)
+    record_corrections = village_data.corrections.of(correction.path)
+    removals = [removal for removal in record_corrections if removal.kind == CorrectionKind.REMOVED]
+    removals += (
+        rearrangement
+        for rearrangement in village_data.corrections.rearranged
+        if rearrangement.path == correction.path
+    )
     # A removal that was undone is not the reason why the record is off the site now.
-    removals.sort(key=lambda one: one.is_undone)
+    removals.sort(key=lambda candidate: candidate.is_undone)
     latest = removals[0].withdrawal if removals else None
     return replace(
         correction, gone=gone, changes=_former_rows(village_data, correction.changes, item, latest)

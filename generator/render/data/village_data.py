@@ -147,8 +147,8 @@ class VillageData:
 
     def sums_of(self, resources: Iterable[Resource], beside: Iterable[Resource] = ()) -> MoneySums:
         """Return the sums of published money tables, in words that also fit the tables ``beside`` them."""
-        compared = (self.summaries[one.path] for one in beside)
-        return MoneySums((self.summaries[one.path] for one in resources), beside=compared)
+        compared = (self.summaries[resource.path] for resource in beside)
+        return MoneySums((self.summaries[resource.path] for resource in resources), beside=compared)
 
     def once(self, compute: Callable[[VillageData, *_Facts], _Result], *facts: *_Facts) -> _Result:
         """Return ``compute(self, *facts)``, computed once for each language; nobody may change the result.

@@ -20,7 +20,7 @@ def standing_withdrawals(village_data: VillageData) -> Iterator[Correction]:
 def withdrawn_periods(village_data: VillageData, item_name: str) -> list[Period]:
     """Return the periods of an item's withdrawn records."""
     subjects = (correction.subject for correction in standing_withdrawals(village_data))
-    return [one.period for one in subjects if one.item and one.name == item_name]
+    return [subject.period for subject in subjects if subject.item and subject.name == item_name]
 
 
 def was_withdrawn(village_data: VillageData, item_name: str, period: Period) -> bool:

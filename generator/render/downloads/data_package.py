@@ -213,11 +213,11 @@ def word_files(village_data: VillageData) -> list[File]:
     if not package.words:
         return []
     shown = {
-        ((one.item.ledger or one.item).name, field.name, word)
-        for one in package.resources
-        if one.path in village_data.tables and not one.item.is_private
-        for table in (one.table, *one.parts.values())
-        for name, field in (*table.schema.open_fields.items(), category_column(one.item))
+        ((resource.item.ledger or resource.item).name, field.name, word)
+        for resource in package.resources
+        if resource.path in village_data.tables and not resource.item.is_private
+        for table in (resource.table, *resource.parts.values())
+        for name, field in (*table.schema.open_fields.items(), category_column(resource.item))
         if field
         for word in table.texts.get(name, ())
     }

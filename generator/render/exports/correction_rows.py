@@ -53,7 +53,9 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
     """Yield the rows of the tables of corrections and of row versions, each with its table's name."""
     village = village_data.village
     offices = office_lines([contact.phone for contact in village.contacts])
-    published = {one.path: one for one in publishable(village_data.checked_village.package.resources)}
+    published = {
+        resource.path: resource for resource in publishable(village_data.checked_village.package.resources)
+    }
     histories: dict[str, list[tuple[Correction, _Listed]]] = {}
     numbers = count(1)
     for correction in village_data.corrections.entries:
@@ -165,8 +167,10 @@ def _versions(
     life: RowLife, history: Sequence[tuple[Correction, _Listed]], table: ExportTable
 ) -> Iterator[Row]:
     """Yield each version of a row, with one line for each field that the table of corrections lists."""
-    steps = [(one, history[one.step][1].get(one.place)) for one in life.versions]
-    edits = [(one, cells) for one, cells in steps if cells]
+    steps = [
+        (row_version, history[row_version.step][1].get(row_version.place)) for row_version in life.versions
+    ]
+    edits = [(row_version, cells) for row_version, cells in steps if cells]
     values: dict[str, str] = {}
     numeric = {name for name, column in columns_by_field(table).items() if column.kind in (NUMBER, INTEGER)}
     for cell in (cell for _edit, cells in edits for cell in cells.values()):

@@ -351,5 +351,5 @@ def _column(definition: Field) -> ExportColumn:
 
 def columns_by_field(table: ExportTable) -> Mapping[str, ExportColumn]:
     """Return the columns of a record's table that come from its schema, by their name there."""
-    own = table.columns[len(_OF_RECORD) : -1]
-    return {column.original: column for column in own}
+    field_columns = table.columns[len(_OF_RECORD) : -1]
+    return {column.original: column for column in field_columns}

@@ -38,7 +38,11 @@ def own_corrections(village_data: VillageData, path: str) -> tuple[Correction, .
 
 
 def _newest_explained(village_data: VillageData, path: str) -> Correction | None:
-    entries = (one for one in own_corrections(village_data, path) if one.kind != CorrectionKind.REMOVED)
+    entries = (
+        correction
+        for correction in own_corrections(village_data, path)
+        if correction.kind != CorrectionKind.REMOVED
+    )
     return next((entry for entry in entries if entry.reason or entry.is_replaced), None)
 
 

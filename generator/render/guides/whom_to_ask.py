@@ -115,10 +115,10 @@ def whom_to_ask_view(village_data: VillageData) -> WhomToAskView:
     village, county = village_data.village, village_data.config.settings.contacts
     higher = () if village.kind == "county" else (*village_data.superiors.township, *county)
     phones = {contact.phone for contact in higher}
-    own = [contact for contact in village.contacts if contact.phone not in phones]
+    further_contacts = [contact for contact in village.contacts if contact.phone not in phones]
     guides = [(entry, guide_view(village_data, entry)) for entry in village_data.guides]
     return WhomToAskView(
-        offices=tuple(map(_office, own)),
+        offices=tuple(map(_office, further_contacts)),
         anonymous=_anonymous(village_data),
         reply=tuple(view for entry, view in guides if entry.guide.name == REPLY),
         promised=_promised(village_data),
@@ -148,9 +148,9 @@ def _anonymous(village_data: VillageData) -> str:
             "The county has not said whether you can ask anonymously. "
             "If you would rather not give your name, check first."
         )
-    said = (
+    sentence = (
         _("You do not have to give your name ({basis}).")
         if channels.is_anonymous
         else _("You must give your name ({basis}).")
     )
-    return said.format(basis=translate_term(channels.basis))
+    return sentence.format(basis=translate_term(channels.basis))

@@ -54,7 +54,7 @@ def _without_variables(css: str, wanted: Container[str]) -> Iterator[str]:
             yield prelude
         elif prelude.startswith(("@media", "@supports")):
             yield f"{prelude}{{{''.join(_without_variables(body, wanted))}}}"
-        elif kept := _DEFINITION.sub(lambda found: found[0] if found[1] in wanted else "", body).strip("; "):
+        elif kept := _DEFINITION.sub(lambda match: match[0] if match[1] in wanted else "", body).strip("; "):
             yield f"{prelude}{{{kept}}}"
 
 

@@ -40,11 +40,11 @@ def config_class() -> type[MkDocsConfig]:
     return MkDocsConfig
 
 
-def load_configuration(root: Path, settings: Settings, own: MkDocsFile | None = None) -> MkDocsConfig:
+def load_configuration(root: Path, settings: Settings, mkdocs_file: MkDocsFile | None = None) -> MkDocsConfig:
     """Return the base configuration of every site; raise SetupError when mkdocs.yml is missing or broken."""
     config = config_class()(config_file_path=str(root / FILE))
-    own = own or MkDocsFile(root)
-    config.load_dict(own.for_mkdocs())
+    mkdocs_file = mkdocs_file or MkDocsFile(root)
+    config.load_dict(mkdocs_file.for_mkdocs())
     theme = config.data.get("theme")
     if isinstance(theme, dict) and not (root / str(theme.get("custom_dir", ""))).is_dir():
         # git stores no empty folder, so a county without a custom theme has no theme folder.
@@ -60,9 +60,9 @@ def load_configuration(root: Path, settings: Settings, own: MkDocsFile | None = 
         config.repo_name = urlsplit(config.repo_url).hostname
     custom = CountyTheme(theme_folder(config, root))
     config.theme["has_templates"] = bool(CountyTheme(root / THEME).used or custom.used)
-    config.extra["has_custom_main"] = own.has_custom_main and "main.html" in custom.used
+    config.extra["has_custom_main"] = mkdocs_file.has_custom_main and "main.html" in custom.used
     config.theme["copies"] = custom.copies
-    complete_configuration(config, settings, own)
+    complete_configuration(config, settings, mkdocs_file)
     return config
 
 
@@ -79,13 +79,20 @@ def theme_folder(config: MkDocsConfig, root: Path) -> Path:
     return folder
 
 
-def complete_configuration(config: MkDocsConfig, settings: Settings, own: MkDocsFile) -> None:
+def complete_configuration(config: MkDocsConfig, settings: Settings, mkdocs_file: MkDocsFile) -> None:
     """Add the package's theme folder, and the county's own files and template variables, to ``config``."""
     place_theme(config.theme)
-    config.theme["own_files"], config.theme["colour"] = own.files, own.colour
-    config.theme["has_own_site"] = bool(own.logo or own.menu or config.extra["has_custom_main"])
-    logo = own.logo and published_name(config.theme, own.logo)
-    config.extra.update(own_menu=own.menu, own_logo=logo, own_colour=own.colour, own_copyright=own.copyright)
+    config.theme["own_files"], config.theme["colour"] = mkdocs_file.files, mkdocs_file.colour
+    config.theme["has_own_site"] = bool(
+        mkdocs_file.logo or mkdocs_file.menu or config.extra["has_custom_main"]
+    )
+    logo = mkdocs_file.logo and published_name(config.theme, mkdocs_file.logo)
+    config.extra.update(
+        own_menu=mkdocs_file.menu,
+        own_logo=logo,
+        own_colour=mkdocs_file.colour,
+        own_copyright=mkdocs_file.copyright,
+    )
     config.site_url = site_address(settings) or None
     config.extra.update(county_facts(settings))
     sheets = (*base_styles(config.theme), *config.extra_css)

@@ -35,18 +35,22 @@ _FENCES = str.maketrans({"`": "&#96;", "~": "&#126;"})
 
 def write_docs_tree(site: Site, settings: Settings, target: Path, *, root: Path) -> None:
     """Write ``site`` below ``target`` as docs/, overrides/ and mkdocs.yml, with the county's theme."""
-    own = MkDocsFile(root)
-    config = load_configuration(root, settings, own)
+    mkdocs_file = MkDocsFile(root)
+    config = load_configuration(root, settings, mkdocs_file)
     for page in document_pages(site):
         write_bytes(target / "docs" / document_path(page.url), document_of(site, page).encode())
     if site.url:
         write_bytes(target / "docs" / "index.md", index_document(site).encode())
-    assets = [name for name in own.files if name not in (*own.pages, *own.linked) or name in own.styled]
+    assets = [
+        name
+        for name in mkdocs_file.files
+        if name not in (*mkdocs_file.pages, *mkdocs_file.linked) or name in mkdocs_file.styled
+    ]
     names = filter(None, (*assets, *base_styles(config.theme), STYLE, config.extra["own_logo"]))
     for file in (*site.files, *content_styles(), *linked_files(config.theme, names)):
         write_bytes(target / "docs" / file.path, file.content)
     copy_theme(config, target / "overrides")
-    text = yaml.safe_dump(stock_configuration(site, config, own), allow_unicode=True, sort_keys=False)
+    text = yaml.safe_dump(stock_configuration(site, config, mkdocs_file), allow_unicode=True, sort_keys=False)
     write_bytes(target / "mkdocs.yml", text.encode())
 
 
@@ -67,9 +71,9 @@ def index_document(site: Site) -> str:
     return document_of(site, index)
 
 
-def stock_configuration(site: Site, config: MkDocsConfig, own: MkDocsFile) -> dict[str, Any]:
+def stock_configuration(site: Site, config: MkDocsConfig, mkdocs_file: MkDocsFile) -> dict[str, Any]:
     """Return the mkdocs.yml of the exported site: the root's own, without the keys for this package."""
-    stock = own.for_mkdocs()
+    stock = mkdocs_file.for_mkdocs()
     stock["plugins"] = []
     stock["theme"]["custom_dir"] = "overrides"
     for key in ("docs_dir", "site_dir", "hooks", "markdown_extensions"):

@@ -17,13 +17,13 @@ from generator.render.cached_parts import LazyPage
 NOTES_STYLE = "assets/admonitions.css"
 
 
-def own_pages(own: MkDocsFile, prefix: str, masker: PageMasker) -> Iterator[LazyPage]:
+def own_pages(mkdocs_file: MkDocsFile, prefix: str, masker: PageMasker) -> Iterator[LazyPage]:
     """Yield the pages below a language's ``prefix``; their text is the same in every language."""
-    for name in own.pages:
-        yield prefix + page_url(name), partial(_page, own, name, prefix, masker)
+    for name in mkdocs_file.pages:
+        yield prefix + page_url(name), partial(_page, mkdocs_file, name, prefix, masker)
 
 
-def _page(own: MkDocsFile, name: str, prefix: str, masker: PageMasker) -> Page:
+def _page(mkdocs_file: MkDocsFile, name: str, prefix: str, masker: PageMasker) -> Page:
     # Loading Markdown is slow, and most builds convert no page.
     from generator.render.mkdocs.markdown_html import page_html
 
@@ -36,12 +36,12 @@ def _page(own: MkDocsFile, name: str, prefix: str, masker: PageMasker) -> Page:
         fragment = urlsplit(link).fragment
         return "../" * url.count("/") + quote(path) + (f"#{fragment}" if fragment else "")
 
-    title, text = own.read_page(name)
-    title = masker.masked(own.files[name], title)
-    text = masker.masked(own.files[name], text)
-    html = page_html(text, address, address, own.extensions)
+    title, text = mkdocs_file.read_page(name)
+    title = masker.masked(mkdocs_file.files[name], title)
+    text = masker.masked(mkdocs_file.files[name], text)
+    html = page_html(text, address, address, mkdocs_file.extensions)
     if "<h1" not in html:
         html = f"<h1>{escape(title)}</h1>\n{html}"
-    if own.extensions or 'class="admonition' in html or 'class="footnote' in html:
+    if mkdocs_file.extensions or 'class="admonition' in html or 'class="footnote' in html:
         html = f'{html}\n<link rel="stylesheet" href="{"../" * url.count("/")}{NOTES_STYLE}">'
     return Page(url, title, "", f'<div class="cw-own">\n{html}\n</div>', url)

@@ -69,7 +69,10 @@ class Menu:
                 holders[address] = holders.get(address, ()) + ((place,) if entry.children else ())
         menus = {}
         for places in set(holders.values()):
-            entries = (self.entries[place] if place in places else one for place, one in enumerate(closed))
+            entries = (
+                self.entries[place] if place in places else nav_entry
+                for place, nav_entry in enumerate(closed)
+            )
             menus[places] = replace(self, entries=tuple(entries))
         return {section: menus[places] for section, places in holders.items()}
 

@@ -109,7 +109,7 @@ def content_of(theme: Theme, name: str) -> bytes:
     for script in _LOADED_BY.get(_DIGEST.sub("", name), ()):
         content = content.replace(f'"{script}"'.encode(), f'"{published_name(theme, script)}"'.encode())
     if is_ours and source.suffix == ".css":
-        content = _IMPORT.sub(lambda found: content_of(theme, found[1].decode()), content)
+        content = _IMPORT.sub(lambda match: content_of(theme, match[1].decode()), content)
     elif _DIGEST.sub("", name) == STYLE:
         # A copy of our file imports the built-in styles, which are already loaded before it.
         content = content.replace(f'@import "../{BASE_STYLE}";'.encode(), b"")
@@ -131,12 +131,12 @@ def source_of(theme: Theme, name: str) -> Path | None:
 
     The current built-in file replaces the county's unedited copy.
     """
-    own: dict[str, Path] = theme.get("own_files", {})
+    county_files: dict[str, Path] = theme.get("own_files", {})
     names = (name.removeprefix("./"), _DIGEST.sub("", name))
     for candidate in names:
         if candidate in theme.get("copies", ()):
             return file_in([PACKAGE_THEME], candidate)
-        if source := own.get(candidate) or file_in(map(Path, theme.dirs), candidate):
+        if source := county_files.get(candidate) or file_in(map(Path, theme.dirs), candidate):
             return source
     return None
 

@@ -90,10 +90,10 @@ class ThemeTemplate:
 
     @classmethod
     def of(
-        cls, root: Path, settings: Settings, cache: Path | None, own: MkDocsFile | None = None
+        cls, root: Path, settings: Settings, cache: Path | None, mkdocs_file: MkDocsFile | None = None
     ) -> ThemeTemplate:
         """Return the template of the county at ``root``; raises SetupError if its theme is broken."""
-        config = load_configuration(root, settings, own)
+        config = load_configuration(root, settings, mkdocs_file)
         custom_theme = CountyTheme(theme_folder(config, root))
         environment = config.theme.get_env()
         if custom_theme.used:

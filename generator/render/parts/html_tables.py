@@ -110,11 +110,11 @@ class TableLayout:
             f'</td><td{_classes(field, classes.get(field.name, ""))} data-label="{titles[field.name]}">'
             for field in fields[1:]
         ]
-        told = (name_field.name, *summary) if parts else ()
+        summary_names = (name_field.name, *summary) if parts else ()
         if not folds:
-            return cls(fields, head, ('<td class="lead">', *labels), told)
+            return cls(fields, head, ('<td class="lead">', *labels), summary_names)
         labels[0] = f"</summary></details>{labels[0]}"
-        return cls(fields, head, ('<td class="lead"><details><summary>', *labels), told)
+        return cls(fields, head, ('<td class="lead"><details><summary>', *labels), summary_names)
 
     @classmethod
     def of_filled(cls, table: Table) -> TableLayout:
@@ -250,8 +250,8 @@ def lists_html(
     width = len(fragments) // sum(len(rows) for _title, rows in lists)
     sections = []
     for title, rows in lists:
-        own = [_numbered("".join(fragments[row * width : (row + 1) * width]), row) for row in rows]
-        table = table_around(own, form, len(own))
+        row_markup = [_numbered("".join(fragments[row * width : (row + 1) * width]), row) for row in rows]
+        table = table_around(row_markup, form, len(row_markup))
         sections.append(Markup('<section class="card listing"><h2>{}</h2>{}</section>').format(title, table))
     return Markup('<div class="row-lists">{}</div>').format(Markup("").join(sections))
 

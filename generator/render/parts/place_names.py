@@ -70,6 +70,8 @@ def _word(characters: str, address: str) -> str:
         word = " ".join(usual for usual, *_rare in readings)
     else:
         spellings = ["".join(syllables) for syllables in product(*readings)]
-        word = next((one for one in spellings if one in address.replace("-", "")), spellings[0])
+        word = next(
+            (candidate for candidate in spellings if candidate in address.replace("-", "")), spellings[0]
+        )
     # Keyboards and addresses write ü as v.
     return word.replace("v", "ü").title()

@@ -28,4 +28,4 @@ def _names() -> tuple[dict[str, list[str]], re.Pattern[str]]:
 def in_plain_words(text: str) -> str:
     """Return ``text`` with the first word of each line for its others: 书记 for 村支书."""
     names, pattern = _names()
-    return pattern.sub(lambda found: names[found[0]][0], text)
+    return pattern.sub(lambda match: names[match[0]][0], text)

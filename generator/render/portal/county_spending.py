@@ -94,7 +94,7 @@ def _chosen_year(townships: Sequence[Mapping[str, Any]]) -> str | None:
     """
     counts = Counter[str]()
     for township in townships:
-        for year, own in township.items():
-            counts[year] += len(own["villages"])
+        for year, year_spending in township.items():
+            counts[year] += len(year_spending["villages"])
     most = max(counts.values(), default=0)
     return max((year for year, count in counts.items() if 2 * count >= most), default=None)

@@ -94,9 +94,9 @@ def _next_key(column: Field, text: str) -> str:
     if text.endswith("村"):
         return "河心村"
     substituted = text.translate(_NEXT)
-    found = substituted if substituted != text else f"{text}（二）"
+    key = substituted if substituted != text else f"{text}（二）"
     pattern = str(column.constraints.get("pattern", ""))
-    return text if pattern and not re.fullmatch(pattern, found) else found
+    return text if pattern and not re.fullmatch(pattern, key) else key
 
 
 def _next_english_key(text: str) -> str:

@@ -49,24 +49,28 @@ def front_news(
     A large county's page has no table of villages, so a new balance alone does not rebuild it.
     """
     name = "news and accounts" if has_table else "news"
-    found = [
+    townships_news = [
         remember(f"{name} {folder}", villages, partial(_township_news, titles, has_table=has_table))
         for folder, villages in by_township(villages_of(summaries)).items()
     ]
     # The tour leads to the village in the page's language that has the most to show.
-    tours = [tour for own in found for tour in own["tours"]]
+    tours = [tour for news in townships_news for tour in news["tours"]]
     _rank, starts = max(tours, key=lambda tour: tour[0], default=((), {}))
-    rates = [rate for one in summaries if one.kind == "county" for rate in one.details.rates]
+    rates = [rate for summary in summaries if summary.kind == "county" for rate in summary.details.rates]
     return {
         "rates": leading_rates(rates),
-        "posted": newest_lines(line for own in found for line in own["posted"]),
-        "corrected": newest_lines(line for own in found for line in own["corrected"]),
-        "progress": {url: note for own in found for url, note in own["progress"].items()},
+        "posted": newest_lines(line for news in townships_news for line in news["posted"]),
+        "corrected": newest_lines(line for news in townships_news for line in news["corrected"]),
+        "progress": {url: note for news in townships_news for url, note in news["progress"].items()},
         "starts": starts,
         "spending": spending_of(summaries, remember),
-        "accounts": {slug: AccountCells(*cells) for own in found for slug, cells in own["accounts"].items()},
+        "accounts": {
+            slug: AccountCells(*cells) for news in townships_news for slug, cells in news["accounts"].items()
+        },
         "marks": {
-            slug: list(map(LateMark._make, marks)) for own in found for slug, marks in own["marks"].items()
+            slug: list(map(LateMark._make, marks))
+            for news in townships_news
+            for slug, marks in news["marks"].items()
         },
     }
 
@@ -75,16 +79,16 @@ def _township_news(
     titles: TitlesOf, villages: Sequence[VillageSummary], *, has_table: bool
 ) -> dict[str, object]:
     posted, corrected = latest_news(titles, villages)
-    progress = {f"{one.slug}/": progress_note(one.details) for one in villages}
+    progress = {f"{village.slug}/": progress_note(village.details) for village in villages}
     tours = [
         (
-            (is_in_page_language(one.name), sum(one.details.counts.values())),
-            {**starts, "name": place_name(one)},
+            (is_in_page_language(village.name), sum(village.details.counts.values())),
+            {**starts, "name": place_name(village)},
         )
-        for one in villages
-        if (starts := one.details.starts) and not one.is_closed
+        for village in villages
+        if (starts := village.details.starts) and not village.is_closed
     ]
-    accounts = {one.slug: account_cells(one) for one in villages} if has_table else {}
+    accounts = {village.slug: account_cells(village) for village in villages} if has_table else {}
     return {
         "posted": posted,
         "corrected": corrected,

@@ -128,16 +128,16 @@ def portal_plan(
     is_compared = any(compared)
     stale = {
         folder: {
-            one.slug: place_name(one)
-            for one in unbuilt
-            if one.township == folder and one.kind in VILLAGE_KINDS
+            village.slug: place_name(village)
+            for village in unbuilt
+            if village.township == folder and village.kind in VILLAGE_KINDS
         }
         for folder in grouped
     }
     entries = partial(_home_entries, summaries, readings, downloads, is_compared=is_compared)
     # The summary of a village that was withheld may tell of pages that are gone.
-    withheld = {one.slug for one in unbuilt}
-    built = [one for one in summaries if one.slug not in withheld]
+    withheld = {village.slug for village in unbuilt}
+    built = [summary for summary in summaries if summary.slug not in withheld]
     news = front_news(built, titles, remember, has_table=not is_paged(summaries))
     site_changes = county_site_changes(config.root, summaries, remember)
     names = (nav, names_digest(summaries), townships)

@@ -69,10 +69,14 @@ def spending_chart(
     """Return the chart, if any. ``villages`` are all of the county's, even those that are not counted."""
     if spending is None or spending.is_mostly_unclassified:
         return None
-    counted = {one.slug for one in spending.villages}
-    names = {one.slug: place_name(one) for one in villages if one.slug in counted or not one.is_closed}
+    counted = {village.slug for village in spending.villages}
+    names = {
+        village.slug: place_name(village)
+        for village in villages
+        if village.slug in counted or not village.is_closed
+    }
     absent = [name for slug, name in names.items() if slug not in counted]
-    doubted = [(names[one.slug], one.url) for one in spending.villages if one.is_doubted]
+    doubted = [(names[village.slug], village.url) for village in spending.villages if village.is_doubted]
     notes = list(_shorter_spans(spending.villages, names))
     if 0 < len(absent) <= _MOST_NAMED:
         notes.append(_("Not included: {villages}.").format(villages=join_words(absent)))
@@ -138,8 +142,8 @@ def _covers(counted: Sequence[CountedVillage], total: int) -> str:
         villages = ngettext("{count} village", "All {count} villages", count).format(count=count)
     else:
         villages = _("{count} of {total} villages").format(count=count, total=total)
-    first = date.fromisoformat(min(one.first for one in counted))
-    last = max(one.last for one in counted)
+    first = date.fromisoformat(min(village.first for village in counted))
+    last = max(village.last for village in counted)
     if not last:
         return _("{villages}, from {first}.").format(villages=villages, first=day(first))
     end = date.fromisoformat(last)
@@ -150,22 +154,26 @@ def _covers(counted: Sequence[CountedVillage], total: int) -> str:
 
 def _shorter_spans(counted: Sequence[CountedVillage], names: Mapping[str, str]) -> Iterator[str]:
     """Yield the sentences on the villages whose accounts cover only some of the chart's days."""
-    last = max(one.last for one in counted)
-    early = [one for one in counted if one.last and one.last < last]
+    last = max(village.last for village in counted)
+    early = [village for village in counted if village.last and village.last < last]
     if len(early) > _MOST_NAMED:
         yield _("The accounts of {count} villages end earlier.").format(count=len(early))
     else:
-        for one in early:
+        for early_village in early:
             wording = _("{village} is counted only to {day}.")
-            yield wording.format(village=names[one.slug], day=month_day(date.fromisoformat(one.last)))
-    first = min(one.first for one in counted)
-    late = [one for one in counted if one.first > first]
+            yield wording.format(
+                village=names[early_village.slug], day=month_day(date.fromisoformat(early_village.last))
+            )
+    first = min(village.first for village in counted)
+    late = [village for village in counted if village.first > first]
     if len(late) > _MOST_NAMED:
         yield _("The accounts of {count} villages begin later.").format(count=len(late))
     else:
-        for one in late:
+        for early_village in late:
             wording = _("{village} is counted only from {day}.")
-            yield wording.format(village=names[one.slug], day=month_day(date.fromisoformat(one.first)))
+            yield wording.format(
+                village=names[early_village.slug], day=month_day(date.fromisoformat(early_village.first))
+            )
 
 
 def _doubts(count: int) -> str:

@@ -10,7 +10,10 @@ from generator.render.village.year.ledger_year import main_ledger_item
 def starting_points(village_data: VillageData) -> dict[str, str]:
     """Return the address of the village's home, and of the ledger entry that it corrected last, if any."""
     starts = {"home": village_data.url}
-    ledgers = {one.path: one for one in village_data.items.get(main_ledger_item(village_data) or "", ())}
+    ledgers = {
+        resource.path: resource
+        for resource in village_data.items.get(main_ledger_item(village_data) or "", ())
+    }
     for correction in village_data.corrections.entries:
         ledger = ledgers.get(correction.path)
         if ledger and (fragment := row_fragment(village_data, ledger, correction)):

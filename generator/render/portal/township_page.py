@@ -87,7 +87,7 @@ class VillageCard(NamedTuple):
     def label(self) -> str:
         """Return what stands before the balance in a picture, a copied text and speech."""
         qualifiers = _("; ").join(
-            one.rstrip("。.") for one in (self.scope, self.until, *self.cautions) if one
+            note.rstrip("。.") for note in (self.scope, self.until, *self.cautions) if note
         )
         name = _("{text} ({qualifiers})").format(text=self.name, qualifiers=qualifiers)
         return _("{village}: balance").format(village=name) if self.balance else name
@@ -96,7 +96,11 @@ class VillageCard(NamedTuple):
 def newest_books(village_data: VillageData) -> list[NewestBooks]:
     """Return the figures of the newest period of a village's ledger that is published."""
     resources = village_data.items.get(main_ledger_item(village_data) or "", ())
-    summaries = [village_data.summaries[one.path] for one in resources if one.path in village_data.summaries]
+    summaries = [
+        village_data.summaries[resource.path]
+        for resource in resources
+        if resource.path in village_data.summaries
+    ]
     books = []
     sums = MoneySums(by_period(summaries)[-1:])
     # Villages are compared here, so a part of the income must not appear beside another village's whole.
@@ -107,8 +111,12 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
         if is_in_money(summary):
             until = str(village_data.covered_until(summary.resource) or "")
             left_out = str(sum(left_out_accounts(village_data, summary.resource).values(), ZERO) or "")
-            is_outdated = any(one.period > period and one.is_held_back for one in resources)
-            files = [one.resource for one in summaries if one.resource.period == period]
+            is_outdated = any(resource.period > period and resource.is_held_back for resource in resources)
+            files = [
+                period_summary.resource
+                for period_summary in summaries
+                if period_summary.resource.period == period
+            ]
             is_partial = bool(uncounted_remark(village_data, files))
             passing = [(side, category, str(value)) for side, category, value in passing_sums([summary])]
             balance = balance_in(village_data, files)
@@ -125,13 +133,13 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
             closings = by_entity(balance.counted)
             for account in with_idle_books(summary).accounts:
                 closing = closings[account.entity]
-                own = in_yuan(summary, [account])
+                totals = in_yuan(summary, [account])
                 cells = (
                     account.entity,
                     period.text,
                     until,
-                    str(own.income),
-                    str(own.expense),
+                    str(totals.income),
+                    str(totals.expense),
                     "" if closing is None else str(closing),
                 )
                 books.append(NewestBooks(*cells + shared))
@@ -145,7 +153,7 @@ def total_of(books: Sequence[NewestBooks], figure: str) -> Decimal:
 
 def balance_of(books: Sequence[NewestBooks]) -> str:
     """Return what a village has left, rounded; "" if that is unknown."""
-    return rounded_amount(total_of(books, "closing")) if books and all(one.closing for one in books) else ""
+    return rounded_amount(total_of(books, "closing")) if books and all(book.closing for book in books) else ""
 
 
 def township_pages(
@@ -195,14 +203,18 @@ def township_pages(
         title=title,
         neutral_view={"cards": cards},
         rates=rates,
-        latest=latest_news(titles, [one for one in villages if one.slug not in unbuilt], _MOST_CORRECTIONS),
+        latest=latest_news(
+            titles, [summary for summary in villages if summary.slug not in unbuilt], _MOST_CORRECTIONS
+        ),
         anchor=PUNCTUALITY,
         late=late,
         unpublished=unpublished,
         corrected=corrected,
         doubts=list(doubts.values()),
         are_dates_known=are_dates_known,
-        has_others=any(one.slug not in doubts and not one.details.unpublished for one in villages),
+        has_others=any(
+            summary.slug not in doubts and not summary.details.unpublished for summary in villages
+        ),
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
     yield township_answers_file(
@@ -249,7 +261,9 @@ def _doubt(village: VillageSummary) -> str:
 
 def _late_line(village: VillageSummary) -> ListLink:
     """Return what a village's own pages mark as overdue or late, overdue and newest first, with no count."""
-    records = sorted(village.details.late, key=lambda one: (not one.posted, one.due), reverse=True)
+    records = sorted(
+        village.details.late, key=lambda late_record: (not late_record.posted, late_record.due), reverse=True
+    )
     note = _("; ").join(map(_late_text, records[:_MOST_TOLD]))
     note = _("{names} and others").format(names=note) if len(records) > _MOST_TOLD else note
     return ListLink(
@@ -275,12 +289,12 @@ def _late_text(record: LateRecord) -> str:
 def unpublished_items(village: VillageSummary) -> list[str]:
     """Return each item that a village lacks although no deadline binds it, with the newest such periods."""
     items = []
-    for one in village.details.unpublished:
-        first = Period.parse(one.first).title
-        last = Period.parse(one.last).title
+    for item in village.details.unpublished:
+        first = Period.parse(item.first).title
+        last = Period.parse(item.last).title
         span = last if first == last else _("{first} to {last}").format(first=first, last=last)
-        span = _("{periods} and some earlier periods").format(periods=span) if one.lacks_earlier else span
-        items.append(_("{text} ({qualifiers})").format(text=translate_term(one.item), qualifiers=span))
+        span = _("{periods} and some earlier periods").format(periods=span) if item.lacks_earlier else span
+        items.append(_("{text} ({qualifiers})").format(text=translate_term(item.item), qualifiers=span))
     return items
 
 
@@ -319,7 +333,7 @@ def village_card(village: VillageSummary) -> VillageCard:
     balance = balance_of(books)
     until = _("As of {day}").format(day=day(date.fromisoformat(until))) if until else period
     sums = (
-        *((book_name(one.entity), Decimal(one.closing)) for one in books if balance and len(books) > 1),
+        *((book_name(book.entity), Decimal(book.closing)) for book in books if balance and len(books) > 1),
         *_flows(books, period),
     )
     figures = tuple((name, rounded_amount(value)) for name, value in sums)

@@ -22,7 +22,9 @@ from generator.subjects.finance.balances import unit_of
 
 def home_balance(village_data: VillageData) -> HomeBalance | None:
     """Return the home page's balance with its notices in every language; None if the page has none."""
-    languages = [language_argument(one) for one in village_data.config.languages] or [None]
+    languages = [language_argument(site_language) for site_language in village_data.config.languages] or [
+        None
+    ]
     notices = {}
     for language in languages:
         with use_language(language), own_terms(village_data):
@@ -76,5 +78,9 @@ def _notices(village_data: VillageData, money: HomeMoney) -> list[str]:
 def _is_dated(village_data: VillageData, balance: Answer) -> bool:
     """Return whether the books are known to reach the balance's last day. Unfinished ones may name no day."""
     resources = reversed(village_data.items[balance.item])
-    ledgers = (one for one in resources if one.period.start == balance.start and not one.is_held_back)
+    ledgers = (
+        resource
+        for resource in resources
+        if resource.period.start == balance.start and not resource.is_held_back
+    )
     return any(map(village_data.covered_until, ledgers))

@@ -60,17 +60,17 @@ def latest_news(
 
 def _corrections(village: VillageSummary, pages: Mapping[str, Sequence[str]]) -> Iterator[_Event]:
     """Yield each withdrawal, and the newest correction of each of the ``pages``."""
-    mistakes = [one for one in village.details.news if not one.is_repeat]
-    for one in mistakes:
-        language = one.language_key
-        if language in one.withdrawn_titles:
-            yield _Event(one.day, "corrections/", one.withdrawn_titles[language], one.briefs[language])
+    mistakes = [news for news in village.details.news if not news.is_repeat]
+    for news in mistakes:
+        language = news.language_key
+        if language in news.withdrawn_titles:
+            yield _Event(news.day, "corrections/", news.withdrawn_titles[language], news.briefs[language])
     listed = set()
-    for one in mistakes:
-        if one.url in pages and one.url not in listed:
-            listed.add(one.url)
-            brief = one.briefs.get(one.language_key, "")
-            yield _Event(one.day, one.url + one.fragment, pages[one.url][1], brief, one.amount)
+    for news in mistakes:
+        if news.url in pages and news.url not in listed:
+            listed.add(news.url)
+            brief = news.briefs.get(news.language_key, "")
+            yield _Event(news.day, news.url + news.fragment, pages[news.url][1], brief, news.amount)
 
 
 def _village_lines(village: VillageSummary, events: Iterable[_Event]) -> Iterator[NewsLine]:

@@ -133,7 +133,7 @@ def village_table(
         )
         for township in townships
     ]
-    active = [accounts.get(one.slug, unknown) for one in villages if not one.is_closed]
+    active = [accounts.get(summary.slug, unknown) for summary in villages if not summary.is_closed]
     is_counted = usual and len(active) > 1 and unknown not in active
     names = Counter(map(place_name, villages))
     return VillageTable(
@@ -146,7 +146,7 @@ def village_table(
 
 def _usual_date(accounts: Iterable[AccountCells]) -> str:
     """Return the commonest date. The newest would mark every village as soon as one published early."""
-    counts = Counter(one.until for one in accounts if one.until)
+    counts = Counter(account.until for account in accounts if account.until)
     return max(counts, key=lambda until: (counts[until], until), default="")
 
 
@@ -169,12 +169,12 @@ def _row(
 
 
 def _progress(accounts: Sequence[AccountCells], usual: str) -> str:
-    count = sum(one.until >= usual for one in accounts)
-    day = next(one.day for one in accounts if one.until == usual)
+    count = sum(account.until >= usual for account in accounts)
+    day = next(account.day for account in accounts if account.until == usual)
     wording = ngettext(
         "{count} of {total} has accounts up to {day}", "{count} of {total} have accounts up to {day}", count
     )
     progress = wording.format(count=count, total=len(accounts), day=day)
-    if incomplete := sum(one.has_gaps for one in accounts if one.until >= usual):
+    if incomplete := sum(account.has_gaps for account in accounts if account.until >= usual):
         return _("{progress} ({count} with gaps)").format(progress=progress, count=incomplete)
     return progress

@@ -52,9 +52,9 @@ def main_figures(village: VillageData, resource: Resource) -> str:
 def vote_figures(vote: Election) -> str:
     """Return the outcome and the winners' votes; everybody's votes if the record names no winners."""
     persons = []
-    for one in vote.winners if vote.is_decided else vote.candidates_by_post:
-        post = post_name(one.post.name) if one.has_won else ""
-        person = with_votes(one)
+    for candidate in vote.winners if vote.is_decided else vote.candidates_by_post:
+        post = post_name(candidate.post.name) if candidate.has_won else ""
+        person = with_votes(candidate)
         persons.append(post + " " + person if post else person)
     return join_texts(NP_("clauses", ", "), (outcome_of(vote), *persons))
 

@@ -70,7 +70,7 @@ class Readings:
         warnings = [finding for finding in masked.findings if not finding.is_error]
         warnings += sub_account_findings(checked.package)
         return [
-            replace(reading, warnings=tuple(one for one in warnings if one.place.file == path))
+            replace(reading, warnings=tuple(warning for warning in warnings if warning.place.file == path))
             for path, reading in readings.items()
         ]
 
@@ -97,7 +97,11 @@ class Readings:
         read = self._read or reading_of
         # The sentences of pages cannot be translated afterwards, as findings can.
         with in_user_language():
-            readings = {one.path: read(village, one) for one in masked.package.resources if one.path in paths}
+            readings = {
+                resource.path: read(village, resource)
+                for resource in masked.package.resources
+                if resource.path in paths
+            }
         return _ReadVillage(masked, readings)
 
     def _is_wanted(self, resource: Resource, words: Iterable[WordLine]) -> bool:

@@ -101,7 +101,9 @@ def _answer_entries(village_data: VillageData) -> Iterator[dict[str, object]]:
 def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
     """Yield an entry on each contact; the first also answers whoever asks for the village's number."""
     contacts = village_data.village.contacts or village_data.config.settings.contacts
-    lines = [(translate_term(one.title), one.phone, translate_term(one.hours)) for one in contacts]
+    lines = [
+        (translate_term(contact.title), contact.phone, translate_term(contact.hours)) for contact in contacts
+    ]
     for number, (title, phone, hours) in enumerate(lines):
         names = (title,) if number else (title, *ANY_OFFICE)
         ways = (*ASKED_OF_PHONES, *(ASKED_OF_HOURS if hours else ()))
@@ -124,7 +126,7 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
     history = village_data.corrections
     if history.is_known:
         count = count_mistakes(history.entries)
-        told = ngettext(
+        sentence = ngettext(
             "Yes. There has been {count} correction so far.",
             "Yes. There have been {count} corrections so far.",
             count,
@@ -132,7 +134,7 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
         yield {
             "url": CORRECTIONS,
             "asked": (_("Has anything been corrected?"), *ASKED_OF_CORRECTIONS),
-            "sentence": told if count else _("{text}.").format(text=_("No corrections so far")),
+            "sentence": sentence if count else _("{text}.").format(text=_("No corrections so far")),
             "lines": list(islice(_correction_lines(village_data), _MOST_CORRECTIONS)),
             "remarks": [_("Only recent version history is available, so earlier changes cannot be shown")]
             if history.is_shallow
@@ -166,8 +168,8 @@ def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
 def _searchable(village_data: VillageData, answers: Iterable[Answer]) -> Iterator[tuple[Answer, date | None]]:
     """Yield the answers that a phone may keep; the totals of a list with the last day of its display."""
     displayed = {
-        (village_data.once(source_of, one), one.period.start): (one, until)
-        for one, until in _displayed(village_data)
+        (village_data.once(source_of, resource), resource.period.start): (resource, until)
+        for resource, until in _displayed(village_data)
     }
     for answer in (*answers, *word_answers(village_data)):
         item = village_data.latest_item(answer.item)
@@ -189,8 +191,12 @@ def _searchable(village_data: VillageData, answers: Iterable[Answer]) -> Iterato
 
 def _by_category(village_data: VillageData, month: Answer) -> Answer:
     """Return a month's answer with what the money was spent on, if its ledgers give just its total."""
-    own = (one for one in village_data.items[month.item] if one.period.start == month.start)
-    books = Ledgers(village_data, [one for one in own if one.path in village_data.summaries])
+    month_files = (
+        resource for resource in village_data.items[month.item] if resource.period.start == month.start
+    )
+    books = Ledgers(
+        village_data, [resource for resource in month_files if resource.path in village_data.summaries]
+    )
     lines = books.category_lines("expense") if books.total("expense") == month.value else ()
     title = books.sums.choose(
         pgettext("short", "Where it went"), pgettext("short, unclassified", "Where it went")
@@ -269,8 +275,10 @@ def _other_arrears(village_data: VillageData, item: DisclosureItem, answer: Answ
     if not item.things:
         return
     unpaid_column = item.schema.name_of("balance")
-    sentences = (one for rule in item.answers if rule.name == _rule_name(answer) for one in rule.sentences)
-    if not any(one.rows.having == unpaid_column for one in sentences):
+    sentences = (
+        sentence for rule in item.answers if rule.name == _rule_name(answer) for sentence in rule.sentences
+    )
+    if not any(sentence.rows.having == unpaid_column for sentence in sentences):
         return
     debts = [
         qualified(thing.title, [note])
@@ -299,12 +307,12 @@ def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, st
     return {
         village_data.resource_url(resource): [
             (
-                resource_title(one),
+                resource_title(resource),
                 "",
-                day(one.period.start),
-                village_data.resource_url(one).removeprefix(village_data.url),
+                day(resource.period.start),
+                village_data.resource_url(resource).removeprefix(village_data.url),
             )
-            for one in changes_of(village_data, resource)
+            for resource in changes_of(village_data, resource)
         ]
         for resource in village_data.checked_village.package.resources
     }
@@ -319,7 +327,7 @@ def _time_of(item: DisclosureItem, name: str) -> tuple[bool, bool]:
 
     A balance, a register, a running total and one event of several are no such flow.
     """
-    rule = next((one for one in item.answers if one.name == name and one.sentences), None)
+    rule = next((answer for answer in item.answers if answer.name == name and answer.sentences), None)
     if rule is None and item.schema.rows.statement and name in STATEMENT_ANSWERS:
         return True, item.period_kind == "year"
     if rule is None:

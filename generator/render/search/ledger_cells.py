@@ -35,7 +35,9 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     counted = item_coverage(village_data, year.item).files(year.end.year)
     money = village_data.sums_of(counted)
     numbers = {resource.path: number for number, resource in enumerate(counted)}
-    summed = {entry for one in counted for entry in village_data.once(entries_in, one, money.is_neutral)}
+    summed = {
+        entry for resource in counted for entry in village_data.once(entries_in, resource, money.is_neutral)
+    }
     cited = {
         refund.by.row: (numbers[refund.of.row.resource.path], refund.of.row.index)
         for refund in village_data.once(ledger_of, year.item).refunds
@@ -70,7 +72,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
     return {
         "pages": pages,
         # In groups, or the privacy gate would take a very large sum for an account number.
-        "fen": [f"{int(_FEN * one):,}" for one in sums],
+        "fen": [f"{int(_FEN * amount):,}" for amount in sums],
         "remarks": kept_remarks(remarks_on(village_data, counted, is_year=True)),
         "monthNames": [month_name(month) for month in range(1, 13)] if current_language() else [],
         "owners": {name: book_name(name) for name in sorted(owners) if book_name(name) != name},

@@ -160,12 +160,12 @@ def _rate_lines(table: Table, rule: EntitlementRule, wording: IndexWording) -> I
     schema = table.schema
     lead = schema.name_of("lead") or ""
     rate = schema.field_named(rule.rate)
-    told = (lead, rule.who, rule.rate, rule.per, rule.age_from, rule.age_to)
+    rate_columns = (lead, rule.who, rule.rate, rule.per, rule.age_from, rule.age_to)
     for record in table.records():
         figure = "" if record[rule.rate] is None else in_unit(_value(rate, record[rule.rate]), rate.unit)
         if figure and (per := record.get(rule.per)):
             figure = _("{figure} per {unit}").format(unit=wording.term(per), figure=figure)
-        others = (record.get(field.name) for field in _columns(schema) if field.name not in told)
+        others = (record.get(field.name) for field in _columns(schema) if field.name not in rate_columns)
         cells = (record.get(lead), record.get(rule.who), figure, *others)
         yield one_line(CELL.join(wording.term(str(cell)) for cell in cells if cell))
 
@@ -185,8 +185,8 @@ def _row_lines(
     if not fields:
         return []
     cells = {field.name: _cells(field, table, transfers, wording, is_neutral=is_neutral) for field in fields}
-    told = [cells.pop(name) for name in _told_columns(table.schema) if name in cells]
-    columns = [*told, [FOLD] * len(table), *cells.values()] if told else cells.values()
+    text_cells = [cells.pop(name) for name in _told_columns(table.schema) if name in cells]
+    columns = [*text_cells, [FOLD] * len(table), *cells.values()] if text_cells else cells.values()
     lines = list(map(CELL.join, zip(*columns, strict=True)))
     if "\n" in "".join(lines):
         lines = [one_line(line) for line in lines]

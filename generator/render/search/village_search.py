@@ -156,8 +156,8 @@ def _index_files(
             index |= {"name": name, "offices": _offices(village_data)}
             index["township"] = township_path(village_data)
             index["rules"] = list(_rules_in_force(village_data))
-        if own := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
-            index["numbers"] = own
+        if chunk_numbers := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
+            index["numbers"] = chunk_numbers
         yield File(f"{folder}{prefix}{number}.json", compact(index))
 
 

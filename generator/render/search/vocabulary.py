@@ -61,8 +61,8 @@ def words_file(everyday_words: Mapping[str, Sequence[str]], *, is_english_only: 
             by_word[word] = _Concept("", [word], [])
             concepts.insert(0, by_word[word])
         concept = by_word[word]
-        concept.related.extend(one for one in meant if one not in (*concept.words, *concept.related))
-    rows = [(one.kind, " ".join(one.words), " ".join(one.related)) for one in concepts]
+        concept.related.extend(word for word in meant if word not in (*concept.words, *concept.related))
+    rows = [(known.kind, " ".join(known.words), " ".join(known.related)) for known in concepts]
     sounds = common_characters("".join(by_word))
     tables = {"concepts": rows, "synonyms": synonym_lines(), "subjects": subjects, "sounds": sounds}
     return File(path, compact(tables | {"english": english, "figures": figures}))

@@ -41,15 +41,24 @@ def word_answers(village_data: VillageData) -> Iterator[Answer]:
 
 def _homesteads(village_data: VillageData) -> Iterator[Answer]:
     """Yield how many rows the year's lists have, and the way to the newest, while that may be shown."""
-    lists = [one for one in village_data.items.get(_HOMESTEADS, ()) if one.path in village_data.tables]
+    lists = [
+        resource
+        for resource in village_data.items.get(_HOMESTEADS, ())
+        if resource.path in village_data.tables
+    ]
     if not lists:
         return
     newest, year = lists[-1], lists[-1].period.end.year
     events = events_of_year(village_data, newest)
     tables = village_data.tables
     closed = village_data.closed
-    shown = [one for one in events if not one.is_held_back and village_data.has_come(one.period.start)]
-    count = sum(len(tables[one.path]) if one.path in tables else closed[one.path].rows for one in shown)
+    shown = [
+        event for event in events if not event.is_held_back and village_data.has_come(event.period.start)
+    ]
+    count = sum(
+        len(tables[resource.path]) if resource.path in tables else closed[resource.path].rows
+        for resource in shown
+    )
     sentence = ngettext(
         "There is {lists} list of homestead approvals for {year}, with {total}. "
         "The list dated {day} has {rows} and is on display; see the table for who was approved.",
@@ -58,7 +67,9 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         len(shown),
     )
     hidden = _("The list dated {days} is not on display, so names are not shown.")
-    days = _(", ").join(dict.fromkeys(month_day(one.period.end) for one in shown if one.path not in tables))
+    days = _(", ").join(
+        dict.fromkeys(month_day(resource.period.end) for resource in shown if resource.path not in tables)
+    )
     yield Answer(
         item=_HOMESTEADS,
         name=EVENTS,
@@ -81,7 +92,7 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         source=source_of(village_data, newest),
         url=village_data.resource_url(newest),
         details=(hidden.format(days=days),) if days else (),
-    ).noting(awaiting_remark([one.title]) for one in only_held_back(events))
+    ).noting(awaiting_remark([resource.title]) for resource in only_held_back(events))
 
 
 def _hospitality(village_data: VillageData) -> Iterator[Answer]:
@@ -89,8 +100,10 @@ def _hospitality(village_data: VillageData) -> Iterator[Answer]:
 
     The payments are not added up, because a word does not prove what a payment was for.
     """
-    for year in (one.ledgers or one for one in ledger_years(village_data)[:1]):
-        lead = next((one for one in year_answers(village_data, year.year) if one.item == year.item), None)
+    for year in (ledger_year.ledgers or ledger_year for ledger_year in ledger_years(village_data)[:1]):
+        lead = next(
+            (answer for answer in year_answers(village_data, year.year) if answer.item == year.item), None
+        )
         listing = year_payments(village_data, year.year)
         payments = listing.guest_payments()
         if lead is None or not payments:

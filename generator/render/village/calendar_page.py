@@ -89,7 +89,9 @@ def calendar_view(village_data: VillageData) -> CalendarView:
         for obligation, line in open_disclosures(village_data)
         if obligation.due is not None and not obligation.is_past_due
     )
-    upcoming = (_coming_line(village_data, one, items_with_pages) for one in _upcoming_periods(village_data))
+    upcoming = (
+        _coming_line(village_data, period, items_with_pages) for period in _upcoming_periods(village_data)
+    )
     return CalendarView(
         on_display=_by_day(
             replace(obligation_line(village_data, obligation), note="", day=display.end, last=display.end)

@@ -75,12 +75,12 @@ class CategoryRow(NamedTuple):
 
 def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[CategoryRow]:
     """Yield the row of an item, or one for each of its schemes."""
-    obligations = [one for one in village_data.checked_village.obligations if one.item.name == item.name]
+    obligations = [duty for duty in village_data.checked_village.obligations if duty.item.name == item.name]
     has_several = bool(item.schemes) or item.cadence == "standing"
     newest: dict[str, Obligation] = {}
-    coming = [one for one in obligations if not village_data.has_come(one.period.start)]
+    coming = [duty for duty in obligations if not village_data.has_come(duty.period.start)]
     for obligation in (
-        *(one for one in obligations if village_data.has_come(one.period.start)),
+        *(duty for duty in obligations if village_data.has_come(duty.period.start)),
         *reversed(coming),
     ):
         if obligation.resource is not None:
@@ -90,11 +90,11 @@ def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[C
         listed = _one_per_scheme(village_data, listed)
     if newest and item.name == RULES:
         listed = list(_current_editions(village_data, listed))
-    rows = [_row(village_data, item, one, is_alone=len(listed) == 1 and not item.schemes) for one in listed]
+    rows = [_row(village_data, item, duty, is_alone=len(listed) == 1 and not item.schemes) for duty in listed]
     if len(obligations) > len(listed):
         periods = ListLink(item.shown_title, "", None, village_data.item_url(item.name))
         rows[0] = rows[0]._replace(periods=periods)
-    missing = next((one for one in obligations if one.is_open and one.resource is None), None)
+    missing = next((duty for duty in obligations if duty.is_open and duty.resource is None), None)
     if missing is not None and missing is not listed[0]:
         line = _missing_line(village_data, missing)
         if rows[0].title != item.shown_title and item.schemes:
@@ -109,7 +109,7 @@ def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[C
 def _one_per_scheme(village_data: VillageData, obligations: list[Obligation]) -> list[Obligation]:
     """Return ``obligations`` with only the leading batch of each subsidy scheme."""
     by_scheme: dict[str, list[Resource]] = {}
-    for resource in (one.resource for one in obligations if one.resource):
+    for resource in (obligation.resource for obligation in obligations if obligation.resource):
         scheme = scheme_of(village_data, resource)
         by_scheme.setdefault(scheme.key if scheme else resource.path, []).append(resource)
     leading = (max(batches, key=partial(list_rank, village_data)) for batches in by_scheme.values())
@@ -118,9 +118,9 @@ def _one_per_scheme(village_data: VillageData, obligations: list[Obligation]) ->
 
 def _current_editions(village_data: VillageData, obligations: list[Obligation]) -> Iterator[Obligation]:
     """Yield the edition in force of each text of ``obligations``, or a held-back one that may replace it."""
-    for resource in (one.resource for one in obligations if one.resource):
+    for resource in (obligation.resource for obligation in obligations if obligation.resource):
         shown = [resource] if resource.is_held_back else current_versions(village_data, resource)
-        yield from (village_data.obligations[one.path] for one in shown)
+        yield from (village_data.obligations[resource.path] for resource in shown)
 
 
 def _missing_line(village_data: VillageData, obligation: Obligation) -> ListLink:

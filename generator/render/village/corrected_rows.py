@@ -25,7 +25,11 @@ def corrected_rows(
         return current_rows(regrouped[resource.path], table, part)
     corrections = own_corrections(village_data, resource.path)
     # Across a version that cannot be compared, nobody knows which row was which.
-    if not corrections or resource.item.is_private or any(one.changes.refusal for one in corrections):
+    if (
+        not corrections
+        or resource.item.is_private
+        or any(correction.changes.refusal for correction in corrections)
+    ):
         return {}
     return lives_by_row(reversed(corrections), table, part)
 
@@ -37,7 +41,10 @@ def _regrouped_lives(village_data: VillageData) -> dict[str, list[RowLife]]:
 def row_fragment(village_data: VillageData, resource: Resource, correction: Correction) -> str:
     """Return the URL fragment, such as "#n003", of a correction's first row; "" if the page has none."""
     for anchor, life in village_data.once(_rows_by_anchor, resource).items():
-        if any(one.made.changes is correction.changes and one.kind != "renumbered" for one in life.versions):
+        if any(
+            version.made.changes is correction.changes and version.kind != "renumbered"
+            for version in life.versions
+        ):
             return f"#{anchor}"
     return ""
 

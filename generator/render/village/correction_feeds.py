@@ -81,7 +81,7 @@ def _news(village_data: VillageData) -> list[CorrectionNews]:
                 fragment=view.fragment,
                 outlines=outlines,
                 amount=_changed_amount(village_data, correction),
-                is_repeat=any(correction is one for one in repeats),
+                is_repeat=any(correction is repeat for repeat in repeats),
             )
         )
         if len(news) == NEWEST:

@@ -91,13 +91,22 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
         if not correction.is_progress:
             anchor = "" if counts[card.topic] else _anchor(card.topic)
             counts[card.topic] += 1
-        cards.append(replace(card, anchor=anchor, statements=tuple(views[id(one)] for one in statements)))
+        cards.append(
+            replace(card, anchor=anchor, statements=tuple(views[id(statement)] for statement in statements))
+        )
     content = renderer.content(
         "corrections.html.j2",
         url,
         mistakes=count_mistakes(corrections),
-        topics=[TopicCount(counts[one], counted_label(one), _anchor(one)) for one in Topic if counts[one]],
-        days=[(attribution, list(own)) for attribution, own in groupby(cards, _attribution)],
+        topics=[
+            TopicCount(counts[topic], counted_label(topic), _anchor(topic))
+            for topic in Topic
+            if counts[topic]
+        ],
+        days=[
+            (attribution, list(attributed_cards))
+            for attribution, attributed_cards in groupby(cards, _attribution)
+        ],
         is_shallow=village_data.corrections.is_shallow,
         feed=feed_url(url),
         questions=question_line(village_data),
@@ -125,11 +134,15 @@ def _attribution(card: CorrectionCard) -> Attribution:
 def _card(correction: Correction, view: CorrectionView, offices: frozenset[str]) -> CorrectionCard:
     first_rows = islice(compared_rows(correction, offices), _FIRST_ROWS)
     rows = [(sentence, values) for sentence, values in first_rows if values and sentence in view.rows]
-    meanings = [one for one in correction.meanings if set(meaning_lines([one])) <= {*view.rows, *view.sums}]
+    meanings = [
+        meaning
+        for meaning in correction.meanings
+        if set(meaning_lines([meaning])) <= {*view.rows, *view.sums}
+    ]
     balances, other_effects = _balances(correction, view)
     values = (
         *(value for meaning in meanings for value in meaning_values(meaning)),
-        *(value for _sentence, own in rows for value in own),
+        *(value for _sentence, row_values in rows for value in row_values),
         *balances,
     )
     headline = _headline(view, list(meaning_lines(meanings)), rows)

@@ -150,13 +150,18 @@ def corrections_entry(village_data: VillageData) -> Iterator[NavEntry]:
 
 def period_corrections(village_data: VillageData, path: str) -> CorrectionsView | None:
     """Return the corrections of the record at ``path``; None where there are none."""
-    own = own_corrections(village_data, path)
+    record_corrections = own_corrections(village_data, path)
     # An entry that moved to another file is reported there, and changed this record's figures too.
-    elsewhere = [one for one in village_data.corrections.entries if path in one.sources and one.changes]
-    views = [(newness(one), correction_view(village_data, one, _MOST_ROWS)) for one in own]
-    for one in elsewhere:
-        view = correction_view(village_data, one, _MOST_ROWS)
-        views.append((newness(one), replace(view, has_only_current_rows=False)))
+    elsewhere = [
+        entry for entry in village_data.corrections.entries if path in entry.sources and entry.changes
+    ]
+    views = [
+        (newness(correction), correction_view(village_data, correction, _MOST_ROWS))
+        for correction in record_corrections
+    ]
+    for correction in elsewhere:
+        view = correction_view(village_data, correction, _MOST_ROWS)
+        views.append((newness(correction), replace(view, has_only_current_rows=False)))
     if not views:
         return None
     views.sort(key=lambda pair: pair[0], reverse=True)
@@ -172,9 +177,9 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
 
 def corrections_of_files(village_data: VillageData, files: Sequence[Resource]) -> CorrectionsView | None:
     """Return the corrections of all ``files``, which need not share a date of first publication."""
-    corrections = [one for file in files for one in own_corrections(village_data, file.path)]
+    corrections = [correction for file in files for correction in own_corrections(village_data, file.path)]
     corrections.sort(key=newness, reverse=True)
-    entries = tuple(correction_view(village_data, one, _MOST_ROWS) for one in corrections)
+    entries = tuple(correction_view(village_data, correction, _MOST_ROWS) for correction in corrections)
     return CorrectionsView("", entries) if entries else None
 
 
@@ -209,7 +214,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     meanings = () if hides_cells and correction.kind != CorrectionKind.REMOVED else correction.meanings
     if most:
         # Feeds repeat the sums, so a sentence that quotes free text is listed with the rows.
-        rows[:0] = meaning_lines(one for one in meanings if not isinstance(one, _OF_FIGURES))
+        rows[:0] = meaning_lines(meaning for meaning in meanings if not isinstance(meaning, _OF_FIGURES))
     summary = () if hides_cells else _summary_lines(correction, office_phones)
     effects = tuple(line for line in summary if line not in rows)
     attribution = _attribution(correction, office_phones)
@@ -224,7 +229,7 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
         sums=(
             *_log_evidence(village_data, correction),
             *shown_lines(correction, is_neutral=_has_neutral_totals(village_data, resource)),
-            *meaning_lines(one for one in meanings if isinstance(one, _OF_FIGURES)),
+            *meaning_lines(meaning for meaning in meanings if isinstance(meaning, _OF_FIGURES)),
             *successor_lines(correction),
             *_withdrawn(village_data, correction),
             *effects,
@@ -358,7 +363,9 @@ def replaced_file(village_data: VillageData) -> Iterator[File]:
             for version in village_data.corrections.replaced
         ]
         fields: dict[str, object] = {"replaced": versions}
-        rearranged = {one.before for one in village_data.corrections.rearranged if one.before}
+        rearranged = {
+            correction.before for correction in village_data.corrections.rearranged if correction.before
+        }
         if rearranged:
             fields[REARRANGED] = sorted({(version.path, version.digest) for version in rearranged})
         content = json.dumps(fields, ensure_ascii=False, indent=1)

@@ -33,7 +33,7 @@ def recent_records(village_data: VillageData) -> Iterator[ListLink]:
         for obligation in village_data.checked_village.obligations
         if obligation.resource is not None and not obligation.resource.is_held_back
     ]
-    published.sort(key=lambda one: _posted_on(village_data, one) or one.period.start, reverse=True)
+    published.sort(key=lambda duty: _posted_on(village_data, duty) or duty.period.start, reverse=True)
     for obligation in published[:_MAX_RECENT]:
         assert obligation.resource is not None
         yield obligation_line(village_data, obligation)
@@ -183,6 +183,8 @@ def is_silent(village_data: VillageData) -> bool:
 
 def last_update(village_data: VillageData) -> date | None:
     """Return the latest date on which a record is known to have been posted or corrected."""
-    dates = [_posted_on(village_data, one) for one in village_data.obligations.values()]
-    dates += [one.day for one in village_data.corrections.entries]
-    return max((one for one in dates if one and village_data.has_come(one)), default=None)
+    dates = [_posted_on(village_data, obligation) for obligation in village_data.obligations.values()]
+    dates += [entry.day for entry in village_data.corrections.entries]
+    return max(
+        (candidate for candidate in dates if candidate and village_data.has_come(candidate)), default=None
+    )

@@ -61,7 +61,7 @@ def _counts(poll: Round, law: Statutes) -> Iterator[_Value]:
     for required in poll.votes_required(law) if poll.is_first or poll.is_judged_by_ballots else ():
         yield from (required.least, required.whole, share_in_digits(required.article))
     yield from (poll.registered, poll.voted, poll.turnout_percent)
-    yield from (share_in_digits(one.article) for one in poll.turnout_required(law))
+    yield from (share_in_digits(threshold.article) for threshold in poll.turnout_required(law))
     if None not in (poll.registered, poll.voted):
         yield poll.counts.get("proxies") or None
     yield from map(poll.counts.get, ("returned", "valid", "invalid"))
@@ -82,8 +82,8 @@ def _recall(motion: Motion, law: Statutes) -> Iterator[_Value]:
     poll = motion.poll
     yield from (motion.post.written + motion.name, motion.outcome)
     yield from (motion.petition_day, motion.petitioners, motion.signers, motion.eligible)
-    yield from (share_in_digits(one.article) for one in motion.signatures_required(law))
+    yield from (share_in_digits(threshold.article) for threshold in motion.signatures_required(law))
     yield from (poll.day, poll.registered, poll.voted)
-    yield from (share_in_digits(one.article) for one in poll.turnout_required(law))
+    yield from (share_in_digits(threshold.article) for threshold in poll.turnout_required(law))
     yield from map(poll.counts.get, RECALL_COUNTS)
-    yield from (one.least for one in poll.votes_required(law))
+    yield from (threshold.least for threshold in poll.votes_required(law))

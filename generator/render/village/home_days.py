@@ -75,7 +75,7 @@ def _with_changes(
                 listed.add(later.path)
                 days[None, later.path] = _without_day(village_data, later, entry.line.last)
         # A change that gives as many days of its own replaces them.
-        if any(len(announced_days(one)) >= len(announced_days(resource)) > 0 for one in changes):
+        if any(len(announced_days(change)) >= len(announced_days(resource)) > 0 for change in changes):
             continue
         key = (entry.line.day, entry.line.title)
         if days.setdefault(key, entry).line.url != entry.line.url:
@@ -91,8 +91,8 @@ def _new_notices(village_data: VillageData, listed: Container[str]) -> Iterator[
     for notice in reversed(village_data.items.get(NOTICE, ())):
         if notice.path in listed or not village_data.has_come(notice.period.start):
             continue
-        own = announced_days(notice) if notice.path in village_data.tables else []
-        last = min(notice.period.start + NOTICE_BEFORE, max(own, default=date.max))
+        announced = announced_days(notice) if notice.path in village_data.tables else []
+        last = min(notice.period.start + NOTICE_BEFORE, max(announced, default=date.max))
         if not village_data.is_past(last):
             yield _without_day(village_data, notice, last)
 
@@ -116,7 +116,11 @@ def _marked(village_data: VillageData, resource: Resource, text: str) -> str:
 
 def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
     """Return how many lines it takes to show the nearest coming days. A single line is never folded."""
-    dated = sorted((one.line.day, at) for at, one in enumerate(days, 1) if one.has_day and one.line.day)
+    dated = sorted(
+        (home_day.line.day, at)
+        for at, home_day in enumerate(days, 1)
+        if home_day.has_day and home_day.line.day
+    )
     coming = [at for day, at in dated if len(days) > DAYS_IN_VIEW + 1 and not village_data.is_past(day)]
     count = max([DAYS_IN_VIEW, *coming[:DAYS_IN_VIEW]])
     return count + 1 if len(days) == count + 1 else count

@@ -105,7 +105,7 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     """Return the money by the item ``ledger`` and by statements; None if nothing of it is published."""
     answers = {answer.name: answer for answer in item_answers(village_data, ledger)} if ledger else {}
     years = ledger_years(village_data)
-    summaries = [one for year in reversed(years) for one in year.summaries] or published_summaries(
+    summaries = [summary for year in reversed(years) for summary in year.summaries] or published_summaries(
         village_data, ledger or ""
     )
     if not summaries:
@@ -140,16 +140,18 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
 
 def recent_columns(village_data: VillageData, money: HomeMoney) -> RecentFlows | None:
     """Return the last periods, back to one that bars would misrepresent; None if fewer than two are left."""
-    periods = sorted({one.resource.period for one in money.summaries})[-_CHART_PERIODS:]
-    summaries = [one for one in money.summaries if one.resource.period in periods and is_in_money(one)]
+    periods = sorted({summary.resource.period for summary in money.summaries})[-_CHART_PERIODS:]
+    summaries = [
+        summary for summary in money.summaries if summary.resource.period in periods and is_in_money(summary)
+    ]
     flows, sums = period_flows(village_data, summaries, money.coverage.empty)
     flows = list(takewhile(_can_be_drawn, reversed(flows[-_CHART_PERIODS:])))[::-1]
-    highest = max((max(one.income, one.expense) for one in flows), default=ZERO)
+    highest = max((max(flow.income, flow.expense) for flow in flows), default=ZERO)
     if len(flows) < 2 or not highest or _is_partial(village_data, money):
         return None
-    columns = [(short_title(one.period), one.income, one.expense) for one in flows]
+    columns = [(short_title(flow.period), flow.income, flow.expense) for flow in flows]
     scale, unit = chart_scale(highest)
-    figures = [(in_scale(one.income, scale), in_scale(one.expense, scale)) for one in flows]
+    figures = [(in_scale(flow.income, scale), in_scale(flow.expense, scale)) for flow in flows]
     return RecentFlows([sums.label(side) for side in SIDES], columns, highest, unit, figures)
 
 
@@ -201,18 +203,20 @@ def _groups(village_data: VillageData, balance: Answer) -> AnswerLine | None:
 
 def published_summaries(village_data: VillageData, item: str) -> list[LedgerSummary]:
     """Return the summaries of an item's published tables, oldest first."""
-    return [one for one in village_data.summaries.values() if one.resource.item.name == item]
+    return [summary for summary in village_data.summaries.values() if summary.resource.item.name == item]
 
 
 def _last_balance(village_data: VillageData, of_ledger: Answer | None, end: date) -> Answer | None:
     """Return the newest balance that the ledger or a statement knows, or else why the newest has none."""
     periods = groupby(
-        (one.resource for one in published_summaries(village_data, STATEMENTS)), lambda one: one.period
+        (summary.resource for summary in published_summaries(village_data, STATEMENTS)),
+        lambda summary: summary.period,
     )
     answers = filter(
-        None, (of_ledger, *(balance_answer(village_data, list(own)) for _period, own in periods))
+        None,
+        (of_ledger, *(balance_answer(village_data, list(period_files)) for _period, period_files in periods)),
     )
-    best = max(answers, key=lambda one: (one.value is not None, one.end), default=None)
+    best = max(answers, key=lambda answer: (answer.value is not None, answer.end), default=None)
     return best._replace(heading=_("Balance at the time")) if best and best.end < end else best
 
 
@@ -222,7 +226,7 @@ def _debt(village_data: VillageData) -> AnswerLine | None:
         return None
     nothing = ""
     if answer.name == NIL:
-        last = next((one for one in item_answers(village_data, DEBTS) if one.name != NIL), answer)
+        last = next((answer for answer in item_answers(village_data, DEBTS) if answer.name != NIL), answer)
         if last.value is not None:
             nothing = _("The village registered that it had nothing to report for {period}").format(
                 period=answer.span
@@ -266,12 +270,12 @@ def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) 
     ledger, last = summaries[0].resource.item.name, summaries[-1].resource.period
     is_marked_old = money is not None and bool(money.notices.later or money.notices.behind)
     named = money.notices.gaps if money else ()
-    held_back = [one for one in held_back if not any(map(one.period.overlaps, named))]
+    held_back = [resource for resource in held_back if not any(map(resource.period.overlaps, named))]
     if money is not None and money.balance.item == ledger:
         # The balance's own remark names the other tables of its period.
-        held_back = [one for one in held_back if one.period != money.newest.period]
+        held_back = [resource for resource in held_back if resource.period != money.newest.period]
     if is_marked_old:
-        held_back = [one for one in held_back if one.period <= last]
+        held_back = [resource for resource in held_back if resource.period <= last]
     # The latest balance includes every period before it, shown or not, unless the table is not the village's.
     balance_note = _(" (except the balance)")
     for resource in held_back:
@@ -279,10 +283,10 @@ def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) 
             title=held_title(village_data, resource)
         )
         yield remark + balance_note * (resource.period < last and not resource.is_uncounted)
-    newest = [one.resource for one in summaries if one.resource.period == last]
+    newest = [summary.resource for summary in summaries if summary.resource.period == last]
     if skipped := skipped_remark(village_data, newest):
         yield skipped
-    counted = [one.resource.period for bill in ledger_years(village_data) for one in bill.summaries]
+    counted = [summary.resource.period for bill in ledger_years(village_data) for summary in bill.summaries]
     gaps = [
         obligation.period
         for obligation in reversed(village_data.checked_village.obligations)

@@ -102,12 +102,18 @@ def home_page(
         project=under_way or _last_project(village_data),
         picture=under_way.thumbnail if under_way else None,
         dropped_projects=dropped_things(village_data, "projects")[:_MOST_LINES],
-        year=[MenuEntry(one.title, "", one.url, "chart") for one in year_entry(village_data)],
+        year=[
+            MenuEntry(nav_entry.title, "", nav_entry.url, "chart") for nav_entry in year_entry(village_data)
+        ],
         categories=_other_categories(village_data, subjects),
         pages=list(_other_pages(village_data)),
         villages=[
-            replace(one, title=latin_name(one.title, one.url), note=one.note and translate_message(one.note))
-            for one in villages
+            replace(
+                list_link,
+                title=latin_name(list_link.title, list_link.url),
+                note=list_link.note and translate_message(list_link.note),
+            )
+            for list_link in villages
         ],
         figures_url=township_figures_url(village.township) if village.kind == "township" else "",
         late_url=township_punctuality_url(village.township),

@@ -86,7 +86,11 @@ def home_subjects(village_data: VillageData, money: HomeMoney | None) -> Iterato
             if village_data.resource_url(record) == fact.url
         ]
         if icon == "book" and money:
-            records = [one.resource for one in money.summaries if one.resource.period == money.newest.period]
+            records = [
+                summary.resource
+                for summary in money.summaries
+                if summary.resource.period == money.newest.period
+            ]
         rows = list(_rows(village_data, icon, statement)) if statement else []
         points = ""
         if statement and not statement.is_in_doubt:
@@ -139,8 +143,10 @@ def _votes(village_data: VillageData) -> list[Resource]:
 
 def _points(records: list[Resource]) -> str:
     """Return how many warnings the page of an election or of rules lists."""
-    documents = [one for one in records if one.item.is_document]
-    count = sum(is_certain(one, warning) for one in documents for warning in public_warnings(one))
+    documents = [record for record in records if record.item.is_document]
+    count = sum(
+        is_certain(document, warning) for document in documents for warning in public_warnings(document)
+    )
     if not count:
         return ""
     wording = ngettext("%(count)s point needs explaining", "%(count)s points need explaining", count)
@@ -154,9 +160,13 @@ def _without_fact(village_data: VillageData, items: tuple[str, ...]) -> tuple[st
             newest = records[-1]
             title = _("Awaiting correction") if newest.is_held_back else newest.subject
             return title, newest.period.title, village_data.resource_url(newest)
-    for one in reversed(village_data.checked_village.obligations):
-        if one.item.name in items and one.state is ObligationStatus.NIL:
-            return _("Nothing to report"), one.period.title, village_data.item_url(one.item.name)
+    for obligation in reversed(village_data.checked_village.obligations):
+        if obligation.item.name in items and obligation.state is ObligationStatus.NIL:
+            return (
+                _("Nothing to report"),
+                obligation.period.title,
+                village_data.item_url(obligation.item.name),
+            )
     for correction, line in _withdrawals(village_data):
         if correction.subject.name in items:
             return line.title, "", line.url
@@ -179,7 +189,9 @@ def _withdrawals(village_data: VillageData) -> Iterator[tuple[Correction, ListLi
 
 
 def _corrected(village_data: VillageData, records: list[Resource]) -> str:
-    corrections = [one for record in records for one in own_corrections(village_data, record.path)]
+    corrections = [
+        correction for record in records for correction in own_corrections(village_data, record.path)
+    ]
     count = sum(not correction.is_update for correction in without_repeats(corrections))
     return ngettext("{count} correction", "{count} corrections", count).format(count=count) if count else ""
 
@@ -198,18 +210,20 @@ def _election_rows(village_data: VillageData) -> Iterator[AnswerLine]:
         return
     chair = team.chair.winner
     race = [
-        one
-        for one in team.votes[0].candidates
-        if one.post == chair.post and one.round_name == chair.round_name
+        candidate
+        for candidate in team.votes[0].candidates
+        if candidate.post == chair.post and candidate.round_name == chair.round_name
     ]
-    total = sum(one.counted for one in race) or 1
-    ranking = sorted(race, key=lambda one: one.counted, reverse=True)
+    total = sum(candidate.counted for candidate in race) or 1
+    ranking = sorted(race, key=lambda candidate: candidate.counted, reverse=True)
     if chair not in ranking[:_MOST_ROWS]:
         ranking.insert(_MOST_ROWS - 1, chair)
-    for one in ranking:
-        votes = ngettext("{count} vote", "{count} votes", one.counted).format(count=one.votes)
+    for candidate in ranking:
+        votes = ngettext("{count} vote", "{count} votes", candidate.counted).format(count=candidate.votes)
         # A full bar for an unopposed candidate would suggest a unanimous vote.
-        yield AnswerLine(one.name, votes, Decimal(100 * one.counted // total) if len(race) > 1 else None)
+        yield AnswerLine(
+            candidate.name, votes, Decimal(100 * candidate.counted // total) if len(race) > 1 else None
+        )
 
 
 def _office_rows(team: Team) -> Iterator[AnswerLine]:
@@ -241,9 +255,9 @@ def _rules_rows(village_data: VillageData) -> Iterator[AnswerLine]:
             yield AnswerLine(mark, count.format(articles=len(articles)))
         return
     url = village_data.resource_url(edition.resource)
-    first = [one.article for one in statute.articles[:_MOST_TITLES]]
-    if all(one.title for one in first):
-        yield from (AnswerLine(one.title, url=f"{url}#{one.anchor}") for one in first)
+    first = [article.article for article in statute.articles[:_MOST_TITLES]]
+    if all(article.title for article in first):
+        yield from (AnswerLine(article.title, url=f"{url}#{article.anchor}") for article in first)
         return
     # Quote an article whole or not at all: its last words may reverse its first.
     room = _QUOTED_CHARACTERS

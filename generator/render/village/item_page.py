@@ -171,7 +171,11 @@ def _asked(village_data: VillageData, category: str) -> Iterator[ListLink]:
 
 
 def _obligations(village_data: VillageData, item: DisclosureItem) -> list[Obligation]:
-    return [one for one in village_data.checked_village.obligations if one.item.name == item.name]
+    return [
+        obligation
+        for obligation in village_data.checked_village.obligations
+        if obligation.item.name == item.name
+    ]
 
 
 def item_view(village_data: VillageData, item: DisclosureItem) -> ItemView:
@@ -252,7 +256,7 @@ def _remarks(village_data: VillageData, item: DisclosureItem) -> Iterator[str]:
                 title=held_title(village_data, resource)
             )
     # The page's lead already speaks for the newest period.
-    earlier = [one for one in resources if one.period != resources[-1].period]
+    earlier = [resource for resource in resources if resource.period != resources[-1].period]
     if skipped := skipped_remark(village_data, earlier):
         yield skipped
 
@@ -263,8 +267,8 @@ def comparison_charts(village_data: VillageData, obligations: list[Obligation]) 
         for obligation in obligations
         if obligation.resource and obligation.resource.path in village_data.summaries
     ]
-    once = {one.path for one in counted_once([summary.resource for summary in newest_first])}
-    sums = MoneySums(one for one in newest_first if one.resource.path in once)
+    once = {resource.path for resource in counted_once([summary.resource for summary in newest_first])}
+    sums = MoneySums(summary for summary in newest_first if summary.resource.path in once)
     newest_first = by_period(sums.summaries)
     summaries = list(reversed(newest_first[:_CHARTED_PERIODS]))
     if len(summaries) < 2:

@@ -186,7 +186,7 @@ def subsidy_statement(village_data: VillageData) -> Answer | None:
 def newest_year_statement(village_data: VillageData) -> Answer | None:
     """Return the statement on the newest year with a subsidy; None if one list's page says all of it."""
     records = begun(village_data, [*village_data.items.get(LISTS, ()), *village_data.items.get(TOTALS, ())])
-    ends = [one.period.end for one in records if one.item.is_private or not one.is_held_back]
+    ends = [record.period.end for record in records if record.item.is_private or not record.is_held_back]
     if not ends:
         return None
     year = Period.holding(max(ends), "year")
@@ -262,9 +262,11 @@ def names_with_working(table: Table) -> Mapping[str, list[str]]:
     if person is None or not _states_all_rates(table):
         return {}
     figures = list(_cells(table, "standard", "quantity", "measure"))
-    workings = {one: _working(*one) for one in set(figures)}
+    workings = {figure: _working(*figure) for figure in set(figures)}
     names = escaped_cells([name or "" for name in table.column(person)])
-    return {person: [f"{name}{workings[one]}" for name, one in zip(names, figures, strict=True)]}
+    return {
+        person: [f"{name}{workings[row_figures]}" for name, row_figures in zip(names, figures, strict=True)]
+    }
 
 
 # Most households share their rate and quantity with others, and keep both from one list to the next.
@@ -322,7 +324,7 @@ def _states_all_rates(table: Table) -> bool:
 
 
 def _has_rate_in_yuan(table: Table) -> bool:
-    return any(one.role == "standard" and one.unit == YUAN for one in table.schema.fields)
+    return any(field.role == "standard" and field.unit == YUAN for field in table.schema.fields)
 
 
 def _rate_figures(rates: Mapping[str, list[Decimal]]) -> Iterator[tuple[str, str, str]]:

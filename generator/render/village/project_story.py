@@ -109,7 +109,7 @@ def project_story(village_data: VillageData, project_id: ThingId) -> ProjectStor
 
 def project_under_way(village_data: VillageData) -> ProjectStory | None:
     """Return the current project with the largest budget among those recorded as under construction."""
-    projects = [one for one in current_projects(village_data) if is_under_way(one.rule, one.newest)]
+    projects = [thing for thing in current_projects(village_data) if is_under_way(thing.rule, thing.newest)]
     if not projects:
         return None
     largest = max(projects, key=lambda project: project.newest.cell(_BUDGET) or ZERO)
@@ -117,8 +117,12 @@ def project_under_way(village_data: VillageData) -> ProjectStory | None:
 
 
 def _photographs(village_data: VillageData, project: Thing) -> tuple[SmallPicture, ...]:
-    attached = {one.url: one for row in project.own for one in attachments_of(village_data, row)}
-    pictures = [SmallPicture(one, *PHOTOGRAPH) for one in attached.values() if one.is_picture]
+    attached = {
+        attachment.url: attachment for row in project.own for attachment in attachments_of(village_data, row)
+    }
+    pictures = [
+        SmallPicture(attachment, *PHOTOGRAPH) for attachment in attached.values() if attachment.is_picture
+    ]
     return (pictures[0], pictures[-1]) if len(pictures) > 1 else tuple(pictures)
 
 

@@ -128,7 +128,11 @@ class ShownAspects:
     def _village(self, village_data: VillageData) -> str:
         village, settings = village_data.village, village_data.config.settings
         values = {**setting_values(settings), **self._appearance.values}
-        shown = (one for one in village_data.checked_village.package.resources if not one.is_withheld)
+        shown = (
+            resource
+            for resource in village_data.checked_village.package.resources
+            if not resource.is_withheld
+        )
         return aspects_text(
             setup=setup_digest(settings, self._appearance.setup),
             village=village_aspect(village),
@@ -230,7 +234,9 @@ class ShownAspects:
 
 def _named_books(village_data: VillageData) -> dict[str, Mapping[str, str]]:
     """Return by stem the book that the name of each ledger's file states."""
-    ledgers = (one for one in village_data.checked_village.package.resources if one.item.is_ledger)
+    ledgers = (
+        resource for resource in village_data.checked_village.package.resources if resource.item.is_ledger
+    )
     return {ledger.stem: book for ledger in ledgers if (book := book_in_name(ledger.path))}
 
 
@@ -302,7 +308,9 @@ def _optional_definitions(
 ) -> Iterator[tuple[str, str]]:
     """Yield digests of the name and of the definition of each optional part and column that a page shows."""
     item = resource.item
-    schemas = {"": item.schema} | {name: one for name, one in item.parts.items() if name in resource.parts}
+    schemas = {"": item.schema} | {
+        name: schema for name, schema in item.parts.items() if name in resource.parts
+    }
     for part, schema in schemas.items():
         if schema.is_optional:
             required = _definitions(field for field in schema.fields if field.name not in optional)
@@ -388,7 +396,7 @@ def _set_apart(village_data: VillageData, resource: Resource) -> str:
     table = resource.table
     if words:
         # Version 0.5 did not know an English category on the wrong side, so it logged no such row here.
-        misplaced = {one.place.line for one in resource.findings if one.code == "category-side"}
+        misplaced = {finding.place.line for finding in resource.findings if finding.code == "category-side"}
         misplaced &= english_category_lines(resource, village_data.checked_village.package.words)
         words = {row: meaning for row, meaning in words.items() if table.lines[row] not in misplaced}
     if not words:

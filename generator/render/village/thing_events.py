@@ -118,7 +118,11 @@ def _sharing_notes(village_data: VillageData, thing: Thing, entry: ThingMention)
     if not entry.resource.item.is_ledger:
         return []
     cited = village_data.things.cited_by(entry)
-    others = [one.title for one in cited if one.id[0] == thing.id[0] and one.key != thing.key]
+    others = [
+        other_thing.title
+        for other_thing in cited
+        if other_thing.id[0] == thing.id[0] and other_thing.key != thing.key
+    ]
     return [_("this amount also covers {others}").format(others=_(", ").join(others))] if others else []
 
 
@@ -196,12 +200,14 @@ def _with_thumbnails(events: Sequence[ThingEvent]) -> tuple[ThingEvent, ...]:
     """Return the events with a thumbnail in place of the first picture of each of the newest."""
     result = list(events)
     pictured = [
-        index for index, event in enumerate(events) if any(one.is_picture for one in event.attachments)
+        index
+        for index, event in enumerate(events)
+        if any(attachment.is_picture for attachment in event.attachments)
     ]
     for index in pictured[-_MAX_THUMBNAILS:]:
         event = events[index]
-        first = next(one for one in event.attachments if one.is_picture)
-        others = tuple(one for one in event.attachments if one != first)
+        first = next(attachment for attachment in event.attachments if attachment.is_picture)
+        others = tuple(attachment for attachment in event.attachments if attachment != first)
         result[index] = replace(event, thumbnail=SmallPicture(first, *THUMBNAIL), attachments=others)
     return tuple(result)
 
@@ -237,9 +243,9 @@ def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
     for column, word in thing.rule.steps.items():
         cells.setdefault(word, []).append(_day_and_note(thing.newest.cell(column)))
     states = [thing.newest.cell(name) for name in thing.rule.now]
-    for word, found in cells.items():
-        when = next((when for when, _note in found if when is not None), None)
-        note = pgettext("clauses", ", ").join(note for _when, note in found if note)
+    for word, steps in cells.items():
+        when = next((when for when, _note in steps if when is not None), None)
+        note = pgettext("clauses", ", ").join(note for _when, note in steps if note)
         if when is None and not note and f"已{word}" in states:
             note = translate_term(f"已{word}")
         yield when, translate_term(word), note

@@ -83,7 +83,7 @@ def things_named(village_data: VillageData, resource: Resource) -> tuple[ListLin
     if table is None or not resource.item.is_document:
         return tuple(_arrears(village_data, resource))
     things = village_data.things.by_id.values()
-    named = (thing for thing in things if any(one.resource is resource for one in thing.others))
+    named = (thing for thing in things if any(mention.resource is resource for mention in thing.others))
     return tuple(thing_line(village_data, thing) for thing in named)
 
 
@@ -133,12 +133,12 @@ def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:
 
 def _begun_things(village_data: VillageData, item: str) -> list[Thing]:
     now = begun(village_data, publishable(village_data.items.get(item, ())))
-    until = max((one.period.start for one in now), default=date.min)
+    until = max((resource.period.start for resource in now), default=date.min)
     return [
-        replace(thing, own=own)
+        replace(thing, own=mentions)
         for thing in village_data.things.by_id.values()
         if thing.id[0] == item
-        and (own := tuple(one for one in thing.own if one.resource.period.start <= until))
+        and (mentions := tuple(mention for mention in thing.own if mention.resource.period.start <= until))
     ]
 
 

@@ -86,7 +86,9 @@ class ThingView:
     def remaining_asking(self) -> AskingView:
         """Return the question panel without the replies that appear beside an unfolded event."""
         shown = {question for event in self.events for question in event.questions}
-        return replace(self.asking, replies=tuple(one for one in self.asking.replies if one not in shown))
+        return replace(
+            self.asking, replies=tuple(reply for reply in self.asking.replies if reply not in shown)
+        )
 
     @property
     def unrecorded(self) -> str:
@@ -146,7 +148,9 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         for entry in (*thing.own, *thing.others)
         for receipt in receipts_of(entry.table).get(entry.index, ())
     ]
-    replies = [one for entry in (*thing.own, *thing.others) for one in questions_about(village_data, entry)]
+    replies = [
+        question for entry in (*thing.own, *thing.others) for question in questions_about(village_data, entry)
+    ]
     return ThingView(
         title=thing.title,
         state=pgettext("clauses", ", ").join(states_of(thing, village_data)),
@@ -172,9 +176,9 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         asking=row_asking(village_data, newest.resource, thing.title, newest.row, tuple(replies)),
         story=village_data.once(project_story, thing.id) if thing.id[0] == PROJECTS else None,
         cited=tuple(
-            thing_line(village_data, one)
-            for one in village_data.things.cited_by(newest)
-            if one.id != thing.id
+            thing_line(village_data, other_thing)
+            for other_thing in village_data.things.cited_by(newest)
+            if other_thing.id != thing.id
         ),
         has_period_events=has_period_events(thing),
     )

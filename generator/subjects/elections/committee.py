@@ -40,7 +40,7 @@ class Team(NamedTuple):
     @property
     def chair(self) -> Holder | None:
         """Return the holder of the chair."""
-        return next((one for one in self.holders if one.winner.post.is_chair), None)
+        return next((holder for holder in self.holders if holder.winner.post.is_chair), None)
 
     @property
     def offices(self) -> dict[str, list[Holder]]:
@@ -53,7 +53,7 @@ class Team(NamedTuple):
     @property
     def is_certain(self) -> bool:
         """Return whether every holder is known to be in office."""
-        return all(one.is_current for one in self.holders)
+        return all(holder.is_current for holder in self.holders)
 
     @property
     def term_end(self) -> date | None:
@@ -105,14 +105,16 @@ def _changed(team: Team, vote: Election) -> Team:
         else:
             is_doubtful = _may_replace(vote, holder, vacancies, names)
         holders.append(holder._replace(is_current=False) if is_doubtful else holder)
-    holders += (Holder(one, vote, predecessor=_predecessor(team, vote, one, left)) for one in vote.winners)
-    holders.sort(key=lambda one: one.winner.post.rank)
+    holders += (
+        Holder(winner, vote, predecessor=_predecessor(team, vote, winner, left)) for winner in vote.winners
+    )
+    holders.sort(key=lambda officer: officer.winner.post.rank)
     return Team(votes, holders, size, _vacancies_after(vote, vacancies, names), (*team.former, *left))
 
 
 def _departed(vote: Election) -> set[str]:
     """Return the names of those who left before a vote, or whom it recalled."""
-    return {*vote.departed, *(one.name for one in vote.recalls if one.has_passed)}
+    return {*vote.departed, *(recall.name for recall in vote.recalls if recall.has_passed)}
 
 
 class _Turnover(NamedTuple):
@@ -125,7 +127,7 @@ class _Turnover(NamedTuple):
 
 def _turnover(team: Team, vote: Election) -> _Turnover:
     departed = _departed(vote)
-    elected = {one.name: one.post.standard for one in vote.winners}
+    elected = {winner.name: winner.post.standard for winner in vote.winners}
     vacated = _vacated_posts(team, vote)
     vacancies = team.vacancies.copy()
     staying = []
@@ -162,7 +164,7 @@ def _vacancies_after(vote: Election, before: Counter[str], names: PostNames) -> 
 def _predecessor(team: Team, vote: Election, winner: Candidate, left: list[Holder]) -> str:
     """Return whose seat a winner took, or "" unless only one seat of that post changed hands."""
     post = winner.post.standard
-    earlier = [one for one in left if one.winner.post.standard == post]
+    earlier = [holder for holder in left if holder.winner.post.standard == post]
     if len(earlier) != 1 or _filled(vote)[post] != 1 or team.vacancies[post]:
         return ""
     return earlier[0].winner.name if post and earlier[0].is_current else ""
@@ -173,7 +175,7 @@ def _vacated_posts(team: Team, vote: Election) -> set[str]:
     # Any other vote states only the seats that it fills, of which the post may have more.
     seats = _seats(team.votes[0]) if team.votes[0].is_general else Counter()
     seats[CHAIR] = 1
-    changed = _filled(vote) | Counter(one.post.standard for one in vote.recalls if one.has_passed)
+    changed = _filled(vote) | Counter(recall.post.standard for recall in vote.recalls if recall.has_passed)
     return {post for post, count in seats.items() if changed[post] >= count}
 
 
@@ -183,13 +185,16 @@ def _may_replace(vote: Election, holder: Holder, vacancies: Counter[str], names:
         return False
     if vote.may_be_general and holder.vote.term_end and holder.vote.term_end < vote.day:
         return True
-    own = holder.winner.post.standard
-    if own and any((one.name, one.post.standard) == (holder.winner.name, own) for one in vote.candidates):
+    held_post = holder.winner.post.standard
+    if held_post and any(
+        (candidate.name, candidate.post.standard) == (holder.winner.name, held_post)
+        for candidate in vote.candidates
+    ):
         return True
     contested = _contested(vote)
-    if (not own or "" in contested) and contested.total() > vacancies.total():
+    if (not held_post or "" in contested) and contested.total() > vacancies.total():
         return True
-    return any(names.may_be_same(own, post) for post in contested - vacancies if own and post)
+    return any(names.may_be_same(held_post, post) for post in contested - vacancies if held_post and post)
 
 
 def _is_runoff(team: Team, vote: Election) -> bool:
@@ -199,12 +204,16 @@ def _is_runoff(team: Team, vote: Election) -> bool:
     for earlier in team.votes:
         for poll in earlier.rounds_by_date:
             for race in earlier.races_in(poll.name):
-                others = (one for one in race.candidates if not one.has_won)
+                others = (candidate for candidate in race.candidates if not candidate.has_won)
                 waiting[race.post.standard] = {
-                    one.name for one in others if one.outcome == SENT_TO_RUNOFF or is_continued
+                    candidate.name
+                    for candidate in others
+                    if candidate.outcome == SENT_TO_RUNOFF or is_continued
                 }
-    nominated = [one for one in vote.candidates if not one.is_write_in]
-    return bool(nominated) and all(one.name in waiting.get(one.post.standard, ()) for one in nominated)
+    nominated = [candidate for candidate in vote.candidates if not candidate.is_write_in]
+    return bool(nominated) and all(
+        candidate.name in waiting.get(candidate.post.standard, ()) for candidate in nominated
+    )
 
 
 def _seats(vote: Election) -> Counter[str]:
@@ -212,18 +221,20 @@ def _seats(vote: Election) -> Counter[str]:
 
 
 def _filled(vote: Election) -> Counter[str]:
-    return Counter(one.post.standard for one in vote.winners)
+    return Counter(winner.post.standard for winner in vote.winners)
 
 
 def _unfilled(vote: Election) -> Counter[str]:
     """Return the stated seats that nobody won. A candidate without a result may have won one."""
-    taken = Counter(one.post.standard for one in vote.candidates if one.has_won or not one.outcome)
+    taken = Counter(
+        candidate.post.standard for candidate in vote.candidates if candidate.has_won or not candidate.outcome
+    )
     return _seats(vote) - taken
 
 
 def _contested(vote: Election) -> Counter[str]:
     """Return how many seats a vote may have been for, by post."""
-    posts = {one.post.standard for one in vote.candidates}
+    posts = {candidate.post.standard for candidate in vote.candidates}
     if len(posts) > 1:
         # Losers and write-in candidates are often listed without a post.
         posts.discard("")
@@ -231,6 +242,8 @@ def _contested(vote: Election) -> Counter[str]:
     # Without stated seats, every candidate who has no result may have won one.
     unknown = posts - seats.keys()
     undecided = Counter(
-        one.post.standard for one in vote.candidates if not one.outcome and one.post.standard in unknown
+        candidate.post.standard
+        for candidate in vote.candidates
+        if not candidate.outcome and candidate.post.standard in unknown
     )
     return Counter(posts) | seats | (_filled(vote) + undecided)

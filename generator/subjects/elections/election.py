@@ -113,13 +113,18 @@ class Round:
         """Return what each article in force requires of a winner; nothing if a count is missing."""
         if self.majority_base is None:
             return []
-        return [Threshold(one, self.majority_base) for one in law.in_force(self.majority_articles, self.day)]
+        return [
+            Threshold(article, self.majority_base)
+            for article in law.in_force(self.majority_articles, self.day)
+        ]
 
     def turnout_required(self, law: Statutes) -> list[Threshold]:
         """Return the turnout that each article in force requires; nothing if a count is missing."""
         if self.registered is None or self.voted is None:
             return []
-        return [Threshold(one, self.registered) for one in law.in_force(self.turnout_articles, self.day)]
+        return [
+            Threshold(article, self.registered) for article in law.in_force(self.turnout_articles, self.day)
+        ]
 
 
 @dataclass(frozen=True, slots=True)
@@ -134,12 +139,12 @@ class Race:
     @property
     def ranking(self) -> list[Candidate]:
         """Return the candidates, most votes first."""
-        return sorted(self.candidates, key=lambda one: -one.counted)
+        return sorted(self.candidates, key=lambda candidate: -candidate.counted)
 
     @property
     def winners(self) -> list[Candidate]:
         """Return those recorded as elected, most votes first."""
-        return [one for one in self.ranking if one.has_won]
+        return [candidate for candidate in self.ranking if candidate.has_won]
 
     @property
     def unfilled(self) -> int:
@@ -155,9 +160,12 @@ class Race:
         if self.post.standard in STATUTORY_POSTS:
             return {}
         members: dict[str, list[Candidate]] = {}
-        for one in self.candidates:
-            members.setdefault(group_in_name(one.name), []).append(one)
-        races = {group: replace(self, seats=None, candidates=tuple(own)) for group, own in members.items()}
+        for candidate in self.candidates:
+            members.setdefault(group_in_name(candidate.name), []).append(candidate)
+        races = {
+            group: replace(self, seats=None, candidates=tuple(group_candidates))
+            for group, group_candidates in members.items()
+        }
         if "" in races or not all(race.winners for race in races.values()):
             return {}
         return races
@@ -182,7 +190,8 @@ class Motion:
     def signatures_required(self, law: Statutes) -> list[Threshold]:
         """Return how many signatures each article in force requires."""
         return [
-            Threshold(one, self.eligible) for one in law.in_force(self.petition_articles, self.petition_day)
+            Threshold(article, self.eligible)
+            for article in law.in_force(self.petition_articles, self.petition_day)
         ]
 
 
@@ -212,7 +221,9 @@ class Election:
     winners: Sequence[Candidate] = field(init=False, repr=False, compare=False)
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "winners", [one for one in self.candidates_by_post if one.has_won])
+        object.__setattr__(
+            self, "winners", [candidate for candidate in self.candidates_by_post if candidate.has_won]
+        )
 
     def races_in(self, round_name: str) -> list[Race]:
         """Return the races of one round."""
@@ -221,12 +232,12 @@ class Election:
     @property
     def rounds_by_date(self) -> list[Round]:
         """Return the rounds in the order in which they were held."""
-        return sorted(self.rounds, key=lambda one: (one.day, not one.is_first))
+        return sorted(self.rounds, key=lambda voting: (voting.day, not voting.is_first))
 
     @property
     def candidates_by_post(self) -> list[Candidate]:
         """Return the candidates, those for the chair first."""
-        return sorted(self.candidates, key=lambda one: one.post.rank)
+        return sorted(self.candidates, key=lambda candidate: candidate.post.rank)
 
     @property
     def seats_by_post(self) -> dict[str, int]:
@@ -240,7 +251,7 @@ class Election:
     def winners_without_seats(self) -> list[Candidate]:
         """Return the winners of the posts whose number of seats the record does not state."""
         stated = self.seats_by_post
-        return [one for one in self.winners if one.post.name not in stated]
+        return [winner for winner in self.winners if winner.post.name not in stated]
 
     @property
     def names_rounds(self) -> bool:
@@ -255,18 +266,18 @@ class Election:
     @property
     def is_runoff(self) -> bool:
         """Return whether the record has only later rounds, and so continues an earlier vote."""
-        return bool(self.rounds) and not any(one.is_first for one in self.rounds)
+        return bool(self.rounds) and not any(voting.is_first for voting in self.rounds)
 
     @property
     def has_votes(self) -> bool:
         """Return whether the record states votes, which it does for all candidates or for none."""
-        return any(one.votes is not None for one in self.candidates)
+        return any(candidate.votes is not None for candidate in self.candidates)
 
     @property
     def may_be_general(self) -> bool:
         """Return whether nothing shows that the vote only fills or empties seats of a sitting body."""
         is_partial = self.is_by_election or bool(self.recalls)
-        return bool(self.candidates) and any(one.is_first for one in self.rounds) and not is_partial
+        return bool(self.candidates) and any(voting.is_first for voting in self.rounds) and not is_partial
 
     @property
     def is_general(self) -> bool:
@@ -278,22 +289,24 @@ class Election:
             return False
         if self.kind:
             return self.kind == GENERAL_ELECTION
-        posts = {one.post.standard for one in self.candidates} - {""}
+        posts = {candidate.post.standard for candidate in self.candidates} - {""}
         return GENERAL_ELECTION in self.title and posts > {CHAIR}
 
     @property
     def is_dated(self) -> bool:
         """Return whether ``day`` is stated, by every round or else by the name of the file."""
         is_named = len(self.rounds) == 1 and self.resource.period.kind == "day"
-        return is_named or all(one.stated_day for one in self.rounds)
+        return is_named or all(voting.stated_day for voting in self.rounds)
 
     @property
     def is_decided(self) -> bool:
         """Return whether the record says who won, or that nobody did."""
-        return bool(self.winners) or all(one.outcome for one in self.candidates)
+        return bool(self.winners) or all(candidate.outcome for candidate in self.candidates)
 
     @property
     def has_all_outcomes(self) -> bool:
         """Return whether the record gives a result for every post, so that its winners can be counted."""
-        with_outcome = {one.post.name for one in self.candidates if one.outcome}
-        return all(one.post.name in with_outcome for one in self.candidates if one.post.name)
+        with_outcome = {candidate.post.name for candidate in self.candidates if candidate.outcome}
+        return all(
+            candidate.post.name in with_outcome for candidate in self.candidates if candidate.post.name
+        )

@@ -20,33 +20,39 @@ def in_order(votes: Iterable[Election]) -> list[Election]:
 
 def continues(vote: Election, earlier: Sequence[Election]) -> bool:
     """Return whether a vote is a run-off of the last election among ``earlier``."""
-    previous = next((one for one in reversed(earlier) if one.candidates), None)
+    previous = next((election for election in reversed(earlier) if election.candidates), None)
     if previous is None or not vote.is_runoff:
         return False
     days = (vote.day - previous.day).days
     if days <= _USUAL_DAYS:
         return True
-    losers = {one.name for other in earlier for one in other.candidates if not one.has_won}
-    return days <= _MOST_DAYS and any(one.name in losers for one in vote.candidates)
+    losers = {candidate.name for other in earlier for candidate in other.candidates if not candidate.has_won}
+    return days <= _MOST_DAYS and any(candidate.name in losers for candidate in vote.candidates)
 
 
 def was_announced(vote: Election, earlier: Sequence[Election]) -> bool:
     """Return whether a vote of one round is only among those whom the previous vote sent to a run-off."""
-    previous = next((one for one in reversed(earlier) if one.candidates), None)
+    previous = next((election for election in reversed(earlier) if election.candidates), None)
     if previous is None or vote.names_rounds or (vote.day - previous.day).days > _MOST_DAYS:
         return False
     # A candidate who had a later round in the same record has had that run-off.
-    outcomes = {(one.name, one.post.standard): one.outcome for one in previous.candidates}
-    nominated = {(one.name, one.post.standard) for one in vote.candidates if not one.is_write_in}
-    return bool(nominated) and all(outcomes.get(one) == SENT_TO_RUNOFF for one in nominated)
+    outcomes = {
+        (candidate.name, candidate.post.standard): candidate.outcome for candidate in previous.candidates
+    }
+    nominated = {
+        (candidate.name, candidate.post.standard)
+        for candidate in vote.candidates
+        if not candidate.is_write_in
+    }
+    return bool(nominated) and all(outcomes.get(nomination) == SENT_TO_RUNOFF for nomination in nominated)
 
 
 def records_of(vote: Election, votes: Sequence[Election]) -> list[Election]:
     """Return the records among ``votes`` that form one election with ``vote``, its first round first."""
     chains: list[list[Election]] = []
-    for one in in_order(other for other in votes if other.candidates):
-        if chains and continues(one, chains[-1]):
-            chains[-1].append(one)
+    for election in in_order(other for other in votes if other.candidates):
+        if chains and continues(election, chains[-1]):
+            chains[-1].append(election)
         else:
-            chains.append([one])
-    return next((chain for chain in chains if any(one is vote for one in chain)), [vote])
+            chains.append([election])
+    return next((chain for chain in chains if any(election is vote for election in chain)), [vote])

@@ -13,7 +13,9 @@ class PostNames:
     """The names of the posts in a series of votes."""
 
     def __init__(self, votes: Iterable[Election]) -> None:
-        self._distinct = [{_general_name(one.post.standard) for one in vote.candidates} for vote in votes]
+        self._distinct = [
+            {_general_name(candidate.post.standard) for candidate in vote.candidates} for vote in votes
+        ]
         self._distinct.append(set(STATUTORY_POSTS))
 
     def may_be_same(self, first: str, second: str) -> bool:

@@ -65,7 +65,7 @@ class LedgerSeries:
 
     def breaks(self) -> Iterator[tuple[Series, int, int]]:
         """Yield the account, the row and the account's previous row wherever a running balance is wrong."""
-        found = []
+        mismatches = []
         for series, rows in self.rows.items():
             if self.balance[rows[0]] is None:
                 continue
@@ -75,12 +75,12 @@ class LedgerSeries:
             computed = list(map(sub, map(add, balance, income[1:]), expense[1:]))
             if computed == balance[1:]:
                 continue
-            found += [
+            mismatches += [
                 (row, before, series)
                 for (before, row), sum_, stated in zip(pairwise(rows), computed, balance[1:], strict=True)
                 if sum_ != stated
             ]
-        for row, before, series in sorted(found, key=itemgetter(0)):
+        for row, before, series in sorted(mismatches, key=itemgetter(0)):
             yield series, row, before
 
 

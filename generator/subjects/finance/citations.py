@@ -79,15 +79,15 @@ def split_cell(cell: str) -> list[str]:
 @lru_cache(maxsize=4_096)
 def read_refs(cell: str) -> tuple[Ref, ...]:
     """Parse the references in a ``link`` cell. In 专项 X01、X02 ("fund X01, X02") both keys are funds."""
-    found = []
+    refs = []
     word = ""
     for part in split_cell(cell):
         key = part
         if match := _LEADING_WORD.match(part):
             word = _STANDARD_WORDS.get(match[0].lower(), match[0])
             key = part[match.end() :]
-        found.append(Ref(word, key.lstrip(": ")))
-    return tuple(dict.fromkeys(found))
+        refs.append(Ref(word, key.lstrip(": ")))
+    return tuple(dict.fromkeys(refs))
 
 
 def link_cell(refs: Iterable[Ref], language: str) -> str:

@@ -23,15 +23,22 @@ def continued_books(closed: _Balances, opened: _Balances, unnamed: Sequence[str]
     """
     if not closed or not opened:
         return
-    wholes = [one for one in (*closed, *opened) if set(one[1]).intersection(unnamed)]
-    fitting = [(_parts(one, closed, unnamed), _parts(one, opened, unnamed)) for one in wholes]
+    wholes = [key for key in (*closed, *opened) if set(key[1]).intersection(unnamed)]
+    fitting = [(_parts(whole, closed, unnamed), _parts(whole, opened, unnamed)) for whole in wholes]
     # An unnamed account may have been split into all the new accounts, or only into those of one accounting
     # entity, because a second entity's ledger may start in the same period.
-    groups = [[*opened], *([one for one in opened if one[1][:1] == own[1][:1]] for own in opened if wholes)]
-    matches = fitting + [([one], group) for one in wholes if one in closed for group in groups]
+    groups = [
+        [*opened],
+        *(
+            [sibling for sibling in opened if sibling[1][:1] == opened_key[1][:1]]
+            for opened_key in opened
+            if wholes
+        ),
+    ]
+    matches = fitting + [([whole], group) for whole in wholes if whole in closed for group in groups]
     for account, opening in opened.items():
-        same = [one for one in closed if opening and closed[one] == opening]
-        matches += [([one], [account]) for one in sorted(same, key=lambda one: one[1] != account[1])]
+        same = [key for key in closed if opening and closed[key] == opening]
+        matches += [([key], [account]) for key in sorted(same, key=lambda key: key[1] != account[1])]
     if unnamed:
         matches += [([old], [new for new in opened if is_narrowed(old[1], new[1])]) for old in closed]
     matches = [
@@ -39,7 +46,7 @@ def continued_books(closed: _Balances, opened: _Balances, unnamed: Sequence[str]
         for old, new in matches
         if (total := known_sum(map(closed.get, old))) and total == known_sum(map(opened.get, new))
     ]
-    matches += [(old, new) for old, new in fitting if {one[0] for one in old} & {one[0] for one in new}]
+    matches += [(old, new) for old, new in fitting if {key[0] for key in old} & {key[0] for key in new}]
     taken: set[Account] = set()
     for old, new in matches:
         if taken.isdisjoint(old + new):
@@ -84,4 +91,4 @@ def _parts(whole: Account, accounts: _Balances, unnamed: Sequence[str]) -> list[
     ``whole``: (committee, unnamed) gives (committee, cash) and (committee, bank).
     """
     named = set(whole[1]).difference(unnamed)
-    return [whole] if whole in accounts else [one for one in accounts if named.issubset(one[1])]
+    return [whole] if whole in accounts else [account for account in accounts if named.issubset(account[1])]

@@ -95,12 +95,12 @@ class Coverage:
 
         A month without rows has the books of the last month with rows, or else those of the first.
         """
-        own = self.files(year, [month])
-        if any(file.table.lines for file in own):
-            return own
+        month_files = self.files(year, [month])
+        if any(file.table.lines for file in month_files):
+            return month_files
         starts = [file.period.start for file in self.published if file.table.lines]
         if not starts:
-            return own
+            return month_files
         nearest = max((start for start in starts if start < date(year, month, 1)), default=starts[0])
         return self.files(nearest.year, [nearest.month])
 
@@ -128,7 +128,9 @@ class Coverage:
         for file in (*self.published, *self.held):
             covered[file.period.end.year].add(file.period)
         empty: list[Period] = []
-        for period in sorted({period for period, _slug in declared}, key=lambda one: one.start - one.end):
+        for period in sorted(
+            {period for period, _slug in declared}, key=lambda covered: covered.start - covered.end
+        ):
             same_year = covered[period.end.year]
             if not any(map(period.overlaps, same_year)) and self._is_declared_for_all(period, declared):
                 same_year.add(period)

@@ -57,10 +57,16 @@ class IdleBooks:
         for period, balance in balances.items():
             candidates = []
             if period not in unsure and balance.total is not None:
-                candidates = [one for one in balance.omitted if one.key in counted and _has_money(one)]
-            carried = [one for one in candidates if self._is_idle(one, period, balance)]
-            counted = {one.key for one in (*balance.listed, *carried)}
-            omitted = [one for one in balance.omitted if one.key not in counted]
+                candidates = [
+                    account_balance
+                    for account_balance in balance.omitted
+                    if account_balance.key in counted and _has_money(account_balance)
+                ]
+            carried = [candidate for candidate in candidates if self._is_idle(candidate, period, balance)]
+            counted = {account.key for account in (*balance.listed, *carried)}
+            omitted = [
+                account_balance for account_balance in balance.omitted if account_balance.key not in counted
+            ]
             yield period, balance._replace(carried=carried, omitted=omitted)
 
     def _is_idle(self, account: AccountBalance, period: Period, balance: VillageBalance) -> bool:
@@ -68,16 +74,20 @@ class IdleBooks:
             return False
         movements = list(self._movements_since(account, period))
         # Between unrelated owners, only the exact amount suggests that a book was handed over.
-        if any(one.yuan == account.yuan for one in movements):
+        if any(movement.yuan == account.yuan for movement in movements):
             return False
         owner = account.book.owner
-        related = [one for one in movements if not _are_apart(owner, one.entry.book.owner)]
-        if any(self._may_involve(one, account) for one in related):
+        related = [movement for movement in movements if not _are_apart(owner, movement.entry.book.owner)]
+        if any(self._may_involve(movement, account) for movement in related):
             return False
-        receipts = [one for one in related if one.yuan > 0]
+        receipts = [movement for movement in related if movement.yuan > 0]
         if not receipts:
             return True
-        together = (group for group in groups_of(balance.omitted) if any(one is account for one in group))
+        together = (
+            group
+            for group in groups_of(balance.omitted)
+            if any(account_balance is account for account_balance in group)
+        )
         return not _may_have_emptied(receipts, {yuan_in(group) or ZERO for group in together})
 
     def _movements_since(self, account: AccountBalance, until: Period) -> Iterator[_Movement]:
@@ -87,7 +97,11 @@ class IdleBooks:
         """
         source = self._files[account.source.path]
         book = account.book
-        own_days = (one.day for one in (*source.entries, *source.transfers) if one.book == book)
+        own_days = (
+            ledger_entry.day
+            for ledger_entry in (*source.entries, *source.transfers)
+            if ledger_entry.book == book
+        )
         last_day = max(own_days, default=date.min)
         for period, files in self._by_period.items():
             if not account.source.period <= period <= until:
@@ -140,10 +154,10 @@ def _may_be_in_an_opening(account: AccountBalance, balance: VillageBalance) -> b
         return False
     owner = account.book.owner
     # An owner that has no book left may have a new name.
-    if all(one.book.owner != owner for one in balance.listed):
+    if all(account_balance.book.owner != owner for account_balance in balance.listed):
         return True
-    changed = (one for change in balance.unexplained for one in change.accounts)
-    if not all(_are_apart(owner, one.book.owner) for one in changed):
+    changed = (changed_account for change in balance.unexplained for changed_account in change.accounts)
+    if not all(_are_apart(owner, changed_account.book.owner) for changed_account in changed):
         return True
     excess = known_sum(change.excess for change in balance.unexplained)
     return excess is None or excess >= (account.yuan or ZERO)
@@ -162,7 +176,7 @@ def _may_have_emptied(receipts: Sequence[_Movement], balances: set[Decimal]) -> 
     for amount in (*parts, *by_day.values()):
         if any(balance <= amount <= balance * (1 + MOST_INTEREST) for balance in balances):
             return True
-    unclassified = [one.yuan for one in receipts if one.entry.kind is not EntryKind.STANDARD]
+    unclassified = [movement.yuan for movement in receipts if movement.entry.kind is not EntryKind.STANDARD]
     if sum(unclassified, ZERO) in balances:
         return True
     earlier: set[Decimal] = set()

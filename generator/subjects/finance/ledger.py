@@ -69,7 +69,9 @@ class Ledger:
         carried through one.
         """
         balances = dict(follow_accounts((file.resource, file.accounts) for file in self.files.values()))
-        has_absent_money = any(one.closing for balance in balances.values() for one in balance.omitted)
+        has_absent_money = any(
+            account_balance.closing for balance in balances.values() for account_balance in balance.omitted
+        )
         if not has_absent_money or not all(map(_has_books_of_money, self.files.values())):
             return balances
         unseen = [*doubted, *(file.period for file in coverage.held)]
@@ -87,7 +89,7 @@ class Ledger:
         """
         file = self.files[path]
         series = file.series_of(row)
-        [account] = (one for one in file.accounts if one.series == series)
+        [account] = (balance for balance in file.accounts if balance.series == series)
         has_opening = file.resource.continues or series in file.stated_openings
         if account.closing is None or not has_opening or any(file.series.breaks()):
             return False
@@ -105,11 +107,11 @@ class Ledger:
 
         A refund outside the sum, such as one in a later month, cancels nothing: the sum still has the money.
         """
-        found: dict[LedgerEntry, TakenBack] = {}
+        by_entry: dict[LedgerEntry, TakenBack] = {}
         for refund in self.refunds:
             if refund.of not in summed:
                 continue
-            refunded, unplaced, subtracted, *_conclusions = found.get(refund.of, TakenBack())
+            refunded, unplaced, subtracted, *_conclusions = by_entry.get(refund.of, TakenBack())
             if refund.is_sure:
                 refunded += refund.amount
             else:
@@ -117,12 +119,12 @@ class Ledger:
             if refund.by in summed:
                 subtracted += refund.amount
             is_cancelled = subtracted == refund.of.amount and not unplaced
-            found[refund.of] = TakenBack(refunded, unplaced, subtracted, is_cancelled)
-        if uncertain := [entry for entry, taken in found.items() if taken.unplaced]:
-            left = {likeness(entry) for entry in summed if entry.amount > 0 and entry not in found}
+            by_entry[refund.of] = TakenBack(refunded, unplaced, subtracted, is_cancelled)
+        if uncertain := [entry for entry, taken in by_entry.items() if taken.unplaced]:
+            left = {likeness(entry) for entry in summed if entry.amount > 0 and entry not in by_entry}
             for entry in uncertain:
-                found[entry] = found[entry]._replace(is_doubtful=likeness(entry) not in left)
-        return found
+                by_entry[entry] = by_entry[entry]._replace(is_doubtful=likeness(entry) not in left)
+        return by_entry
 
     def largest_payments(self, *, with_passing: bool = False) -> dict[str, LedgerEntry]:
         """Return each owner's largest payment that is not cancelled. Of equal ones, return the first."""

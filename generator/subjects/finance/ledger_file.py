@@ -110,8 +110,10 @@ class LedgerFile:
     def books(self) -> Sequence[BookTotals]:
         """Return the figures of each book, in the order of the file."""
         return [
-            BookTotals(self.book_of(one.series), one.opening, one.income, one.expense, one.moved, one.closing)
-            for one in self._flows
+            BookTotals(
+                self.book_of(flow.series), flow.opening, flow.income, flow.expense, flow.moved, flow.closing
+            )
+            for flow in self._flows
         ]
 
     @cached_property

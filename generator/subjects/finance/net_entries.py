@@ -56,12 +56,12 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     """
     if not any(entry.amount < 0 or names_voucher(entry.link) for entry in entries):
         return entries
-    found = [replace(entry) for entry in entries]
-    vouchers = Vouchers(found)
+    copies = [replace(entry) for entry in entries]
+    vouchers = Vouchers(copies)
     alike = dict[object, list[LedgerEntry]]()
     used = set[LedgerEntry]()
     # Within one date, handle negative entries last: a reversal may be listed above the entry it undoes.
-    for entry in sorted(found, key=lambda one: (one.day, one.amount < 0)):
+    for entry in sorted(copies, key=lambda ledger_entry: (ledger_entry.day, ledger_entry.amount < 0)):
         earlier = alike.setdefault(likeness(entry), [])
         if meant := _vouched(entry, vouchers) or _last_alike(entry, earlier):
             _take_off(entry, meant)
@@ -69,7 +69,7 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
                 used.add(entry)
         elif entry.amount > 0:
             earlier.append(entry)
-    return [entry for entry in found if entry not in used]
+    return [entry for entry in copies if entry not in used]
 
 
 def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
@@ -79,17 +79,19 @@ def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
     """
     refs = read_refs(undo.link)
     natures = undo.row.resource.item.natures
-    found = [
-        one
+    vouched = [
+        entry
         for ref in refs
         if ref.word == VOUCHER
-        for one in vouchers.named(ref, undo.day)
-        if one.amount > 0
-        and one.day <= undo.day
-        and (one.is_income == undo.is_income) == (undo.amount < 0)
-        and (undo.amount < 0 or natures.keys().isdisjoint((undo.category, one.category)))
+        for entry in vouchers.named(ref, undo.day)
+        if entry.amount > 0
+        and entry.day <= undo.day
+        and (entry.is_income == undo.is_income) == (undo.amount < 0)
+        and (undo.amount < 0 or natures.keys().isdisjoint((undo.category, entry.category)))
     ]
-    return sorted(found, key=lambda one: (one.book.owner != undo.book.owner, one.amount != abs(undo.amount)))
+    return sorted(
+        vouched, key=lambda entry: (entry.book.owner != undo.book.owner, entry.amount != abs(undo.amount))
+    )
 
 
 def _last_alike(undo: LedgerEntry, earlier: Sequence[LedgerEntry]) -> list[LedgerEntry]:
@@ -97,15 +99,15 @@ def _last_alike(undo: LedgerEntry, earlier: Sequence[LedgerEntry]) -> list[Ledge
         return []
     ours = _refs(undo)
     candidates = []
-    for one in reversed(earlier):
-        if undo.day - one.day > _REACH:
+    for entry in reversed(earlier):
+        if undo.day - entry.day > _REACH:
             break
-        if one.amount != -undo.amount or (ours and _refs(one) not in ((), ours)):
+        if entry.amount != -undo.amount or (ours and _refs(entry) not in ((), ours)):
             continue
-        if one.category == undo.category and undo.custom_category in ("", one.custom_category):
-            return [one]
-        if one.category == undo.category or not undo.has_category:
-            candidates.append(one)
+        if entry.category == undo.category and undo.custom_category in ("", entry.custom_category):
+            return [entry]
+        if entry.category == undo.category or not undo.has_category:
+            candidates.append(entry)
     return candidates[:1]
 
 
@@ -114,9 +116,9 @@ def _refs(entry: LedgerEntry) -> tuple[Ref, ...]:
 
 
 def _take_off(undo: LedgerEntry, meant: Sequence[LedgerEntry]) -> None:
-    for one in meant:
-        if share := min(abs(undo.amount), one.amount):
-            one.amount -= share
+    for entry in meant:
+        if share := min(abs(undo.amount), entry.amount):
+            entry.amount -= share
             undo.amount -= share.copy_sign(undo.amount)
             reversal = Reversal(undo.row, undo.day, share, undo.is_income)
-            one.row = replace(one.row, reversals=(*one.row.reversals, reversal))
+            entry.row = replace(entry.row, reversals=(*entry.row.reversals, reversal))

@@ -59,9 +59,9 @@ def _is_sure(undo: LedgerEntry, original: LedgerEntry, alike: Sequence[LedgerEnt
     """Return whether ``undo`` cites a voucher, or fits only ``original`` by its date and its category."""
     if names_voucher(undo.link):
         return True
-    candidates = [one for one in alike if one.day <= undo.day]
+    candidates = [entry for entry in alike if entry.day <= undo.day]
     if undo.has_category:
-        candidates = [one for one in candidates if one.filed_as == undo.filed_as]
+        candidates = [candidate for candidate in candidates if candidate.filed_as == undo.filed_as]
     elif original.category == undo.category:
-        candidates = [one for one in candidates if one.category == undo.category]
+        candidates = [candidate for candidate in candidates if candidate.category == undo.category]
     return candidates == [original]

@@ -171,15 +171,21 @@ class LedgerEntry:
     @property
     def booked(self) -> Decimal:
         """Return the entry's original amount, before reversals were subtracted."""
-        return sum((one.amount for one in self.row.reversals), self.amount)
+        return sum((reversal.amount for reversal in self.row.reversals), self.amount)
 
 
 def notes_of(item: DisclosureItem, table: Table) -> Sequence[str]:
     """Return each row's remark. In a ledger, all free-text columns without a role are joined into it."""
     names = [_NOTE]
     if item.is_ledger:
-        free = (one for one in table.schema.fields if one.type == "string" and "enum" not in one.constraints)
-        names = [one.name for one in free if not one.role and one.name not in table.schema.primary_key]
+        free = (
+            field
+            for field in table.schema.fields
+            if field.type == "string" and "enum" not in field.constraints
+        )
+        names = [
+            field.name for field in free if not field.role and field.name not in table.schema.primary_key
+        ]
     columns = [table.texts[name] for name in names if name in table.texts]
     if len(columns) == 1:
         return columns[0]

@@ -55,9 +55,9 @@ def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int =
     """Return the sum of ``parts`` of one period, times ``factor``."""
     return EntityTotals(
         entity,
-        opening=known_sum((one.opening for one in parts), factor),
-        closing=known_sum((one.closing for one in parts), factor),
-        **{name: factor * sum((getattr(one, name) for one in parts), ZERO) for name in _MOVEMENTS},
+        opening=known_sum((part.opening for part in parts), factor),
+        closing=known_sum((part.closing for part in parts), factor),
+        **{name: factor * sum((getattr(part, name) for part in parts), ZERO) for name in _MOVEMENTS},
     )
 
 
@@ -141,7 +141,7 @@ class CategoryTotals:
         self.passing_counts: Counter[str] = Counter()
         self._add_entries(file.entries)
         if file.needs_categories:
-            self._add_unclassified([one for one in file.entries if one.kind is EntryKind.UNCLASSIFIED])
+            self._add_unclassified([entry for entry in file.entries if entry.kind is EntryKind.UNCLASSIFIED])
 
     def add_lines(self, lines: Mapping[tuple[str, str, str], Decimal], apart: Container[str]) -> None:
         """Add a statement's sums by side, owner and label. Those with a label in ``apart`` are passing."""

@@ -42,9 +42,9 @@ def inflow(run: Run) -> Decimal:
 
 def _cancels(run: Run) -> bool:
     """Return whether as much arrived as left, and was not merely put back on a later day."""
-    accounts = {(one.row.resource.slug, one.book) for one in run}
-    days = {one.day for one in run}
-    return not inflow(run) and (len(accounts) > 1 or len(days) == 1 or any(one.amount < 0 for one in run))
+    accounts = {(entry.row.resource.slug, entry.book) for entry in run}
+    days = {entry.day for entry in run}
+    return not inflow(run) and (len(accounts) > 1 or len(days) == 1 or any(entry.amount < 0 for entry in run))
 
 
 def _without_pairs(transfers: Run, near: timedelta) -> list[LedgerEntry]:

@@ -34,7 +34,7 @@ class AccountBalance(NamedTuple):
     @property
     def paths(self) -> list[str]:
         """Return the paths of the files that have the account's rows."""
-        return [one.source.path for one in (*self.earlier_parts, self)]
+        return [balance.source.path for balance in (*self.earlier_parts, self)]
 
     @property
     def key(self) -> Account:
@@ -147,7 +147,7 @@ def joined_parts(accounts: Iterable[AccountBalance]) -> list[AccountBalance]:
             continue
         other = joined[place]
         parts = [*other.earlier_parts, other._replace(earlier_parts=()), account]
-        *earlier, last = sorted(parts, key=lambda one: one.source.part_index)
+        *earlier, last = sorted(parts, key=lambda part: part.source.part_index)
         joined[place] = last._replace(opening=earlier[0].opening, earlier_parts=tuple(earlier))
     return joined
 

@@ -46,11 +46,11 @@ def records_named(words: str, records: Sequence[Resource]) -> list[Resource]:
 
 def _is_of(record: Resource, period: Period) -> bool:
     days = filter(None, (adoption_date(record), start_date(record)))
-    own = [*(Period.holding(day, "day") for day in days), record.period]
-    if len(own) == 1 and record.period.overlaps(period):
+    edition_periods = [*(Period.holding(day, "day") for day in days), record.period]
+    if len(edition_periods) == 1 and record.period.overlaps(period):
         # An undated text may be of any date in the period of its file.
         return True
-    return any(period.start <= dated.start and dated.end <= period.end for dated in own)
+    return any(period.start <= dated.start and dated.end <= period.end for dated in edition_periods)
 
 
 def _on_subject(amendment: Resource, words: str, editions: Sequence[Resource]) -> list[Resource]:
@@ -65,4 +65,8 @@ def _on_subject(amendment: Resource, words: str, editions: Sequence[Resource]) -
         return []
     if not stated and len(set(subjects)) == 1:
         return list(editions)
-    return [edition for edition, own in zip(editions, subjects, strict=True) if own == subject]
+    return [
+        edition
+        for edition, edition_subject in zip(editions, subjects, strict=True)
+        if edition_subject == subject
+    ]

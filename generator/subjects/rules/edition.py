@@ -72,13 +72,13 @@ class Edition:
     @property
     def article_count(self) -> int | None:
         """Return the number of articles, or None if a count could mislead."""
-        annexes = dropwhile(lambda one: not any(map(is_annex, one.opens)), self.articles[1:])
-        if any(one.is_numbered for one in annexes) or self._has_supplement():
+        annexes = dropwhile(lambda article: not any(map(is_annex, article.opens)), self.articles[1:])
+        if any(annex.is_numbered for annex in annexes) or self._has_supplement():
             # The points of an annex or a supplement may or may not count as articles.
             return None
-        passages = [one for one in self.articles if not one.is_numbered]
+        passages = [article for article in self.articles if not article.is_numbered]
         count = len(self.articles) - len(passages)
-        has_uncounted_chapter = any(is_article(heading) for one in passages for heading in one.opens)
+        has_uncounted_chapter = any(is_article(heading) for passage in passages for heading in passage.opens)
         if not count or count < len(passages) or has_uncounted_chapter:
             # A count would leave out rules that have no number.
             return None

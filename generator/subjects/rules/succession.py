@@ -33,8 +33,8 @@ def rules_in_force(records: Iterable[Resource], has_come: HasCome) -> list[Resou
     ``records`` may be of any items. The list is empty if no edition has taken effect, and has several if
     nothing decides between them. Drafts, held-back records and other texts, such as a charter, are ignored.
     """
-    general = (one for one in records if one.item.name == RULES and not subject_of(one))
-    return latest([one for one in general if has_taken_effect(one, has_come)])
+    general = (record for record in records if record.item.name == RULES and not subject_of(record))
+    return latest([resource for resource in general if has_taken_effect(resource, has_come)])
 
 
 def has_taken_effect(resource: Resource, has_come: HasCome) -> bool:
@@ -57,7 +57,7 @@ def text_key(resource: Resource) -> str:
 def versions_of(resource: Resource, records: Iterable[Resource]) -> list[Resource]:
     """Return those of an item's ``records`` that are versions of the same text as ``resource``."""
     key = text_key(resource)
-    return [one for one in records if _is_version(one, key, resource.slug)]
+    return [record for record in records if _is_version(record, key, resource.slug)]
 
 
 def _is_version(record: Resource, key: str, slug: str) -> bool:
@@ -120,9 +120,11 @@ def latest(versions: Sequence[Resource]) -> list[Resource]:
     """
     if versions and versions[0].item.name != RULES:
         return [versions[-1]]
-    dated = [(one, dated_to(one)) for one in versions]
+    dated = [(version, dated_to(version)) for version in versions]
     last = [
-        one for one, period in dated if not any(_edition_precedes(one, period, *other) for other in dated)
+        resource
+        for resource, period in dated
+        if not any(_edition_precedes(resource, period, *other) for other in dated)
     ]
     # Dates and periods can contradict each other in a circle, and then they decide nothing.
     return last or list(versions)
@@ -130,7 +132,7 @@ def latest(versions: Sequence[Resource]) -> list[Resource]:
 
 def earliest(versions: Sequence[Resource]) -> list[Resource]:
     """Return the ``versions`` that follow no other one."""
-    return [one for one in versions if not any(precedes(other, one) for other in versions)]
+    return [version for version in versions if not any(precedes(other, version) for other in versions)]
 
 
 def naming_period(resource: Resource, versions: Iterable[Resource]) -> Period:
@@ -138,7 +140,7 @@ def naming_period(resource: Resource, versions: Iterable[Resource]) -> Period:
 
     This is the year of its file, unless that would confuse it with another of the ``versions``.
     """
-    others = [one for one in versions if one.path != resource.path and not is_draft(one)]
+    others = [version for version in versions if version.path != resource.path and not is_draft(version)]
     names = _possible_names(resource)
     for index, name in enumerate(names):
         if not any(_confuses(resource, name, other, _possible_names(other)[index]) for other in others):

@@ -78,8 +78,8 @@ class Batch:
 
     def is_within(self, period: Period) -> bool:
         """Return whether ``period`` includes all of the batch's period."""
-        own = self.period
-        return period.start <= own.start and own.end <= period.end
+        own_period = self.period
+        return period.start <= own_period.start and own_period.end <= period.end
 
     def may_repeat(self, other: Batch) -> bool:
         """Return whether two batches of a scheme may hold the same money, as a month and its quarter do."""

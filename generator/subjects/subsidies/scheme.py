@@ -172,12 +172,12 @@ def _may_be_same(first: Scheme, second: Scheme, period: Period) -> bool:
     if first.is_known and second.is_known:
         return False
     pairs = list(product(first.within(period), second.within(period)))
-    if any(one.resource is other.resource for one, other in pairs):
+    if any(batch.resource is other.resource for batch, other in pairs):
         return False
-    for one, other in pairs:
-        if one.is_list != other.is_list:
+    for batch, other in pairs:
+        if batch.is_list != other.is_list:
             return True
-        if not one.is_list and one.may_repeat(other):
+        if not batch.is_list and batch.may_repeat(other):
             return True
     return False
 

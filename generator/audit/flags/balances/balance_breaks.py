@@ -40,21 +40,25 @@ def dropped(books: Books) -> Iterator[Dropped]:
     seen: set[Row] = set()
     for table, finding in _findings(books, "balance-missing"):
         meant = (
-            (one, flow)
-            for one in reversed(books.resources(table.item.name))
-            if one.period < table.period
-            for flow in carried_flows(one)
+            (resource, flow)
+            for resource in reversed(books.resources(table.item.name))
+            if resource.period < table.period
+            for flow in carried_flows(resource)
             if (flow.line, money(flow.closing)) == (finding.facts["line"], finding.facts["closing"])
         )
-        if found := next(meant, None):
-            for row, balance in _in_yuan(books, found[0], found[1].line, found[1].closing):
+        if continuation := next(meant, None):
+            for row, balance in _in_yuan(
+                books, continuation[0], continuation[1].line, continuation[1].closing
+            ):
                 if row not in seen:
                     seen.add(row)
                     yield Dropped(row, balance, table)
     # Receivables have no opening, so ``check`` cannot follow them.
     for before, after in _neighbours(books, "receivables"):
         for row in before:
-            if (owed := row.number("尚欠")) and not any(is_same_balance(row, one) for one in after):
+            if (owed := row.number("尚欠")) and not any(
+                is_same_balance(row, later_row) for later_row in after
+            ):
                 yield Dropped(row, owed, after[0].resource)
 
 
@@ -77,20 +81,25 @@ def goes_on(books: Books, gone: Dropped) -> bool:
     row = gone.row
     items = ("debts", "receivables") if row.text("对方") else (row.resource.item.name,)
     return any(
-        is_same_balance(row, one)
-        or (_has_party_of(row, one) and gone.balance in map(one.number, ("期初余额", "应收", "尚欠")))
+        is_same_balance(row, other_row)
+        or (
+            _has_party_of(row, other_row)
+            and gone.balance in map(other_row.number, ("期初余额", "应收", "尚欠"))
+        )
         for item in items
-        for one in books.rows(item)
-        if one.resource.period.end > row.resource.period.end
+        for other_row in books.rows(item)
+        if other_row.resource.period.end > row.resource.period.end
     )
 
 
 def _neighbours(books: Books, item: str) -> Iterator[tuple[Sequence[Row], Sequence[Row]]]:
     """Yield the rows of each two periods that follow each other and of which nothing is held back."""
-    unusable = {one.period for one in books.unusable(item)}
+    unusable = {resource.period for resource in books.unusable(item)}
     runs = groupby(books.rows(item), key=lambda row: row.resource.period)
     periods = [(period, list(rows)) for period, rows in runs if period not in unusable]
-    return ((before, after) for (one, before), (other, after) in pairwise(periods) if one.leads_to(other))
+    return (
+        (before, after) for (period, before), (other, after) in pairwise(periods) if period.leads_to(other)
+    )
 
 
 def _findings(books: Books, code: str) -> Iterator[tuple[Resource, Finding]]:

@@ -56,32 +56,39 @@ class BalanceNotCarried(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such balance, and a gap where it may be a slip."""
         gone = list(breaks.dropped(books))
-        for one in gone:
+        for dropped_row in gone:
             # Rent that an old table shows as owed is asked about as unpaid.
-            if not one.row.text("合同号") and not breaks.goes_on(books, one):
-                yield from self._of_dropped(books, one)
+            if not dropped_row.row.text("合同号") and not breaks.goes_on(books, dropped_row):
+                yield from self._of_dropped(books, dropped_row)
         for row, opening in breaks.appeared(books):
-            is_known = any(one.balance == opening and breaks.is_same_balance(one.row, row) for one in gone)
+            is_known = any(
+                dropped_row.balance == opening and breaks.is_same_balance(dropped_row.row, row)
+                for dropped_row in gone
+            )
             if opening >= self.least and not is_known:
                 yield self._of_appeared(books, row, opening)
 
     def _of_appeared(self, books: Books, row: Row, opening: Decimal) -> Flag | NotCompared:
         is_owed = row.resource.item.name == "debts" and row.text("种类") not in OWED_TO_US
-        own = things_of(books).of_row(row).rows if is_owed else ()
+        thing_rows = things_of(books).of_row(row).rows if is_owed else ()
         repaying = [
-            one for one in own if one.resource.period >= row.resource.period and one.number("本期减少")
+            thing_row
+            for thing_row in thing_rows
+            if thing_row.resource.period >= row.resource.period and thing_row.number("本期减少")
         ]
-        repaid = min(opening, sum((one.number("本期减少") or ZERO for one in repaying), ZERO))
+        repaid = min(opening, sum((repayment.number("本期减少") or ZERO for repayment in repaying), ZERO))
         subject = f"{row.resource.stem}/{lasting_name(row)}/opening"
         if repaid < self.least:
-            said = _("The previous table does not include this opening balance of ¥{opening}.").format(
+            sentence = _("The previous table does not include this opening balance of ¥{opening}.").format(
                 opening=money(opening)
             )
-            return self.gap([row], opening, said, subject=subject)
-        said = _(
+            return self.gap([row], opening, sentence, subject=subject)
+        sentence = _(
             "The previous table does not include this debt of ¥{opening}, yet ¥{amount} was repaid."
         ).format(opening=money(opening), amount=money(repaid))
-        return self.flag(list(dict.fromkeys((row, *repaying))), repaid, said, subject=subject, is_dated=False)
+        return self.flag(
+            list(dict.fromkeys((row, *repaying))), repaid, sentence, subject=subject, is_dated=False
+        )
 
     def _of_dropped(self, books: Books, gone: breaks.Dropped) -> Iterator[Flag | NotCompared]:
         row, balance, table = gone
@@ -93,26 +100,37 @@ class BalanceNotCarried(RedFlag):
             if item == "receivables" or row.text("种类") in OWED_TO_US
             else books.ledger.payments
         )
-        later = [one for one in side if one.day > row.resource.period.end]
-        own = [one for one in later if thing in links[one].things]
-        missing = balance - total_of(own) - (meetings_of(books).decided(thing).waived if thing else ZERO)
+        later = [entry for entry in side if entry.day > row.resource.period.end]
+        linked_entries = [entry for entry in later if thing in links[entry].things]
+        missing = (
+            balance - total_of(linked_entries) - (meetings_of(books).decided(thing).waived if thing else ZERO)
+        )
         if missing < self.least:
             return
         # A fund may be spent under any category.
         pool = set(links.pool(thing) if thing and row.text("对方") else later)
-        loose = [one for one in later if one in pool and one not in own and one.day <= table.period.end]
-        said = _("A balance of ¥{amount} was outstanding, but this row is no longer in “{table}”.").format(
-            amount=money(balance), table=table.title
-        )
-        rows = [row, *(one.row for one in own)]
+        loose = [
+            entry
+            for entry in later
+            if entry in pool and entry not in linked_entries and entry.day <= table.period.end
+        ]
+        sentence = _(
+            "A balance of ¥{amount} was outstanding, but this row is no longer in “{table}”."
+        ).format(amount=money(balance), table=table.title)
+        rows = [row, *(entry.row for entry in linked_entries)]
         subject = f"{row.resource.stem}/{lasting_name(row)}/closing"
         if (
             missing - total_of(loose) < self.least
             or not books.covers(table.period.start, min(table.period.end, books.last_day))
             or books.last_day < table.period.start
         ):
-            yield self.gap(rows, missing, said, subject=subject)
+            yield self.gap(rows, missing, sentence, subject=subject)
         else:
             yield self.flag(
-                rows, missing, said, subject=subject, is_likely=bool(own or loose), is_dated=False
+                rows,
+                missing,
+                sentence,
+                subject=subject,
+                is_likely=bool(linked_entries or loose),
+                is_dated=False,
             )

@@ -23,22 +23,22 @@ _LONGEST_QUOTE = 60
 
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentences on the changed rows, and on columns that came or went; "" if there are none."""
-    kept = (one.difference for one in correction.changes.tables if one.difference.columns.common)
+    kept = (table.difference for table in correction.changes.tables if table.difference.columns.common)
     columns = pgettext("clauses", ", ").join(
-        redact_text(line) for one in kept for line in column_lines(one.columns)
+        redact_text(line) for table_diff in kept for line in column_lines(table_diff.columns)
     )
-    said = (
+    sentence = (
         _("{columns}; a whole column is not listed row by row. ").format(columns=columns) if columns else ""
     )
-    return _changed_rows(correction, books) + said
+    return _changed_rows(correction, books) + sentence
 
 
 def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentence on the largest changed rows, or on a list's totals; "" if there are none."""
     item = correction.subject.item
-    if item is None or not any(one.entered.changed for one in correction.changes.tables):
+    if item is None or not any(change.entered.changed for change in correction.changes.tables):
         return ""
-    said: list[str] = []
+    sentences: list[str] = []
     rest: list[list[CellChange]] = []
     for table in books.masked(correction).tables:
         for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
@@ -47,19 +47,23 @@ def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
                 for x in changed_cells(row, table)
                 if x.column not in (LIST_DIGEST, translate_message(LIST_DIGEST))
             ]
-            if cells and len(said) == _MOST_ROWS:
+            if cells and len(sentences) == _MOST_ROWS:
                 rest.append(cells)
             elif words := pgettext("clauses", ", ").join(_change_of(cell, item, books) for cell in cells):
                 place = translate_term(table.part) or _("formerly line {line}").format(line=row.before.line)
                 is_head = not (table.part or table.schema.fields)
-                said.append(words if is_head else _("{place} ({words})").format(place=place, words=words))
-    listed = _("; ").join(said)
+                sentences.append(
+                    words if is_head else _("{place} ({words})").format(place=place, words=words)
+                )
+    listed = _("; ").join(sentences)
     others = ""
     if rest:
-        listed = _("{rows} and others, {count} in total").format(rows=listed, count=len(said) + len(rest))
+        listed = _("{rows} and others, {count} in total").format(
+            rows=listed, count=len(sentences) + len(rest)
+        )
         columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
         others = _("Columns changed in the others: {columns}.").format(columns=_(", ").join(columns))
-    return _("Changed: {rows}. ").format(rows=listed) + others if said else ""
+    return _("Changed: {rows}. ").format(rows=listed) + others if sentences else ""
 
 
 def _is_quoted(cell: CellChange, item: DisclosureItem) -> bool:

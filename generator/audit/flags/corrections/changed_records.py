@@ -181,8 +181,11 @@ class RepeatedCorrection(CorrectionFlag):
     def _small_total(self, case: CorrectionCase) -> Decimal:
         if not (self.marks(case) and moved_money(case.correction)):
             return Decimal(0)
-        own = (one for one in (case.correction, *case.earlier) if _is_edit(one))
-        return sum((amount for one in own if (amount := abs(moved_money(one))) < self.least), Decimal(0))
+        edits = (correction for correction in (case.correction, *case.earlier) if _is_edit(correction))
+        return sum(
+            (amount for correction in edits if (amount := abs(moved_money(correction))) < self.least),
+            Decimal(0),
+        )
 
 
 class UnexplainedCorrection(CorrectionFlag):

@@ -33,7 +33,7 @@ class CorrectedBooks(Books):
     ) -> None:
         super().__init__(checked_village.package, config, checked_village.as_of)
         # The county's schema, too, can give the ledger another currency.
-        if any(is_foreign_currency(unit_of(one)) for one in self.resources(LEDGER)[-1:]):
+        if any(is_foreign_currency(unit_of(resource)) for resource in self.resources(LEDGER)[-1:]):
             self._unusable.setdefault(LEDGER, []).extend(self._usable.pop(LEDGER))
         self.checked_village = checked_village
         self.timeline = timeline
@@ -44,8 +44,14 @@ class CorrectedBooks(Books):
 
     def commits(self, resources: Iterable[Resource]) -> dict[str, list[Correction]]:
         """Return what each commit did to ``resources``, by path and oldest first; a list has none."""
-        kept = (one for one in resources if self.timeline.of(one.path) and not one.item.is_private)
-        subjects = [parse_record_path(one.path, self.config).holding(one.committed) for one in kept]
+        kept = (
+            resource
+            for resource in resources
+            if self.timeline.of(resource.path) and not resource.item.is_private
+        )
+        subjects = [
+            parse_record_path(resource.path, self.config).holding(resource.committed) for resource in kept
+        ]
         # Each file is followed alone, because the ids of picked rows depend on a row's first version there.
         by_path: dict[str, list[Correction]] = {subject.path: [] for subject in subjects}
         if subjects:
@@ -55,5 +61,5 @@ class CorrectedBooks(Books):
 
     def masked(self, correction: Correction) -> FileChanges:
         """Return the changes of ``correction`` as the page of corrections shows them."""
-        own = without_named_facts([correction, *self.corrections.of(correction.path)])
-        return without_names(own[0].changes)
+        masked_corrections = without_named_facts([correction, *self.corrections.of(correction.path)])
+        return without_names(masked_corrections[0].changes)

@@ -34,26 +34,26 @@ def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Fl
     )
     if record.item is None or record.item.is_private:
         return [whole], ""
-    deleted, said = _deleted(case, books, whole)
-    said += _added(case, books)
+    deleted, sentences = _deleted(case, books, whole)
+    sentences += _added(case, books)
     standing, lost = _standing(case, books)
     if standing and any(table.entered.removed for table in case.correction.changes.tables):
-        said += _("{rows}: edited or added at the same time, and still in the table. ").format(
+        sentences += _("{rows}: edited or added at the same time, and still in the table. ").format(
             rows=title_of_rows(standing)
         )
     if lost:
-        said += _(
+        sentences += _(
             "Of the rows edited or added at that time, {count} could not be found in the current table. "
             "They may have been edited or deleted since, or the table may be withheld. "
         ).format(count=lost)
-    return [*deleted, *map(flagged_row, standing)] or [whole], said
+    return [*deleted, *map(flagged_row, standing)] or [whole], sentences
 
 
 def _standing(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Row], int]:
     """Return the changed and added rows that the table still has, largest first, and count the others."""
     correction = case.correction
     resource = next((r for r in books.resources(correction.subject.name) if r.path == correction.path), None)
-    for table in (one for one in correction.changes.tables if one.schema.fields and not one.part):
+    for table in (change for change in correction.changes.tables if change.schema.fields and not change.part):
         largest = largest_of(replace(table.entered, removed=()), table.difference, table.schema)
         after = [row if isinstance(row, RowAt) else row.after for row in largest]
         if resource is None:
@@ -72,8 +72,10 @@ def _deleted(case: CorrectionCase, books: CorrectedBooks, whole: FlaggedRow) -> 
     gone: list[tuple[TableChange, RowAt]] = []
     for table, shown in zip(correction.changes.tables, masked.tables, strict=True):
         as_shown = dict(zip(table.entered.removed, shown.entered.removed, strict=True))
-        own = sorted(not_rewritten(table), key=lambda row: -weight_of(row, table.difference, table.schema))
-        gone += ((table, as_shown[row]) for row in own)
+        deleted_rows = sorted(
+            not_rewritten(table), key=lambda row: -weight_of(row, table.difference, table.schema)
+        )
+        gone += ((table, as_shown[row]) for row in deleted_rows)
     rewritten = sum(len(table.entered.removed) for table in correction.changes.tables) - len(gone)
     rest = (
         _("Earlier versions of rewritten rows are not listed ({count} in total). ").format(count=rewritten)
@@ -101,7 +103,7 @@ def _added(case: CorrectionCase, books: CorrectedBooks) -> str:
     if not any(table.entered.added for table in case.correction.changes.tables):
         return ""
     added = [(table, row) for table in books.masked(case.correction).tables for row in table.entered.added]
-    added.sort(key=lambda one: -weight_of(one[1], one[0].difference, one[0].schema))
+    added.sort(key=lambda deletion: -weight_of(deletion[1], deletion[0].difference, deletion[0].schema))
     names = []
     for table, row in added[:_MOST_NAMED]:
         place = _place(table, row, _("then line {line}"))

@@ -34,15 +34,15 @@ def correction_cases(
     if not corrections:
         return
     corrections = without_repeats(corrections)
-    owed = {one.resource.path: one for one in obligations if one.resource is not None}
+    owed = {duty.resource.path: duty for duty in obligations if duty.resource is not None}
     first_days = {
         (o.item.name, o.period, o.resource.slug): o.first_posted_on or online.get(o.resource.path)
         for o in obligations
         if o.resource
     }
     waiting: dict[str, list[Correction]] = {}
-    for one in reversed(corrections):
-        waiting.setdefault(one.path, []).append(one)
+    for current in reversed(corrections):
+        waiting.setdefault(current.path, []).append(current)
     for correction in corrections:
         waiting[correction.path].pop()
         posting = following = None

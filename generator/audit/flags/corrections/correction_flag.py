@@ -118,7 +118,7 @@ class CorrectionFlag(RedFlag):
         message = _("{record} was changed on {day}: {money}. ").format(
             record=record.title, day=correction.day, money=_moved(correction)
         )
-        shown, said = corrected_rows(case, books)
+        shown, sentences = corrected_rows(case, books)
         reason = (
             _("The reason given is “{reason}”")
             if correction.reason
@@ -138,7 +138,7 @@ class CorrectionFlag(RedFlag):
             + _(". ")
             if is_list_rewritten(correction)
             else "",
-            said,
+            sentences,
             changed_figures(correction, books),
             *(line + _(". ") for line in meaning_lines(correction.meanings)),
             self.said_beside(case),

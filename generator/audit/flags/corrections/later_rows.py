@@ -19,9 +19,11 @@ def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Itera
     """
     columns = change.difference.columns
     fields = {
-        one.name: one for one in now.schema.fields if one.name in columns.after and one.name in now.texts
+        field.name: field
+        for field in now.schema.fields
+        if field.name in columns.after and field.name in now.texts
     }
-    said, key, about = _identifying_columns(fields, change, now)
+    text_columns, key, about = _identifying_columns(fields, change, now)
     then = dict(zip(columns.after, zip(*change.after.rows(), strict=True), strict=False))
 
     def alike(texts: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[Hashable, list[int]]:
@@ -31,18 +33,18 @@ def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Itera
             groups.setdefault(values, []).append(index)
         return groups
 
-    found: dict[int, int] = {}
-    for names in filter(None, (said, key, about)):
-        if not then or all(row.line in found for row in rows):
+    new_lines: dict[int, int] = {}
+    for names in filter(None, (text_columns, key, about)):
+        if not then or all(row.line in new_lines for row in rows):
             break
         later = alike(now.texts, names)
-        taken = set(found.values())
+        taken = set(new_lines.values())
         for values, earlier in alike(then, names).items():
-            lines = [line for at in earlier if (line := change.after.lines[at]) not in found]
+            lines = [line for at in earlier if (line := change.after.lines[at]) not in new_lines]
             same = [at for at in later.get(values, ()) if at not in taken]
-            if len(same) == len(lines) or (names is said and len(same) > len(lines)):
-                found.update(zip(lines, same, strict=False))
-    return (found[row.line] for row in rows if row.line in found)
+            if len(same) == len(lines) or (names is text_columns and len(same) > len(lines)):
+                new_lines.update(zip(lines, same, strict=False))
+    return (new_lines[row.line] for row in rows if row.line in new_lines)
 
 
 def _identifying_columns(
@@ -54,11 +56,13 @@ def _identifying_columns(
     """
     key = [name for name in change.difference.key if name in fields]
     serial = key if len(key) == 1 and all(map(str.isdecimal, now.texts[key[0]])) else []
-    said = [
-        n for n, one in fields.items() if n not in serial and not one.is_derived and one.role != "voucher"
+    text_columns = [
+        n
+        for n, field in fields.items()
+        if n not in serial and not field.is_derived and field.role != "voucher"
     ]
     about = [name for name in map(now.schema.name_of, ("date", "lead")) if name and name in fields]
-    return said, [] if serial else key, about
+    return text_columns, [] if serial else key, about
 
 
 def not_rewritten(change: TableChange) -> list[RowAt]:

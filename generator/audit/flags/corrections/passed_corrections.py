@@ -31,7 +31,7 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
         for case in books.cases
         # Only a build knows of a page's change that is not published yet.
         if not (case.correction.shown and case.correction.is_waiting)
-        and not any(one.raises(case) for one in rules)
+        and not any(flag.raises(case) for flag in rules)
     ]
     for correction in filter(_changes_terms, passed):
         reason = _(
@@ -39,7 +39,7 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
             "or a decision or bid opening day was filled in or rewritten; no flag is raised. "
         ).format(record=correction.subject.title, day=correction.day)
         yield rule.not_compared(books, reason + _changes(correction, books))
-    for correction in (one for one in passed if not (one.is_update or _changes_terms(one))):
+    for correction in (change for change in passed if not (change.is_update or _changes_terms(change))):
         if changes := _changes(correction, books):
             reason = _(
                 "{record} was changed on {day} and raises no flag; the other rules see only the new version. "
@@ -60,8 +60,8 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
 def _changes(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentences on all that changed: cells, columns and whole rows."""
     entered = [table.entered for table in correction.changes.tables]
-    removed = sum(len(one.removed) for one in entered)
-    added = sum(len(one.added) for one in entered)
+    removed = sum(len(edits.removed) for edits in entered)
+    added = sum(len(edits.added) for edits in entered)
     rows = (
         ngettext(
             "{removed} row was deleted and {added} added (a row whose name or key changed counts as both). ",

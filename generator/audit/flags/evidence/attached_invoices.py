@@ -49,51 +49,65 @@ def is_counted(books: Books, digest: str) -> bool:
 def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
     """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
     return any(
-        one.sha256 in books.once(read_invoices)
-        or words_in(one.caption, "bill")
-        or not (words_in(one.caption, "standing_paper") or words_in(one.caption, "other_paper"))
-        for one in receipts
+        receipt.sha256 in books.once(read_invoices)
+        or words_in(receipt.caption, "bill")
+        or not (words_in(receipt.caption, "standing_paper") or words_in(receipt.caption, "other_paper"))
+        for receipt in receipts
     )
 
 
 def with_receipts(books: Books) -> list[Invoiced]:
     """Return the payments that have receipts; ask through ``books.once``."""
     named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
-    found = []
+    payments = []
     if any(named.values()):
         for entry in books.ledger.payments:
             if receipts := named[entry.row.resource.path].get(entry.row.index):
                 known = books.once(read_invoices)
                 read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
                 # A red invoice goes with the refund that was taken off the payment.
-                back = (receipt for one in entry.row.reversals if one.amount for receipt in one.row.receipts)
-                read += tuple(invoice for one in back if read for invoice in known.get(one.sha256, ()))
+                back = (
+                    receipt
+                    for reversal in entry.row.reversals
+                    if reversal.amount
+                    for receipt in reversal.row.receipts
+                )
+                read += tuple(
+                    invoice for receipt in back if read for invoice in known.get(receipt.sha256, ())
+                )
                 unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
-                found.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
-    return found
+                payments.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
+    return payments
 
 
 def invoiced(books: Books) -> list[Invoiced]:
     """Return the payments that have invoices; ask through ``books.once``."""
-    return [one for one in books.once(with_receipts) if one.invoices]
+    return [payment for payment in books.once(with_receipts) if payment.invoices]
 
 
 def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
     """Return the payments that share invoices large enough for them all, each with the number of its set."""
     uses = books.once(invoiced)
-    amounts = [one.entry.amount for one in uses]
-    limits = [one.limits for one in uses]
+    amounts = [payment.entry.amount for payment in uses]
+    limits = [payment.limits for payment in uses]
     above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
     groups = (group for group in sharing(limits) if len(group) > 1)
-    return {uses[one].entry: at for at, group in enumerate(groups) for one in group if one not in above}
+    return {
+        uses[position].entry: at
+        for at, group in enumerate(groups)
+        for position in group
+        if position not in above
+    }
 
 
 def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
     """Return the payments that exceed the invoices they share, each with the excess of its whole set."""
     uses = books.once(invoiced)
-    found = dict[LedgerEntry, Decimal]()
-    for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
+    by_entry = dict[LedgerEntry, Decimal]()
+    for indexes, covered in overpaid(
+        [payment.entry.amount for payment in uses], [payment.limits for payment in uses]
+    ):
         if covered is not None:
             entries = [uses[index].entry for index in indexes]
-            found |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))
-    return found
+            by_entry |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))
+    return by_entry

@@ -44,9 +44,9 @@ class _BankFlag(RedFlag):
             yield self.not_compared(books, str(error))
             return
         for entity, months in missing.items():
-            said = _("{entity} is missing bank statements, so these months were not compared: {months}")
+            sentence = _("{entity} is missing bank statements, so these months were not compared: {months}")
             named = _(", ").join(month.text for month in months)
-            yield self.not_compared(books, said.format(entity=book_title(entity), months=named))
+            yield self.not_compared(books, sentence.format(entity=book_title(entity), months=named))
         for result in books.once(reconciliations):
             yield from self.look(books, result)
 
@@ -120,28 +120,28 @@ class OnlyAtBank(_BankFlag):
                 may_be_booked = result.is_last and any(x.amount == line.amount for x in ahead.lines)
                 yield replace(flag, is_likely=is_early or may_be_booked)
         if (charges := [line for line in lines if line.kind in CHARGES]) and _is_overdue(books, result):
-            said = ngettext(
+            sentence = ngettext(
                 "The ledger is missing {count} fee or interest entry for {month}.",
                 "The ledger is missing {count} fee or interest entries for {month}.",
                 len(charges),
             ).format(month=result.month.title, count=len(charges))
             if size_of(charges) >= self.petty or (books.last_day - result.month.end).days > FAR_DAYS:
-                yield self._on(books, result, charges, said)
+                yield self._on(books, result, charges, sentence)
         yield from self._other_payees(books, result)
         yield from self._odd_matches(books, result)
 
     def _other_payees(self, books: Books, result: Reconciliation) -> _Found:
-        for one in (one for one in result.payees if not one.answer):
-            first = one.lines[0]
-            said = (
+        for question in (question for question in result.payees if not question.answer):
+            first = question.lines[0]
+            sentence = (
                 _("¥{amount} was drawn in cash, but booked as a payment.")
                 if first.is_cash
                 else _("The amounts match (¥{amount}), but the bank and the ledger name different parties.")
             )
-            flag = self._on(books, result, one.lines, said.format(amount=money(one.amount)))
-            flag = replace(flag, amount=one.amount, is_likely=True)
-            is_grave = one.amount >= self.large_expense or first.is_cash or flag.details
-            yield flag if one.is_contrary and first.amount < 0 and is_grave else _as_gap(flag)
+            flag = self._on(books, result, question.lines, sentence.format(amount=money(question.amount)))
+            flag = replace(flag, amount=question.amount, is_likely=True)
+            is_grave = question.amount >= self.large_expense or first.is_cash or flag.details
+            yield flag if question.is_contrary and first.amount < 0 and is_grave else _as_gap(flag)
 
     def _odd_matches(self, books: Books, result: Reconciliation) -> _Found:
         for match in (sorted(match, key=lambda line: line.day) for match in result.matches):
@@ -177,12 +177,14 @@ class OnlyAtBank(_BankFlag):
                     )
                 )
 
-    def _on(self, books: Books, result: Reconciliation, lines: Sequence[MoneyLine], said: str) -> Flag:
+    def _on(self, books: Books, result: Reconciliation, lines: Sequence[MoneyLine], sentence: str) -> Flag:
         day = lines[0].day
         rows = tuple(_row_of(books, line) for line in lines)
         subject = f"{result.entity}/{day}/{lines[0].amount:.2f}"
         officer = _said_of_officer(books, lines)
-        return Flag(self.name, books.village.slug, subject, day, size_of(lines), said, rows, details=officer)
+        return Flag(
+            self.name, books.village.slug, subject, day, size_of(lines), sentence, rows, details=officer
+        )
 
 
 class OnlyInLedger(_BankFlag):
@@ -229,7 +231,9 @@ class OnlyInLedger(_BankFlag):
                         if result.is_under_way(line) or (result.is_last and item.explanation)
                         else flag
                     )
-        for match, line in ((own, x) for own in result.matches for x in own if x.amount > 0):
+        for match, line in (
+            (matched_lines, x) for matched_lines in result.matches for x in matched_lines if x.amount > 0
+        ):
             days = max(((x.day - line.day).days for x in match if not x.row), default=0)
             if line.row and days >= self.late and line in result.ledger.lines:
                 yield self.gap(
@@ -269,13 +273,15 @@ class BankBalanceDiffers(_BankFlag):
 
     def look(self, books: Books, result: Reconciliation) -> _Found:
         """Yield a flag where a difference first appears."""
-        own = (x for x in books.once(reconciliations) if x.entity == result.entity and not x.lacking)
-        before = [x for x in own if x.month < result.month][-1:]
+        entity_results = (
+            x for x in books.once(reconciliations) if x.entity == result.entity and not x.lacking
+        )
+        before = [x for x in entity_results if x.month < result.month][-1:]
         if result.lacking or result.difference in (0, *(x.difference for x in before)):
             return
         day = result.month.end
         amount = abs(result.difference)
-        said = _(
+        sentence = _(
             "On {day}, the ledger balance of {entity} was ¥{book} and the bank balance was ¥{bank}. "
             "After allowing for outstanding items, they still differ by ¥{amount}."
         ).format(
@@ -288,25 +294,31 @@ class BankBalanceDiffers(_BankFlag):
         rows = tuple(_statement_row(books, statement) for statement in result.statements)
         subject = f"{result.entity}/{result.month.text}"
         is_likely = bool(result.unmatched)
-        yield Flag(self.name, books.village.slug, subject, day, amount, said, rows, is_likely, is_dated=False)
+        yield Flag(
+            self.name, books.village.slug, subject, day, amount, sentence, rows, is_likely, is_dated=False
+        )
 
 
 def _said_of_officer(books: Books, lines: Sequence[MoneyLine]) -> tuple[str, ...]:
     """Return the sentence that the bank names somebody like an officer of any time, if it does."""
-    said = _(
+    sentence = _(
         "The other party on the statement has the same name as a current or former official, "
         "but may be a different person."
     )
-    return (said,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
+    return (sentence,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
 
 
 def _row_of(books: Books, line: MoneyLine) -> FlaggedRow:
     """Return where a line of either side stands."""
     if line.row:
         return flagged_row(line.row)
-    statements = (one for result in books.once(reconciliations) for one in result.statements)
-    own = (one for one in statements if one.account.number == line.account and line.day <= one.month.end)
-    return _statement_row(books, next(own), line)
+    statements = (statement for result in books.once(reconciliations) for statement in result.statements)
+    of_account = (
+        statement
+        for statement in statements
+        if statement.account.number == line.account and line.day <= statement.month.end
+    )
+    return _statement_row(books, next(of_account), line)
 
 
 def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = None) -> FlaggedRow:

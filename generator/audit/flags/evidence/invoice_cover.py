@@ -33,9 +33,9 @@ def sharing(limits: Sequence[Limits]) -> list[list[int]]:
 def lowest_readings(limits: Iterable[Limits]) -> dict[str, Decimal] | None:
     """Return each invoice at its lowest reading, or None if one has none."""
     read: dict[str, list[Decimal]] = {}
-    for number, limit in (pair for one in limits for pair in one.items()):
+    for number, limit in (pair for by_number in limits for pair in by_number.items()):
         read.setdefault(number, []).extend(() if limit is None else (limit,))
-    return {number: min(found) for number, found in read.items()} if all(read.values()) else None
+    return {number: min(readings) for number, readings in read.items()} if all(read.values()) else None
 
 
 def overpaid(

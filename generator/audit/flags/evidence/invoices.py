@@ -26,7 +26,7 @@ GENUINE = N_("The original invoice, and its number on the tax authority's verifi
 
 def _share(entry: LedgerEntry, invoices: Iterable[Invoice]) -> Decimal:
     """Return how much of a payment rests on ``invoices``; all of it if the amount of one is unknown."""
-    return min(entry.amount, sum((abs(one.most or entry.amount) for one in invoices), Decimal(0)))
+    return min(entry.amount, sum((abs(invoice.most or entry.amount) for invoice in invoices), Decimal(0)))
 
 
 class InvoiceShort(RedFlag):
@@ -57,20 +57,23 @@ class InvoiceShort(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment."""
-        for one in books.once(invoiced):
-            paid = one.entry.amount
-            most = lowest_readings([one.limits])
+        for payment in books.once(invoiced):
+            paid = payment.entry.amount
+            most = lowest_readings([payment.limits])
             covered = paid if most is None else max(sum(most.values(), ZERO), ZERO)
             if (excess := paid - covered) >= self.least:
-                said = ngettext(
+                sentence = ngettext(
                     "¥{paid} was paid; its {count} invoice covers at most ¥{covered}, ¥{excess} less.",
                     "¥{paid} was paid; its {count} invoices cover at most ¥{covered}, ¥{excess} less.",
-                    len(one.invoices),
+                    len(payment.invoices),
                 ).format(
-                    paid=money(paid), count=len(one.invoices), covered=money(covered), excess=money(excess)
+                    paid=money(paid),
+                    count=len(payment.invoices),
+                    covered=money(covered),
+                    excess=money(excess),
                 )
-                is_open = excess <= self.fee or has_bill(books, one.unread)
-                yield (self.gap if is_open else self.flag)([one.entry.row], excess, said)
+                is_open = excess <= self.fee or has_bill(books, payment.unread)
+                yield (self.gap if is_open else self.flag)([payment.entry.row], excess, sentence)
 
 
 class InvoiceOtherBuyer(RedFlag):
@@ -109,15 +112,15 @@ class InvoiceOtherBuyer(RedFlag):
         for group in groups.values():
             amount = sum(map(_share, group, group.values()), ZERO)
             first = next(iter(group.values()))[0]
-            said = ngettext(
+            sentence = ngettext(
                 "The buyer on the invoice ending in {number} is not the village; "
                 "{count} payment totalling ¥{amount} has this buyer.",
                 "The buyer on the invoice ending in {number} is not the village; "
                 "{count} payments totalling ¥{amount} have this buyer.",
                 len(group),
             )
-            said = said.format(number=first.short_number, count=len(group), amount=money(amount))
-            yield self.flag([entry.row for entry in group], amount, said)
+            sentence = sentence.format(number=first.short_number, count=len(group), amount=money(amount))
+            yield self.flag([entry.row for entry in group], amount, sentence)
 
 
 class InvoiceOtherSeller(RedFlag):
@@ -145,13 +148,13 @@ class InvoiceOtherSeller(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such payment, without the seller's name: it may be a person's."""
-        for one in books.once(invoiced):
-            payee = parties_of(books, one.entry).payee
-            if is_firm(payee) and (others := [x for x in one.invoices if is_another(payee, x.seller)]):
-                said = _(
+        for payment in books.once(invoiced):
+            payee = parties_of(books, payment.entry).payee
+            if is_firm(payee) and (others := [x for x in payment.invoices if is_another(payee, x.seller)]):
+                sentence = _(
                     "The seller of the invoice ending in {number} is not the firm that the ledger names."
                 ).format(number=others[0].short_number)
-                yield self.flag([one.entry.row], _share(one.entry, others), said)
+                yield self.flag([payment.entry.row], _share(payment.entry, others), sentence)
 
 
 class InvoiceLate(RedFlag):
@@ -180,19 +183,21 @@ class InvoiceLate(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each payment with such an invoice."""
         last = {invoice.number: entry for entry, invoice in _attached(books)}
-        for one in books.once(invoiced):
+        for payment in books.once(invoiced):
             waits = {
-                x: (x.day - one.entry.day).days for x in one.invoices if x.day and last[x.number] is one.entry
+                x: (x.day - payment.entry.day).days
+                for x in payment.invoices
+                if x.day and last[x.number] is payment.entry
             }
             if late := [invoice for invoice, days in waits.items() if days > self.invoice_days]:
                 days, number = max((waits[invoice], invoice.short_number) for invoice in late)
                 whose = self.whose("invoice_days", books.config)
-                said = _(
+                sentence = _(
                     "The invoice ending in {number} was issued {days} days after the payment, "
                     "more than {line} days ({whose})."
                 )
-                said = said.format(number=number, days=days, line=self.invoice_days, whose=whose)
-                yield self.flag([one.entry.row], _share(one.entry, late), said)
+                sentence = sentence.format(number=number, days=days, line=self.invoice_days, whose=whose)
+                yield self.flag([payment.entry.row], _share(payment.entry, late), sentence)
 
 
 class InvoiceInDoubt(RedFlag):
@@ -219,21 +224,23 @@ class InvoiceInDoubt(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each payment with such an invoice, and for each number whose copies differ."""
-        said = _("The invoice ending in {number} gives conflicting values for the {fields}.")
+        sentence = _("The invoice ending in {number} gives conflicting values for the {fields}.")
         doubted = dict[LedgerEntry, Invoice]()
         copies = dict[str, dict[LedgerEntry, Invoice]]()
         for entry, invoice in _attached(books):
             (doubted if invoice.doubts else copies.setdefault(invoice.number, {})).setdefault(entry, invoice)
-        for entry, one in doubted.items():
+        for entry, doubtful in doubted.items():
             yield self.flag(
-                [entry.row], entry.amount, said.format(number=one.short_number, fields=one.doubted)
+                [entry.row],
+                entry.amount,
+                sentence.format(number=doubtful.short_number, fields=doubtful.doubted),
             )
-        for number, own in copies.items():
-            if len(own) > 1 and (one := joined(list(own.values()))).doubts:
-                amount = sum((_share(entry, [copy]) for entry, copy in own.items()), ZERO)
-                message = said.format(number=one.short_number, fields=one.doubted)
-                yield self.flag([entry.row for entry in reversed(own)], amount, message, subject=number)
+        for number, by_entry in copies.items():
+            if len(by_entry) > 1 and (doubtful := joined(list(by_entry.values()))).doubts:
+                amount = sum((_share(entry, [copy]) for entry, copy in by_entry.items()), ZERO)
+                message = sentence.format(number=doubtful.short_number, fields=doubtful.doubted)
+                yield self.flag([entry.row for entry in reversed(by_entry)], amount, message, subject=number)
 
 
 def _attached(books: Books) -> Iterator[tuple[LedgerEntry, Invoice]]:
-    return ((one.entry, invoice) for one in books.once(invoiced) for invoice in one.invoices)
+    return ((payment.entry, invoice) for payment in books.once(invoiced) for invoice in payment.invoices)

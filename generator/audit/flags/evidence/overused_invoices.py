@@ -47,19 +47,21 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each invoice that one village has overpaid; the last payment comes first."""
         uses = books.once(invoiced)
-        for indexes, covered in overpaid([one.entry.amount for one in uses], [one.limits for one in uses]):
+        for indexes, covered in overpaid(
+            [payment.entry.amount for payment in uses], [payment.limits for payment in uses]
+        ):
             entries = [uses[index].entry for index in reversed(indexes)]
             paid = total_of(entries)
             number = _most_shared(uses[index].limits for index in indexes)
-            rows = [one.row for one in entries]
-            said = _said(number, len(entries), paid, covered)
+            rows = [entry.row for entry in entries]
+            sentence = _said(number, len(entries), paid, covered)
             yield (self.gap if covered is None else self.flag)(
-                rows, paid - (covered or 0), said, subject=number
+                rows, paid - (covered or 0), sentence, subject=number
             )
 
     def facts(self, books: Books) -> Iterator[PackedRows]:
         """Yield the payments with invoices."""
-        return packed(books, ((one.use, one.limits) for one in books.once(invoiced)))
+        return packed(books, ((payment.use, payment.limits) for payment in books.once(invoiced)))
 
     def compare(self, facts: Sequence[PackedRows], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village whose invoice, with another village's payments, is exceeded."""
@@ -71,17 +73,27 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
             number = _most_shared(use.papers for use in group)
             latest = {use.row.village: use for use in reversed(group)}
             if len(latest) > 1:
-                for slug, own in latest.items():
-                    rows = tuple(map(_cited, (own, *(use for use in group[:_MOST_ROWS] if use is not own))))
-                    said = _said(
-                        number if number in own.papers else min(own.papers), len(group), paid, covered
+                for slug, latest_use in latest.items():
+                    rows = tuple(
+                        map(
+                            _cited,
+                            (latest_use, *(use for use in group[:_MOST_ROWS] if use is not latest_use)),
+                        )
                     )
-                    amount = own.amount if covered is None else paid - covered
-                    yield Flag(self.name, slug, number, own.day, amount, said, rows, covered is None)
+                    sentence = _said(
+                        number if number in latest_use.papers else min(latest_use.papers),
+                        len(group),
+                        paid,
+                        covered,
+                    )
+                    amount = latest_use.amount if covered is None else paid - covered
+                    yield Flag(
+                        self.name, slug, number, latest_use.day, amount, sentence, rows, covered is None
+                    )
 
 
 def _most_shared(numbers: Iterable[Iterable[str]]) -> str:
-    return Counter(number for own in numbers for number in own).most_common(1)[0][0]
+    return Counter(number for invoice_numbers in numbers for number in invoice_numbers).most_common(1)[0][0]
 
 
 def _cited(use: SharedUse) -> FlaggedRow:
@@ -90,7 +102,7 @@ def _cited(use: SharedUse) -> FlaggedRow:
 
 
 def _said(number: str, count: int, paid: Decimal, covered: Decimal | None) -> str:
-    said = (
+    sentence = (
         ngettext(
             "{count} payment totals ¥{paid}; the amount of the invoices, one ending in {number}, is unknown.",
             "{count} payments total ¥{paid}; the amount of the invoices, one ending in {number}, is unknown.",
@@ -103,4 +115,4 @@ def _said(number: str, count: int, paid: Decimal, covered: Decimal | None) -> st
             count,
         )
     )
-    return said.format(count=count, paid=money(paid), number=number[-8:], covered=money(covered or ZERO))
+    return sentence.format(count=count, paid=money(paid), number=number[-8:], covered=money(covered or ZERO))

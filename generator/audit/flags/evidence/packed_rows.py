@@ -46,16 +46,16 @@ class SharedUse(NamedTuple):
 
 def packed(books: Books, uses: Iterable[tuple[ReceiptUse, Mapping[str, object]]]) -> Iterator[PackedRows]:
     """Yield ``uses``, each with what is known of its papers, table by table."""
-    for path, grouped in groupby(uses, lambda one: one[0].row.resource.path):
-        own = list(grouped)
-        resource = own[0][0].row.resource
+    for path, grouped in groupby(uses, lambda use_and_facts: use_and_facts[0].row.resource.path):
+        file_uses = list(grouped)
+        resource = file_uses[0][0].row.resource
         keys = row_keys(resource.table, resource.table.schema)
         lines = []
-        for (row, day, amount, entry), papers in own:
+        for (row, day, amount, entry), papers in file_uses:
             digests = " ".join(
                 (
                     digest_with_parties(books, row, entry),
-                    *(one.sha256 for one in row.receipts if one.sha256 not in papers),
+                    *(receipt.sha256 for receipt in row.receipts if receipt.sha256 not in papers),
                 )
             )
             known = " ".join(f"{key}={'' if value is None else value}" for key, value in papers.items())
@@ -73,7 +73,7 @@ def shared_uses(tables: Sequence[PackedRows]) -> Iterator[SharedUse]:
         for key in (hash(key) for text in table.lines.split("\n") for key in _papers(text)):
             if owners.setdefault(key, table.village) != table.village:
                 villages |= {owners[key], table.village}
-    for table in (one for one in tables if one.village in villages):
+    for table in (packed_rows for packed_rows in tables if packed_rows.village in villages):
         for text in table.lines.split("\n"):
             line, name, day, paid, digests, _known = text.split("\t")
             digest, *receipts = digests.split()

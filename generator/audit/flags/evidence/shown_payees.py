@@ -21,16 +21,16 @@ class ShownPayee(NamedTuple):
 
 def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:
     """Return them by payment, sellers first; ask through ``books.once``."""
-    found = {
-        one.entry: [ShownPayee(invoice.seller, True) for invoice in one.invoices if invoice.seller]
-        for one in books.once(invoiced)
+    by_entry = {
+        payment.entry: [ShownPayee(invoice.seller, True) for invoice in payment.invoices if invoice.seller]
+        for payment in books.once(invoiced)
     }
     if books.package.bank_files:
         for entry in books.ledger.net_entries:
             names = {line.party for line in bank_lines(books, entry.row) if line.kind is not LineKind.FEE}
             if len(names) == 1 and all(names) and not entry.is_income:
-                found.setdefault(entry, []).append(ShownPayee(names.pop(), False))
-    return found
+                by_entry.setdefault(entry, []).append(ShownPayee(names.pop(), False))
+    return by_entry
 
 
 def bank_lines(books: Books, row: Row) -> Sequence[MoneyLine]:
@@ -43,8 +43,8 @@ def _matched(books: Books) -> dict[tuple[str, int], list[MoneyLine]]:
         results = books.once(reconciliations) if books.package.bank_files else ()
     except BankError:  # the red flags on statements report it
         return {}
-    found: dict[tuple[str, int], list[MoneyLine]] = {}
+    by_row: dict[tuple[str, int], list[MoneyLine]] = {}
     for match in (match for result in results for match in result.matches):
         at_bank = [line for line in match if not line.row]
-        found |= {(line.row.resource.path, line.row.index): at_bank for line in match if line.row}
-    return found
+        by_row |= {(line.row.resource.path, line.row.index): at_bank for line in match if line.row}
+    return by_row

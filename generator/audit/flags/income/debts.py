@@ -60,22 +60,29 @@ class DebtDiffers(SumFlag):
 
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return what the village has borrowed and paid."""
-        return [one for one in booked_sums(books, item) if one.stated.kind is not COLLECTED]
+        return [
+            booked_sum for booked_sum in booked_sums(books, item) if booked_sum.stated.kind is not COLLECTED
+        ]
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield the differences, and the ledger's loans that no row has."""
         yield from super().find(books)
         counted: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
-        for one in self.sums(books, "debts"):
-            stated = one.stated
-            is_loan = one.stated.kind in (BORROWED, REPAID)
-            for shares in (one.linked, one.guessed, one.pooled, one.surplus if is_loan else {}):
+        for booked_sum in self.sums(books, "debts"):
+            stated = booked_sum.stated
+            is_loan = booked_sum.stated.kind in (BORROWED, REPAID)
+            for shares in (
+                booked_sum.linked,
+                booked_sum.guessed,
+                booked_sum.pooled,
+                booked_sum.surplus if is_loan else {},
+            ):
                 for entry, share in shares.items():
                     counted[entry] += share
             if is_loan:
-                yield from self.exceeding(books, one, stated.column, stated.amount)
+                yield from self.exceeding(books, booked_sum, stated.column, stated.amount)
             if stated.kind is REPAID:
-                yield from paid_to_others(self, books, one, f"{subject_of_sum(stated)}/payee")
+                yield from paid_to_others(self, books, booked_sum, f"{subject_of_sum(stated)}/payee")
         links = links_of(books)
         loans = (e for e in books.ledger.net_entries if links[e].nature in (Nature.BORROWED, Nature.REPAID))
         left = {entry: rest for entry in loans if (rest := entry.amount - counted[entry]) > 0}
@@ -84,34 +91,38 @@ class DebtDiffers(SumFlag):
 
     def _unlisted(self, books: Books, left: dict[LedgerEntry, Decimal]) -> Iterator[Flag | NotCompared]:
         """Yield the loans and repayments of a period whose table tells all its changes, and lacks them."""
-        told = {one.stated.row.place for one in booked_sums(books, "debts")}
-        untold = {row.resource.period for row in books.rows("debts") if row.place not in told}
-        untold.update(one.period for one in books.unusable("debts"))
+        booked_places = {booked_sum.stated.row.place for booked_sum in booked_sums(books, "debts")}
+        untold = {row.resource.period for row in books.rows("debts") if row.place not in booked_places}
+        untold.update(resource.period for resource in books.unusable("debts"))
         for period in dict.fromkeys(
-            one.period for one in books.resources("debts") if one.period not in untold
+            resource.period for resource in books.resources("debts") if resource.period not in untold
         ):
-            own = {entry: rest for entry, rest in left.items() if period.start <= entry.day <= period.end}
+            in_period = {
+                entry: rest for entry, rest in left.items() if period.start <= entry.day <= period.end
+            }
             # What was borrowed and repaid within the period leaves no row.
-            net = sum(rest if entry.is_income else -rest for entry, rest in own.items())
-            for entry in (e for e in own if min(own[e], net if e.is_income else -net) >= self.least):
-                yield self._lacks_row(books, entry, own[entry])
+            net = sum(rest if entry.is_income else -rest for entry, rest in in_period.items())
+            for entry in (
+                e for e in in_period if min(in_period[e], net if e.is_income else -net) >= self.least
+            ):
+                yield self._lacks_row(books, entry, in_period[entry])
 
     def _lacks_row(self, books: Books, entry: LedgerEntry, amount: Decimal) -> Flag | NotCompared:
         link = links_of(books)[entry]
         if "nature" not in link.guessed:
-            said = _("The period's table of debts does not include the ¥{amount} booked as {category}.")
+            sentence = _("The period's table of debts does not include the ¥{amount} booked as {category}.")
             return self.flag(
                 [entry.row],
                 amount,
-                said.format(category=translate_term(entry.category), amount=money(amount)),
+                sentence.format(category=translate_term(entry.category), amount=money(amount)),
             )
-        said = _(
+        sentence = _(
             "¥{amount} looks like a loan or a repayment, and the period's table of debts does not include it."
         ).format(amount=money(amount))
         # Small sums of such words are mostly advances.
         if amount < LARGE_EXPENSE:
-            return self.gap([entry.row], amount, said)
-        return self.flag([entry.row], amount, said, is_likely=True)
+            return self.gap([entry.row], amount, sentence)
+        return self.flag([entry.row], amount, sentence, is_likely=True)
 
     def _beyond_debts(self, books: Books, left: dict[LedgerEntry, Decimal]) -> Iterator[Flag]:
         """Yield the repayments since the last table that pass their debts, or if unlinked all debts."""
@@ -121,14 +132,16 @@ class DebtDiffers(SumFlag):
         debts = [row for row in current_rows(books, "debts") if row.text("种类") not in OWED_TO_US]
         groups: dict[tuple[Row, ...], list[LedgerEntry]] = {}
         for entry in (e for e in later if not e.is_income and not books.unusable("debts")):
-            own = [thing.row for thing in links[entry].stated_things if thing.item == "debts"]
-            groups.setdefault(tuple(own or debts), []).append(entry)
+            debt_rows = [thing.row for thing in links[entry].stated_things if thing.item == "debts"]
+            groups.setdefault(tuple(debt_rows or debts), []).append(entry)
         for rows, entries in groups.items():
             owed = sum((row.number("期末余额") or ZERO for row in rows), ZERO) + sum(
                 left[e] for e in later if e.is_income
             )
             if (excess := sum(left[entry] for entry in entries) - owed) >= self.least:
-                said = _("¥{paid} was repaid but only ¥{owed} was owed, an overpayment of ¥{excess}.")
-                said = said.format(paid=money(owed + excess), owed=money(owed), excess=money(excess))
+                sentence = _("¥{paid} was repaid but only ¥{owed} was owed, an overpayment of ¥{excess}.")
+                sentence = sentence.format(paid=money(owed + excess), owed=money(owed), excess=money(excess))
                 is_likely = any("nature" in links[entry].guessed for entry in entries)
-                yield self.flag([*(entry.row for entry in entries), *rows], excess, said, is_likely=is_likely)
+                yield self.flag(
+                    [*(entry.row for entry in entries), *rows], excess, sentence, is_likely=is_likely
+                )

@@ -42,9 +42,13 @@ class DividendDiffers(SumFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each plan of which less or more was paid."""
         yield from super().find(books)
-        for one in booked_sums(books, "distribution"):
-            yield from self.exceeding(books, one, one.stated.column, one.stated.amount)
+        for booked_sum in booked_sums(books, "distribution"):
+            yield from self.exceeding(books, booked_sum, booked_sum.stated.column, booked_sum.stated.amount)
 
-    def excused(self, books: Books, one: BookedSum) -> Decimal:
+    def excused(self, books: Books, booked_sum: BookedSum) -> Decimal:
         """Return all that is missing if it is not yet due, or on record as owed."""
-        return one.missing if one.stated.until > books.as_of or is_listed_as_owed(books, one) else ZERO
+        return (
+            booked_sum.missing
+            if booked_sum.stated.until > books.as_of or is_listed_as_owed(books, booked_sum)
+            else ZERO
+        )

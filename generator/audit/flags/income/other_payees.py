@@ -48,33 +48,35 @@ class PaidToOther(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project of which others got a part."""
-        for one in booked_sums(books, "projects"):
-            yield from paid_to_others(self, books, one, subject_of_sum(one.stated))
+        for booked_sum in booked_sums(books, "projects"):
+            yield from paid_to_others(self, books, booked_sum, subject_of_sum(booked_sum.stated))
 
 
 def paid_to_others(
-    red_flag: RedFlag, books: Books, one: BookedSum, subject: str
+    red_flag: RedFlag, books: Books, booked_sum: BookedSum, subject: str
 ) -> Iterator[Flag | NotCompared]:
     """Yield a flag on the payments of a sum whose recorded payee is plainly not its party."""
-    party = one.stated.things[0].party
+    party = booked_sum.stated.things[0].party
     if NO_PARTY.fullmatch(party_of(party)) or is_description(party) or party.startswith("本村"):
         return
     # An entry that is only partly needed may be a cost beside the price.
-    paid = one.linked | {entry: share for entry, share in one.guessed.items() if share == entry.amount}
+    paid = booked_sum.linked | {
+        entry: share for entry, share in booked_sum.guessed.items() if share == entry.amount
+    }
     asked = {e: share for e, share in paid.items() if _is_other(books, parties_of(books, e).payee, party)}
     if total(asked) > 0:
-        said = ngettext(
+        sentence = ngettext(
             "{count} payment totalling ¥{amount} went to someone other than the party named in the table.",
             "{count} payments totalling ¥{amount} went to someone other than the party named in the table.",
             len(asked),
         ).format(count=len(asked), amount=money(total(asked)))
-        rows = [*(entry.row for entry in asked), one.stated.row]
-        is_likely = not asked.keys() <= one.linked.keys()
+        rows = [*(entry.row for entry in asked), booked_sum.stated.row]
+        is_likely = not asked.keys() <= booked_sum.linked.keys()
         # Beside payments to the right party, another payee speaks against the guess.
-        if len(asked) < len(paid) and asked.keys().isdisjoint(one.linked):
-            yield red_flag.gap(rows, total(asked), said, subject=subject)
+        if len(asked) < len(paid) and asked.keys().isdisjoint(booked_sum.linked):
+            yield red_flag.gap(rows, total(asked), sentence, subject=subject)
         else:
-            yield red_flag.flag(rows, total(asked), said, subject=subject, is_likely=is_likely)
+            yield red_flag.flag(rows, total(asked), sentence, subject=subject, is_likely=is_likely)
 
 
 def _is_other(books: Books, payee: str, party: str) -> bool:

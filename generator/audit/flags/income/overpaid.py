@@ -48,25 +48,27 @@ class ProjectOverpaid(SumFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each project that was paid too much."""
-        for one in booked_sums(books, "projects"):
-            row = one.stated.row
+        for booked_sum in booked_sums(books, "projects"):
+            row = booked_sum.stated.row
             limits = list[tuple[Decimal, str]]()
-            early = sum(share for entry, share in one.surplus.items() if entry.day <= drawn_up(books, row))
+            early = sum(
+                share for entry, share in booked_sum.surplus.items() if entry.day <= drawn_up(books, row)
+            )
             if row.text("已付") and early >= self.least:
-                limits.append((one.stated.amount, "已付"))
+                limits.append((booked_sum.stated.amount, "已付"))
             if price := row.number("结算价"):
                 limits.append((price, "结算价"))
-            elif (price := row.number("合同价")) and one.booked + one.stated.elsewhere > price + _added(
-                books, one
-            ):
+            elif (
+                price := row.number("合同价")
+            ) and booked_sum.booked + booked_sum.stated.elsewhere > price + _added(books, booked_sum):
                 limits.append((price, "合同价"))
-            for limit, column in sorted(limits, key=lambda one: one[0])[:1]:
-                yield from self.exceeding(books, one, column, limit)
+            for limit, column in sorted(limits, key=lambda overpayment: overpayment[0])[:1]:
+                yield from self.exceeding(books, booked_sum, column, limit)
 
 
-def _added(books: Books, one: BookedSum) -> Decimal:
+def _added(books: Books, booked_sum: BookedSum) -> Decimal:
     added = ZERO
-    for row in meetings_of(books).decided(one.stated.things[0]).rows:
+    for row in meetings_of(books).decided(booked_sum.stated.things[0]).rows:
         if row.role("result") == Result.ADDED:
             added += row.number(row.table.schema.name_of("amount")) or ZERO
         elif row.role("result") == Result.REVOKED:

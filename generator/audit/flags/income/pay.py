@@ -56,12 +56,17 @@ class PayAboveTable(RedFlag):
             tables.pop(resource.period, None)
         kind = books.resources("cadre_pay")[0].period.kind
         places = {e: _periods(books, e, kind) for e in books.ledger.payments if _is_pay(books, e)}
-        paid = {period: [entry for entry, own in places.items() if own[0] == period] for period in tables}
+        paid = {
+            period: [entry for entry, pay_periods in places.items() if pay_periods[0] == period]
+            for period in tables
+        }
         over = {period: total_of(paid[period]) - _stated(rows) for period, rows in tables.items()}
         whole = {period for period in tables if books.covers(period.start, period.end)}
         for entry, (home, *others) in places.items():
             left = entry.amount
-            for other in (one for one in others if one in whole and home in tables):
+            for other in (
+                other_period for other_period in others if other_period in whole and home in tables
+            ):
                 moved = max(ZERO, min(left, over[home], -over[other]))
                 over[home] -= moved
                 over[other] += moved
@@ -70,11 +75,13 @@ class PayAboveTable(RedFlag):
             if excess >= self.least:
                 yield self._flag(tables[period], paid[period], excess)
         if away := [
-            e for e, own in places.items() if own[0] not in tables and Period.holding(e.day, kind) in tables
+            e
+            for e, pay_periods in places.items()
+            if pay_periods[0] not in tables and Period.holding(e.day, kind) in tables
         ]:
-            said = _("{rows} are pay for another period, which has no usable pay table; not compared.")
+            sentence = _("{rows} are pay for another period, which has no usable pay table; not compared.")
             yield self.not_compared(
-                books, said.format(rows=title_of_rows([e.row for e in away])), total_of(away)
+                books, sentence.format(rows=title_of_rows([e.row for e in away])), total_of(away)
             )
 
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
@@ -82,14 +89,16 @@ class PayAboveTable(RedFlag):
         oddest = sorted(
             entries, key=lambda entry: (entry.amount != excess, times[entry.amount], -entry.amount)
         )
-        said = _(
+        sentence = _(
             "The ledger shows ¥{booked} paid for the period, but the pay table totals ¥{stated}. "
             "¥{excess} is not in the tables for the adjacent periods either."
         )
         return self.flag(
             [*(entry.row for entry in oddest), *rows],
             excess,
-            said.format(booked=money(total_of(entries)), stated=money(_stated(rows)), excess=money(excess)),
+            sentence.format(
+                booked=money(total_of(entries)), stated=money(_stated(rows)), excess=money(excess)
+            ),
             subject=f"cadre_pay/{rows[0].resource.period.text}",
             is_likely=any(entry.category not in PAY for entry in entries),
         )
@@ -105,12 +114,18 @@ def _is_pay(books: Books, entry: LedgerEntry) -> bool:
 
 def _periods(books: Books, entry: LedgerEntry, kind: str) -> list[Period]:
     """Return the periods whose table may list a payment, the likeliest first."""
-    own = Period.holding(entry.day, kind)
+    booked_in = Period.holding(entry.day, kind)
     named = links_of(books)[entry].period
     day = min(max(entry.day, named.start), named.end) if named else entry.day
     months = months_between(named.start, named.end) if named else ()
-    days = (day, *(month.start for month in months), entry.day, own.start - timedelta(1), own.following.start)
-    return list(dict.fromkeys(Period.holding(one, kind) for one in days))
+    days = (
+        day,
+        *(month.start for month in months),
+        entry.day,
+        booked_in.start - timedelta(1),
+        booked_in.following.start,
+    )
+    return list(dict.fromkeys(Period.holding(named_day, kind) for named_day in days))
 
 
 def _stated(rows: Sequence[Row]) -> Decimal:

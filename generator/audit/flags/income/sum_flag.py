@@ -46,26 +46,29 @@ class SumFlag(RedFlag):
             sums = self.sums(books, item)
             unknown = _Rows()
             again = _Rows()
-            for one in sums:
-                missing = one.missing - self.excused(books, one)
-                pooled = total(one.pooled)
-                unlinked = missing + (pooled if one.stated.things else ZERO)
+            for booked_sum in sums:
+                missing = booked_sum.missing - self.excused(books, booked_sum)
+                pooled = total(booked_sum.pooled)
+                unlinked = missing + (pooled if booked_sum.stated.things else ZERO)
                 if unlinked <= 0 or unlinked < self.least:
                     continue
-                if not one.is_comparable(books):
-                    unknown.append((one.stated.row, unlinked))
+                if not booked_sum.is_comparable(books):
+                    unknown.append((booked_sum.stated.row, unlinked))
                 elif missing <= 0 or missing < self.least:
-                    yield self._unlinked(one)
-                elif asked.setdefault((missing, one.stated.end), item) == item:
-                    yield self.lacking(books, one, missing)
+                    yield self._unlinked(booked_sum)
+                elif asked.setdefault((missing, booked_sum.stated.end), item) == item:
+                    yield self.lacking(books, booked_sum, missing)
                 else:
-                    again.append((one.stated.row, missing))
+                    again.append((booked_sum.stated.row, missing))
             # Only where the clerk can state a link is its absence worth a note.
             guessed = [
-                (e.row, share) for one in sums if one.stated.things for e, share in one.guessed.items()
+                (e.row, share)
+                for booked_sum in sums
+                if booked_sum.stated.things
+                for e, share in booked_sum.guessed.items()
             ]
             elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
-            for said, rows in (
+            for sentence, rows in (
                 (
                     _(
                         "¥{amount} from {rows} was not found in the ledger. The ledgers "
@@ -96,91 +99,99 @@ class SumFlag(RedFlag):
                 ),
             ):
                 if rows:
-                    yield self._note(books, item, said, rows)
+                    yield self._note(books, item, sentence, rows)
 
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return the sums of a table that this red flag asks about."""
         return booked_sums(books, item)
 
-    def excused(self, books: Books, one: BookedSum) -> Decimal:
+    def excused(self, books: Books, booked_sum: BookedSum) -> Decimal:
         """Return how much of a sum the ledger may lack: a debt also shrinks by what a meeting waives."""
-        debts = (thing for thing in one.stated.things if thing.item in ("debts", "receivables"))
+        debts = (thing for thing in booked_sum.stated.things if thing.item in ("debts", "receivables"))
         return sum((meetings_of(books).decided(thing).waived for thing in debts), ZERO)
 
-    def lacking(self, books: Books, one: BookedSum, missing: Decimal) -> Flag | NotCompared:
+    def lacking(self, books: Books, booked_sum: BookedSum, missing: Decimal) -> Flag | NotCompared:
         """Return the flag that the ledger has less than a sum."""
-        stated = one.stated
-        said = (
+        stated = booked_sum.stated
+        sentence = (
             _(
                 "{stated}; even including unlinked entries in the same category, "
                 "the ledger shows only ¥{booked}, which is ¥{missing} less."
             )
-            if one.pooled
+            if booked_sum.pooled
             else _("{stated}; the ledger shows ¥{booked}, which is ¥{missing} less.")
         ).format(
-            stated=_figure(stated.column, stated.amount, stated.elsewhere + one.missing - missing),
-            booked=money(one.booked + total(one.pooled)),
+            stated=_figure(stated.column, stated.amount, stated.elsewhere + booked_sum.missing - missing),
+            booked=money(booked_sum.booked + total(booked_sum.pooled)),
             missing=money(missing),
         )
         moved = stated.row.day("收到日") or stated.row.day("接收日")
         return self.flag(
-            [stated.row, *(entry.row for entry in (*one.entries, *one.pooled))],
+            [stated.row, *(entry.row for entry in (*booked_sum.entries, *booked_sum.pooled))],
             missing,
-            said,
+            sentence,
             day=moved or min(reporting_day(stated.row.resource, books.as_of), books.last_day),
             is_dated=moved is not None,
             subject=subject_of_sum(stated),
-            is_likely=bool(one.guessed or one.pooled),
+            is_likely=bool(booked_sum.guessed or booked_sum.pooled),
         )
 
     def exceeding(
-        self, books: Books, one: BookedSum, column: str, limit: Decimal
+        self, books: Books, booked_sum: BookedSum, column: str, limit: Decimal
     ) -> Iterator[Flag | NotCompared]:
         """Yield that the ledger has more than ``limit``, on the entry that most likely is too much."""
-        excess = one.booked + one.stated.elsewhere - limit
+        excess = booked_sum.booked + booked_sum.stated.elsewhere - limit
         links = links_of(books)
-        if excess < self.least or not one.entries:
+        if excess < self.least or not booked_sum.entries:
             return
-        times = Counter(entry.amount for entry in one.entries)
-        first = max(reversed(one.entries), key=lambda e: (e.amount == excess, times[e.amount] > 1))
-        rows = [first.row, one.stated.row, *(entry.row for entry in one.entries if entry is not first)]
-        said = _("{stated}; the ledger shows ¥{booked}, which is ¥{excess} more.").format(
-            stated=_figure(column, limit, one.stated.elsewhere),
-            booked=money(one.booked),
+        times = Counter(entry.amount for entry in booked_sum.entries)
+        first = max(reversed(booked_sum.entries), key=lambda e: (e.amount == excess, times[e.amount] > 1))
+        rows = [
+            first.row,
+            booked_sum.stated.row,
+            *(entry.row for entry in booked_sum.entries if entry is not first),
+        ]
+        sentence = _("{stated}; the ledger shows ¥{booked}, which is ¥{excess} more.").format(
+            stated=_figure(column, limit, booked_sum.stated.elsewhere),
+            booked=money(booked_sum.booked),
             excess=money(excess),
         )
-        guessed = total_of([entry for entry in one.entries if not links[entry].stated_things])
+        guessed = total_of([entry for entry in booked_sum.entries if not links[entry].stated_things])
         if excess <= guessed and excess < limit * _TELLING and times[excess] < 2:
-            yield self.gap(rows, excess, said, subject=subject_of_sum(one.stated))
+            yield self.gap(rows, excess, sentence, subject=subject_of_sum(booked_sum.stated))
         else:
-            yield self.flag(rows, excess, said, subject=subject_of_sum(one.stated), is_likely=bool(guessed))
+            yield self.flag(
+                rows, excess, sentence, subject=subject_of_sum(booked_sum.stated), is_likely=bool(guessed)
+            )
 
-    def _unlinked(self, one: BookedSum) -> NotCompared:
-        stated = one.stated
-        pooled = total(one.pooled)
-        said = _(
+    def _unlinked(self, booked_sum: BookedSum) -> NotCompared:
+        stated = booked_sum.stated
+        pooled = total(booked_sum.pooled)
+        sentence = _(
             '¥{amount} of "{column}" cannot be traced to specific ledger entries, '
             "because the entries in that category have no links."
         )
-        said = said.format(column=translate_term(stated.column), amount=money(pooled))
-        rows = [*(entry.row for entry in one.pooled), stated.row]
-        return self.gap(rows, pooled, said, subject=subject_of_sum(stated))
+        sentence = sentence.format(column=translate_term(stated.column), amount=money(pooled))
+        rows = [*(entry.row for entry in booked_sum.pooled), stated.row]
+        return self.gap(rows, pooled, sentence, subject=subject_of_sum(stated))
 
-    def _note(self, books: Books, item: str, said: str, rows: _Rows) -> NotCompared:
+    def _note(self, books: Books, item: str, sentence: str, rows: _Rows) -> NotCompared:
         amount = sum((amount for _row, amount in rows), ZERO)
         table = books.resources(item)[0].item.title
-        title = title_of_rows([row for row, _amount in sorted(rows, key=lambda one: -one[1])], len(rows))
-        said = said.format(rows=title, amount=money(amount), table=translate_term(table))
-        return self.not_compared(books, said, amount)
+        title = title_of_rows(
+            [row for row, _amount in sorted(rows, key=lambda row_and_amount: -row_and_amount[1])], len(rows)
+        )
+        sentence = sentence.format(rows=title, amount=money(amount), table=translate_term(table))
+        return self.not_compared(books, sentence, amount)
 
 
 def _figure(column: str, amount: Decimal, less: Decimal) -> str:
-    said = (
+    sentence = (
         _('"{column}" is ¥{amount} (of which ¥{less} need not be in these ledgers)')
         if less
         else _('"{column}" is ¥{amount}')
     )
-    return said.format(column=translate_term(column), amount=money(amount), less=money(less))
+    return sentence.format(column=translate_term(column), amount=money(amount), less=money(less))
 
 
 def subject_of_sum(stated: TableSum) -> str:
@@ -192,7 +203,7 @@ def subject_of_sum(stated: TableSum) -> str:
     return f"{stem}/{lasting_name(row)}/{stated.column}"
 
 
-def is_listed_as_owed(books: Books, one: BookedSum) -> bool:
+def is_listed_as_owed(books: Books, booked_sum: BookedSum) -> bool:
     """Return whether the newest table of debts has the village owe just what is unpaid of a sum."""
     owed = (row for row in current_rows(books, "debts") if row.text("种类") in ("应付款", "其他债务"))
-    return one.missing + total(one.pooled) in (row.number("期末余额") for row in owed)
+    return booked_sum.missing + total(booked_sum.pooled) in (row.number("期末余额") for row in owed)

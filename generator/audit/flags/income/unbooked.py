@@ -57,7 +57,11 @@ class IncomeNotBooked(SumFlag):
 
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return of the debts only what the village has collected."""
-        return [one for one in booked_sums(books, item) if item != "debts" or one.stated.kind is COLLECTED]
+        return [
+            booked_sum
+            for booked_sum in booked_sums(books, item)
+            if item != "debts" or booked_sum.stated.kind is COLLECTED
+        ]
 
 
 class CompensationNotBooked(SumFlag):
@@ -97,11 +101,11 @@ class CompensationNotBooked(SumFlag):
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return the retained parts, and the payouts of that money for households which came in."""
         sums = booked_sums(books, item)
-        shares = [one for one in sums if one.stated.column == "分配到户"]
-        held = {one.stated.row for one in shares if one.stated.kind.is_income and not one.missing}
-        due = (one for one in shares if one.stated.kind is TO_HOUSEHOLDS and one.stated.row in held)
-        retained = (one for one in sums if one.stated.column == "集体留用")
-        return [*retained, *(one for one in due if not is_listed_as_owed(books, one))]
+        shares = [booked_sum for booked_sum in sums if booked_sum.stated.column == "分配到户"]
+        held = {share.stated.row for share in shares if share.stated.kind.is_income and not share.missing}
+        due = (share for share in shares if share.stated.kind is TO_HOUSEHOLDS and share.stated.row in held)
+        retained = (booked_sum for booked_sum in sums if booked_sum.stated.column == "集体留用")
+        return [*retained, *(booked_sum for booked_sum in due if not is_listed_as_owed(books, booked_sum))]
 
 
 class FundNotBooked(SumFlag):
@@ -136,15 +140,15 @@ class FundNotBooked(SumFlag):
         yield from super().find(books)
         yield from _passed_on_beyond_receipts(self, books, self.least)
 
-    def lacking(self, books: Books, one: BookedSum, missing: Decimal) -> Flag | NotCompared:
+    def lacking(self, books: Books, booked_sum: BookedSum, missing: Decimal) -> Flag | NotCompared:
         """Return a gap for relief: its giver commonly pays it out, and its table need not say so."""
-        if one.stated.row.resource.item.name != "relief_funds":
-            return super().lacking(books, one, missing)
-        missing += total(one.pooled)
-        said = _(
+        if booked_sum.stated.row.resource.item.name != "relief_funds":
+            return super().lacking(books, booked_sum, missing)
+        missing += total(booked_sum.pooled)
+        sentence = _(
             "¥{amount} of relief was not found in the ledger; the provider may have paid it out directly."
         ).format(amount=money(missing))
-        return self.gap([one.stated.row], missing, said, subject=subject_of_sum(one.stated))
+        return self.gap([booked_sum.stated.row], missing, sentence, subject=subject_of_sum(booked_sum.stated))
 
 
 class ProjectPaymentNotBooked(SumFlag):
@@ -194,10 +198,10 @@ def _passed_on_beyond_receipts(
         return
     amounts = {entry.amount for entry in received}
     asked = [entry for entry in paid if entry.amount not in amounts] or paid
-    said = _(
+    sentence = _(
         "¥{paid} was paid out on behalf of others but only ¥{received} was received, "
         "an overpayment of ¥{excess}."
     ).format(paid=money(total_of(paid)), received=money(total_of(received)), excess=money(excess))
     early = [entry for entry in asked if not books.covers(entry.day - _HELD, entry.day)]
     report = red_flag.gap if books.gaps or excess - total_of(early) < least else red_flag.flag
-    yield report([entry.row for entry in asked], excess, said, subject=Nature.PASSED_ON.value)
+    yield report([entry.row for entry in asked], excess, sentence, subject=Nature.PASSED_ON.value)

@@ -63,8 +63,8 @@ class LongCheapLease(RedFlag):
             chains.setdefault((lease.name, lease.row.text("承包方"), lease.day), []).append(lease)
         for chain in chains.values():
             lease = chain[0]
-            rows = [one.row for one in chain]
-            years = sum({one.row.day("开始日"): one.years or ZERO for one in chain}.values(), ZERO)
+            rows = [link.row for link in chain]
+            years = sum({link.row.day("开始日"): link.years or ZERO for link in chain}.values(), ZERO)
             if not self._is_cheap_for(lease, years) or is_decided(books, lease):
                 continue
             if names_unseen_meeting(books, lease):
@@ -79,11 +79,11 @@ class LongCheapLease(RedFlag):
                 continue
             term = _("is indefinite") if years == ENDLESS else _("is {years} years")
             rent = _("no rent is stated") if lease.rent is None else _("the yearly rent is ¥{rent}")
-            said = _("The term {term}, {rent}, and no meeting on record approved it.").format(
+            sentence = _("The term {term}, {rent}, and no meeting on record approved it.").format(
                 term=term.format(years=f"{years.normalize():f}"),
                 rent=rent.format(rent=money(round(lease.rent or ZERO, 2))),
             )
-            yield ranked_by_area(self.flag(rows, None, said), lease.area)
+            yield ranked_by_area(self.flag(rows, None, sentence), lease.area)
 
     def _is_cheap_for(self, lease: Lease, years: Decimal) -> bool:
         area = lease.area or ZERO

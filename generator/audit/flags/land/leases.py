@@ -66,8 +66,8 @@ def leases_of(books: Books) -> Sequence[Lease]:
 def running_leases(books: Books) -> list[Lease]:
     """Return the contracts that ran in the last period on file, and were not broken off."""
     leases = books.once(leases_of)
-    start = max((one.row.resource.period.start for one in leases), default=books.as_of)
-    return [one for one in leases if one.runs_on(start) and one.row.text("状态") != "已终止"]
+    start = max((lease.row.resource.period.start for lease in leases), default=books.as_of)
+    return [lease for lease in leases if lease.runs_on(start) and lease.row.text("状态") != "已终止"]
 
 
 def is_decided(books: Books, lease: Lease) -> bool:
@@ -76,13 +76,13 @@ def is_decided(books: Books, lease: Lease) -> bool:
     meetings = meetings_of(books)
     if meetings.decided(thing).is_refused:
         return False
-    return any(one.passed for one in meetings.of_thing(thing))
+    return any(meeting.passed for meeting in meetings.of_thing(thing))
 
 
 def names_unseen_meeting(books: Books, lease: Lease) -> bool:
     """Return whether the contract names a meeting of a time whose minutes are not here."""
     meetings = meetings_of(books)
-    is_older = all(lease.day < one.day for one in meetings.all)
+    is_older = all(lease.day < meeting.day for meeting in meetings.all)
     return bool(lease.row.text("决议")) and (is_older or meetings.lacks_minutes(lease.day))
 
 
@@ -124,7 +124,7 @@ def _years(row: Row) -> Decimal | None:
     if term.startswith(("长期", "永久", "无限期")):
         return ENDLESS
     figures = ("".join(run) for is_figure, run in groupby(term, str.isdecimal) if is_figure)
-    if named := [int(one) for one in figures if len(one) == 4]:
+    if named := [int(figure) for figure in figures if len(figure) == 4]:
         return Decimal(named[-1] - (start.year if start else named[0])) or None
     count = term.partition("年")[0]
     return Decimal(count) if count.isdecimal() else read_sum(f"{count}元")

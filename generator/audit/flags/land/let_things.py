@@ -53,9 +53,11 @@ def cover(things: Sequence[LetThing], leases: Sequence[Lease]) -> None:
         named.setdefault(plain(lease.name), []).append(lease)
     for fits in (None, _is_alike, _may_be):
         spent = set()
-        for thing in [one for one in things if not one.leases or one.covered < one.area]:
+        for thing in [
+            let_thing for let_thing in things if not let_thing.leases or let_thing.covered < let_thing.area
+        ]:
             same = named.get(plain(thing.row.text("名称")), ())
-            for lease in (one for one in left if fits(thing, one)) if fits else same:
+            for lease in (unmatched for unmatched in left if fits(thing, unmatched)) if fits else same:
                 if (area := left[lease]) == 0:
                     continue
                 thing.leases.append(lease)

@@ -84,32 +84,36 @@ class LowRent(CountyRedFlag[Rents]):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each contract that is cheap within its village."""
-        said = _(
+        sentence = _(
             "The unit price is ¥{price} a year; the median of similar contracts in the village is {usual}."
         )
         for priced in books.once(_unit_prices).values():
-            for one, usual in self._undecided(books, priced):
-                if self._is_low(one.price, usual):
-                    flag = _worded(self.flag([one.lease.row], None, ""), said, one.price, one.quantity, usual)
-                    is_unseen = names_unseen_meeting(books, one.lease)
-                    yield self.gap([one.lease.row], flag.amount, flag.message) if is_unseen else flag
+            for offer, usual in self._undecided(books, priced):
+                if self._is_low(offer.price, usual):
+                    flag = _worded(
+                        self.flag([offer.lease.row], None, ""), sentence, offer.price, offer.quantity, usual
+                    )
+                    is_unseen = names_unseen_meeting(books, offer.lease)
+                    yield self.gap([offer.lease.row], flag.amount, flag.message) if is_unseen else flag
 
     def facts(self, books: Books) -> Iterator[Rents]:
         """Yield the village's prices of each kind."""
         for kind, priced in books.once(_unit_prices).items():
             rest = [
-                one for one, usual in self._undecided(books, priced) if not self._is_low(one.price, usual)
+                offer
+                for offer, usual in self._undecided(books, priced)
+                if not self._is_low(offer.price, usual)
             ]
             drafts = [
-                (one.price, one.quantity, without_officers(self.flag([one.lease.row], None, ""), books))
-                for one in rest[: self.cheapest]
-                if not names_unseen_meeting(books, one.lease)
+                (offer.price, offer.quantity, without_officers(self.flag([offer.lease.row], None, ""), books))
+                for offer in rest[: self.cheapest]
+                if not names_unseen_meeting(books, offer.lease)
             ]
-            yield Rents(kind, [one.price for one in priced], drafts)
+            yield Rents(kind, [offer.price for offer in priced], drafts)
 
     def compare(self, facts: Sequence[Rents], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag for each contract that is cheap beside those of the other villages."""
-        said = _(
+        sentence = _(
             "The unit price is ¥{price} a year; "
             "the median of similar contracts in the other villages is {usual}."
         )
@@ -120,20 +124,20 @@ class LowRent(CountyRedFlag[Rents]):
             usual = _median_without(county[fact.kind], fact.prices, least=self.in_county)
             for price, quantity, draft in fact.drafts:
                 if self._is_low(price, usual):
-                    yield _worded(draft, said, price, quantity, usual)
+                    yield _worded(draft, sentence, price, quantity, usual)
 
     def _undecided(self, books: Books, priced: Sequence[_Priced]) -> Iterator[tuple[_Priced, Decimal]]:
-        prices = [one.price for one in priced]
-        for one in priced:
-            if not is_decided(books, one.lease):
-                yield one, _median_without(prices, [one.price], least=self.in_village)
+        prices = [offer.price for offer in priced]
+        for offer in priced:
+            if not is_decided(books, offer.lease):
+                yield offer, _median_without(prices, [offer.price], least=self.in_village)
 
     def _is_low(self, price: Decimal, usual: Decimal) -> bool:
         return price * 100 < usual * self.percent
 
 
-def _worded(draft: Flag, said: str, price: Decimal, quantity: Decimal, usual: Decimal) -> Flag:
-    message = said.format(price=money(round(price, 2)), usual=money(round(usual, 2)))
+def _worded(draft: Flag, sentence: str, price: Decimal, quantity: Decimal, usual: Decimal) -> Flag:
+    message = sentence.format(price=money(round(price, 2)), usual=money(round(usual, 2)))
     return replace(draft, amount=round((usual - price) * quantity, 2), message=message, is_estimate=True)
 
 
@@ -141,7 +145,7 @@ def _unit_prices(books: Books) -> dict[tuple[str, str], list[_Priced]]:
     """Return the running contracts by kind and unit, cheapest first. A whole thing has no unit."""
     resources = (row for row in books.rows("resources") if row.text("种类") != "其他")
     registered = {plain(row.text("名称")): row.text("种类") for row in resources}
-    found: dict[tuple[str, str], list[_Priced]] = {}
+    by_kind: dict[tuple[str, str], list[_Priced]] = {}
     for lease in running_leases(books):
         kind = registered.get(plain(lease.name)) or kind_of(lease.name) or subject_of(lease.name)
         unit = lease.row.text("计量单位")
@@ -154,18 +158,18 @@ def _unit_prices(books: Books) -> dict[tuple[str, str], list[_Priced]]:
         elif lease.area and kind not in BUILDINGS:
             unit = "亩"
             quantity = lease.area
-        found.setdefault((kind, unit), []).append(_Priced(lease.rent / quantity, quantity, lease))
-    return {kind: sorted(priced, key=lambda one: one.price) for kind, priced in found.items()}
+        by_kind.setdefault((kind, unit), []).append(_Priced(lease.rent / quantity, quantity, lease))
+    return {kind: sorted(priced, key=lambda offer: offer.price) for kind, priced in by_kind.items()}
 
 
-def _median_without(prices: Sequence[Decimal], own: Sequence[Decimal], *, least: int) -> Decimal:
-    """Return the median of ``prices`` less ``own``, both ascending; 0 if fewer than ``least`` are left."""
-    count = len(prices) - len(own)
+def _median_without(prices: Sequence[Decimal], excluded: Sequence[Decimal], *, least: int) -> Decimal:
+    """Return the median of ``prices`` without ``excluded`` (both sorted), or 0 below ``least`` prices."""
+    count = len(prices) - len(excluded)
     if count < max(least, 1):
         return ZERO
     middle = [(count - 1) // 2, count // 2]
     at = -1
-    for one in own:
-        at = max(at + 1, bisect_left(prices, one))
+    for price in excluded:
+        at = max(at + 1, bisect_left(prices, price))
         middle = [index + (at <= index) for index in middle]
     return median(prices[index] for index in middle)

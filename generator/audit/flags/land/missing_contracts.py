@@ -60,20 +60,20 @@ class LetWithoutContract(RedFlag):
                     ),
                 )
                 continue
-            cover(things, [one for one in books.once(leases_of) if one.runs_on(start)])
+            cover(things, [lease for lease in books.once(leases_of) if lease.runs_on(start)])
             for thing in things:
                 yield from self._ask(thing)
 
     def _ask(self, thing: LetThing) -> Iterator[Flag | NotCompared]:
-        rows = [thing.row, *(one.row for one in thing.leases)]
+        rows = [thing.row, *(lease.row for lease in thing.leases)]
         missing = thing.area - thing.covered
         if not thing.leases:
-            said = _("It is registered as let, but it has no contract in the table of contracts.")
-            yield ranked_by_area(self.flag(rows, None, said, is_likely=True), missing)
+            sentence = _("It is registered as let, but it has no contract in the table of contracts.")
+            yield ranked_by_area(self.flag(rows, None, sentence, is_likely=True), missing)
         elif missing >= self.least and missing * 100 >= thing.area * self.percent:
-            said = _("{area} mu are let, but contracts cover only {covered}.")
-            said = said.format(area=money(thing.area), covered=money(round(thing.covered, 2)))
-            yield ranked_by_area(self.flag(rows, None, said, is_likely=True), missing)
+            sentence = _("{area} mu are let, but contracts cover only {covered}.")
+            sentence = sentence.format(area=money(thing.area), covered=money(round(thing.covered, 2)))
+            yield ranked_by_area(self.flag(rows, None, sentence, is_likely=True), missing)
         elif thing.is_pooled:
             yield self.gap(
                 rows, None, _("It is registered as let, but the only contracts found have different names.")

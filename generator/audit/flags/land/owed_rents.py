@@ -46,30 +46,32 @@ class OwedRent(NamedTuple):
 
 def owed_rents(books: Books) -> Sequence[OwedRent]:
     """Return each debt once, oldest first; ask through ``books.once``."""
-    receivables = [one.stated for one in booked_sums(books, "receivables")]
+    receivables = [booked_sum.stated for booked_sum in booked_sums(books, "receivables")]
     # The last year in which the table of receivables has a debt of a contract, or of a tenant.
     carried: dict[object, date] = {}
-    for one in sorted(receivables, key=lambda one: one.end):
-        carried |= dict.fromkeys(one.things[1:] or [party_of(one.row.text("对方"))], one.end)
-    found: list[OwedRent] = []
+    for receivable in sorted(receivables, key=lambda receivable: receivable.end):
+        carried |= dict.fromkeys(
+            receivable.things[1:] or [party_of(receivable.row.text("对方"))], receivable.end
+        )
+    debts: list[OwedRent] = []
     same: dict[object, OwedRent] = {}
     for thing in things_of(books).of_item("contracts"):
         keys = thing, party_of(thing.party)
         for at, row in enumerate(thing.rows):
             owed = (row.number("欠收") or ZERO) - sum(map(_beyond_rent, thing.rows[at + 1 :]))
             if owed > 0 and all(carried.get(key, date.min) <= row.resource.period.end for key in keys):
-                found.append(_owed(row, [thing], owed, "约定付款日"))
-                same |= {(key, owed, row.resource.period.end): found[-1] for key in keys}
+                debts.append(_owed(row, [thing], owed, "约定付款日"))
+                same |= {(key, owed, row.resource.period.end): debts[-1] for key in keys}
     current = {row.place for row in current_rows(books, "receivables")}
-    for one in (one for one in receivables if one.row.place in current):
-        row = one.row
-        owed = one.row.number("尚欠") or ZERO
-        if twin := same.get(((*one.things, party_of(row.text("对方")))[1], owed, one.end)):
+    for receivable in (receivable for receivable in receivables if receivable.row.place in current):
+        row = receivable.row
+        owed = receivable.row.number("尚欠") or ZERO
+        if twin := same.get(((*receivable.things, party_of(row.text("对方")))[1], owed, receivable.end)):
             twin.rows.append(row)
-            twin.things.append(one.things[0])
+            twin.things.append(receivable.things[0])
         elif owed > 0 and (row.text("合同号") or any(word in row.role("lead") for word in _RENT_WORDS)):
-            found.append(_owed(row, list(one.things), owed, "约定日"))
-    return sorted(found, key=lambda one: one.due)
+            debts.append(_owed(row, list(receivable.things), owed, "约定日"))
+    return sorted(debts, key=lambda owed_rent: owed_rent.due)
 
 
 def _owed(row: Row, things: list[CitedThing], amount: Decimal, column: str) -> OwedRent:
@@ -102,8 +104,8 @@ def paid_since(books: Books, debt: OwedRent) -> Iterator[tuple[LedgerEntry, Deci
 
 def _counted(books: Books) -> defaultdict[LedgerEntry, Decimal]:
     counted: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
-    for one in booked_sums(books, "contracts"):
-        for entry, share in (one.linked | one.guessed).items():
+    for booked_sum in booked_sums(books, "contracts"):
+        for entry, share in (booked_sum.linked | booked_sum.guessed).items():
             counted[entry] += share
     return counted
 

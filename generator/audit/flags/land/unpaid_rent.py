@@ -56,12 +56,14 @@ class UnpaidRent(RedFlag):
             yield self.not_compared(books, _("There is no usable table of contracts or receivables"))
         # What is used of each waiver and each entry, so that none settles two debts.
         used: defaultdict[object, Decimal] = defaultdict(Decimal)
-        for debt in (one for one in books.once(owed_rents) if one.due < books.as_of):
+        for debt in (owed_rent for owed_rent in books.once(owed_rents) if owed_rent.due < books.as_of):
             decided = {thing: meetings_of(books).decided(thing) for thing in debt.things}
-            decisions = sorted({row: None for one in decided.values() for row in one.rows}, key=_day)
+            decisions = sorted(
+                {row: None for decision in decided.values() for row in decision.rows}, key=_day
+            )
             owed = debt.amount
             due = max(debt.due, self._deferred_to(decisions))
-            waived = ((thing, one.waived) for thing, one in decided.items())
+            waived = ((thing, decision.waived) for thing, decision in decided.items())
             for source, amount in (*waived, *paid_since(books, debt)):
                 share = min(owed, amount - used[source])
                 owed -= share
@@ -69,23 +71,25 @@ class UnpaidRent(RedFlag):
             if owed > 0 and due < books.as_of:
                 yield self._ask(books, debt._replace(amount=owed, due=due), decisions)
         for row, less in unasked_rents(books):
-            said = _(
+            sentence = _(
                 "The rent due for the year is ¥{amount} less than the annual rent, "
                 "and no decision to waive it was found."
             ).format(amount=money(less))
             yield self.gap(
-                [row], less, said, subject=f"{lasting_name(row)}/{row.resource.period.text}/本年应收"
+                [row], less, sentence, subject=f"{lasting_name(row)}/{row.resource.period.text}/本年应收"
             )
 
     def standing(self, books: Books) -> Iterator[tuple[str, str]]:
         """Yield what the tables show as owed."""
         for debt in books.once(owed_rents):
-            said = _("{row} still shows ¥{amount} as owed. ").format(
+            sentence = _("{row} still shows ¥{amount} as owed. ").format(
                 row=title_of_rows(debt.rows[:1]), amount=money(debt.amount)
             )
             if debt.is_dated and debt.due >= books.as_of:
-                said += _("The due date is now {day}, which is still in the future. ").format(day=debt.due)
-            yield debt.subject, said
+                sentence += _("The due date is now {day}, which is still in the future. ").format(
+                    day=debt.due
+                )
+            yield debt.subject, sentence
 
     def _deferred_to(self, decisions: Sequence[Row]) -> date:
         until = date.min
@@ -99,21 +103,21 @@ class UnpaidRent(RedFlag):
     def _ask(self, books: Books, debt: OwedRent, decisions: Sequence[Row]) -> Flag | NotCompared:
         shown = reporting_day(debt.rows[0].resource, books.as_of)
         if shown < debt.due and not books.covers(shown + timedelta(1), debt.due):
-            said = _(
+            sentence = _(
                 "The debt of {row} fell due after the table was drawn up; "
                 "the ledger of those months is missing, so it may have been paid."
             )
-            return self.not_compared(books, said.format(row=title_of_rows(debt.rows)), debt.amount)
-        said = _("The table still shows ¥{amount} owed that was due on {day}.")
+            return self.not_compared(books, sentence.format(row=title_of_rows(debt.rows)), debt.amount)
+        sentence = _("The table still shows ¥{amount} owed that was due on {day}.")
         if decisions and decisions[-1].role("result") == Result.REVOKED:
-            said = _(
+            sentence = _(
                 "The table still shows ¥{amount} owed that was due on {day}; "
                 "the meeting's earlier decision was revoked."
             )
         return self.flag(
             [*debt.rows, *(row for row in decisions if row.role("result") != Result.APPROVED)],
             debt.amount,
-            said.format(day=debt.due, amount=money(debt.amount)),
+            sentence.format(day=debt.due, amount=money(debt.amount)),
             day=debt.due if debt.is_dated else shown,
             subject=debt.subject,
             is_likely=not debt.is_dated or shown < debt.due or meetings_of(books).lacks_minutes(books.as_of),

@@ -36,7 +36,11 @@ class AreaYear:
         for (group, _name), entry in self.entries.items():
             self.groups[group] += entry.quantity
         then = before.entries if before else {}
-        ratios = [one.quantity / then[key].quantity for key, one in self.entries.items() if key in then]
+        ratios = [
+            list_entry.quantity / then[key].quantity
+            for key, list_entry in self.entries.items()
+            if key in then
+        ]
         self.scale: Decimal = before.scale if before else Decimal(1)
         if len(ratios) >= FEWEST:
             self.scale *= max(median(ratios), Decimal(1))
@@ -76,7 +80,7 @@ def newest_years(books: Books) -> list[AreaYear]:
 def rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
     """Return whether the household has contracts with the collective for most of ``area``."""
     start = entry.resource.period.start
-    own = (
+    leased_areas = (
         row.number("数量") or ZERO
         for row in newest_rows(books, "contracts")
         if row.text("计量单位") == "亩"
@@ -84,4 +88,4 @@ def rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
         and (row.day("到期日") or start) >= start
         and (row.text("状态") != "已终止" or row.resource.period.end >= start)
     )
-    return sum(own, ZERO) >= area * _MOST
+    return sum(leased_areas, ZERO) >= area * _MOST

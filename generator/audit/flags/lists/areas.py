@@ -61,16 +61,16 @@ class CollectiveFieldArea(RedFlag):
                 area = entry.quantity
                 is_unusual = entry.quantity > year.high * _UNUSUAL
                 if is_unusual and area not in plots:
-                    area = next((one for one in plots if abs(one - area) <= _NEAR), area)
+                    area = next((plot_area for plot_area in plots if abs(plot_area - area) <= _NEAR), area)
                 if (plot := plots.get(area)) is None:
                     continue
                 is_telling = is_unusual or (plot.text("种类") == "耕地" and counts[area] == 1)
                 if is_telling and not rents(books, entry, area):
-                    said = _(
+                    sentence = _(
                         "This household claims {area} mu; the collective's “{name}” has {own} mu."
                     ).format(area=money(entry.quantity), name=plot.text("名称"), own=money(area))
                     first = year.first_row(entry.household)
-                    yield self.flag([entry.row, plot], entry.amount, said, known_by=first, is_likely=True)
+                    yield self.flag([entry.row, plot], entry.amount, sentence, known_by=first, is_likely=True)
 
 
 class GrowingArea(RedFlag):
@@ -103,14 +103,17 @@ class GrowingArea(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such household, with the subsidy for what it added."""
-        for year in (one for one in books.once(newest_years) if one.before):
+        for year in (area_year for area_year in books.once(newest_years) if area_year.before):
             for household, entry in year.entries.items():
                 years = year.years_of(household)
-                areas = [one.entries[household].quantity * year.scale / one.scale for one in years]
+                areas = [
+                    area_year.entries[household].quantity * year.scale / area_year.scale
+                    for area_year in years
+                ]
                 back = self._years_back(areas)
                 if back and not year.explains(books, entry, areas[0] - areas[back], years[back]):
-                    run = [one.entries[household] for one in years[: back + 1]]
-                    said = _(
+                    run = [area_year.entries[household] for area_year in years[: back + 1]]
+                    sentence = _(
                         "This household claimed {first} mu in {year} and now {area} mu, "
                         "with no matching decrease in other households' claims."
                     ).format(
@@ -119,8 +122,8 @@ class GrowingArea(RedFlag):
                         area=money(entry.quantity),
                     )
                     more = round(entry.amount * (1 - run[-1].quantity / entry.quantity), 2)
-                    rows = [one.row for one in run]
-                    yield self.flag(rows, more, said, known_by=year.first_row(household), is_likely=True)
+                    rows = [list_entry.row for list_entry in run]
+                    yield self.flag(rows, more, sentence, known_by=year.first_row(household), is_likely=True)
 
     def _years_back(self, areas: Sequence[Decimal]) -> int:
         """Return how many years ago the growth of ``areas``, newest first, began; 0 if it is small."""
@@ -163,12 +166,12 @@ class LargeArea(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such household."""
-        for year in (one for one in books.once(newest_years) if len(one.entries) >= FEWEST):
+        for year in (area_year for area_year in books.once(newest_years) if len(area_year.entries) >= FEWEST):
             line = max(year.usual * self.times, year.high * self.times_high)
             for household, entry in year.entries.items():
                 more = entry.quantity - line
                 if more > 0 and not year.explains(books, entry, more, year.years_of(household)[-1]):
-                    said = _("This household claims {area} mu; a typical household has {usual} mu.").format(
-                        area=money(entry.quantity), usual=money(year.usual)
-                    )
-                    yield self.flag([entry.row], entry.amount, said, known_by=year.first_row(household))
+                    sentence = _(
+                        "This household claims {area} mu; a typical household has {usual} mu."
+                    ).format(area=money(entry.quantity), usual=money(year.usual))
+                    yield self.flag([entry.row], entry.amount, sentence, known_by=year.first_row(household))

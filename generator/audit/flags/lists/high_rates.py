@@ -44,11 +44,11 @@ class RateAboveStandard(RateFlag):
         """Yield a flag if something was overpaid. A missing standard is reported by rate-below-standard."""
         at = paid[0].at
         year, valid = standards_for(standards, at)
-        highest = max((one.rate for one in valid if one.rate), default=ZERO)
-        above = [one for one in paid if highest and _is_above(one, highest)]
+        highest = max((standard.rate for standard in valid if standard.rate), default=ZERO)
+        above = [paid_rate for paid_rate in paid if highest and _is_above(paid_rate, highest)]
         if not above:
             return
-        certain = [one for one in above if not one.at.is_assumed]
+        certain = [paid_rate for paid_rate in above if not paid_rate.at.is_assumed]
         flag = _flag_on(certain or above, highest)
         if certain and year == at.year:
             yield flag
@@ -66,13 +66,18 @@ def _is_above(paid: Paid, standard: Decimal) -> bool:
 
 
 def _flag_on(above: Sequence[Paid], standard: Decimal) -> Flag:
-    ordered = sorted(above, key=lambda one: -one.at.rate)
+    ordered = sorted(above, key=lambda paid_rate: -paid_rate.at.rate)
     first = ordered[0]
-    count = sum(one.rows for one in ordered)
-    said = ngettext(
+    count = sum(paid_rate.rows for paid_rate in ordered)
+    sentence = ngettext(
         "{count} row is above the county's highest standard of ¥{due} per {unit}, at ¥{rate}.",
         "{count} rows are above the county's highest standard of ¥{due} per {unit}, at up to ¥{rate}.",
         count,
     ).format(count=count, unit=translate_term(first.at.unit), due=money(standard), rate=money(first.at.rate))
-    excess = round(sum((one.amount - standard * one.quantity for one in ordered), ZERO), 2)
-    return replace(first.draft, amount=excess, message=said, rows=tuple(one.draft.rows[0] for one in ordered))
+    excess = round(sum((paid_rate.amount - standard * paid_rate.quantity for paid_rate in ordered), ZERO), 2)
+    return replace(
+        first.draft,
+        amount=excess,
+        message=sentence,
+        rows=tuple(paid_rate.draft.rows[0] for paid_rate in ordered),
+    )

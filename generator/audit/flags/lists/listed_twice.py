@@ -66,16 +66,16 @@ class ListedTwice(RedFlag):
         by_list: dict[str, list[list[_Pair]]] = defaultdict(list)
         for pairs in households.values():
             by_list[pairs[-1][1].resource.path].append(pairs)
-        for own in by_list.values():
-            for pairs in [list(chain(*reversed(own)))] if len(own) > self.most else own:
+        for repeats in by_list.values():
+            for pairs in [list(chain(*reversed(repeats)))] if len(repeats) > self.most else repeats:
                 total = sum((again.amount for _first, again in pairs), ZERO)
-                said = ngettext(
+                sentence = ngettext(
                     "{count} row repeats an earlier head of household, for ¥{total}.",
                     "{count} rows repeat an earlier head of household, for ¥{total}.",
                     len(pairs),
                 ).format(count=len(pairs), total=money(total))
-                rows = [one.row for one in dict.fromkeys(reversed(list(chain(*pairs))))]
-                flag = self.flag(rows, total, said, known_by=pairs[0][1].row, is_likely=True)
+                rows = [list_entry.row for list_entry in dict.fromkeys(reversed(list(chain(*pairs))))]
+                flag = self.flag(rows, total, sentence, known_by=pairs[0][1].row, is_likely=True)
                 is_gap = all(_may_be_two_plots(*pair) or _may_be_namesakes(*pair) for pair in pairs)
                 yield NotCompared(self.name, flag.village, flag.message, total, flag) if is_gap else flag
 
@@ -107,8 +107,10 @@ def _repeats(lists: Sequence[tuple[Resource, list[ListEntry]]]) -> Iterator[_Pai
         span = period.start.year if is_by_area else (period, is_back_payment(resource))
         seen = spans[resource.item.name, scheme_of(resource), span]
         # A list that has most households of an earlier period again is the next instalment or season.
-        earlier = {one.household for one in seen.values() if one.resource.period != period}
-        if sum(one.household in earlier for one in entries) > max(1, len(earlier) / 2):
+        earlier = {
+            list_entry.household for list_entry in seen.values() if list_entry.resource.period != period
+        }
+        if sum(list_entry.household in earlier for list_entry in entries) > max(1, len(earlier) / 2):
             seen.clear()
         categories = _texts(resource, "类别")
         first_months = _texts(resource, "起始年月")

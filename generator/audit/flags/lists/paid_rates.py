@@ -40,31 +40,35 @@ def paid_rates(books: Books) -> dict[Rate, list[ListEntry]]:
     """Return the entries by their rate. What another list adds for the same quantity counts for the first."""
     spans: dict[tuple[str, int], list[ListEntry]] = defaultdict(list)
     places: dict[object, int] = {}
-    for scheme, resource, entries in sorted(_lists(books), key=lambda one: is_back_payment(one[1])):
+    for scheme, resource, entries in sorted(
+        _lists(books), key=lambda scheme_list: is_back_payment(scheme_list[1])
+    ):
         start = resource.period.start
-        own = spans[scheme, start.year]
+        scheme_entries = spans[scheme, start.year]
         is_top_up = is_back_payment(resource)
-        for entry in (one for one in entries if one.quantity):
+        for entry in (list_entry for list_entry in entries if list_entry.quantity):
             is_monthly = entry.unit == "月" or (resource.period.kind == "month" and entry.unit != "亩")
             key = scheme, start if is_monthly else start.year, entry.household, entry.quantity
             if is_top_up and key not in places:
                 # The row may be only the difference from a payment whose list has expired.
                 continue
-            at = places.setdefault(key, len(own))
-            if at < len(own) and own[at].resource is not resource:
-                own[at] = replace(own[at], amount=own[at].amount + entry.amount, rate=None)
+            at = places.setdefault(key, len(scheme_entries))
+            if at < len(scheme_entries) and scheme_entries[at].resource is not resource:
+                scheme_entries[at] = replace(
+                    scheme_entries[at], amount=scheme_entries[at].amount + entry.amount, rate=None
+                )
             else:
-                own.append(entry)
-    found: dict[tuple[str, int, str, Decimal, bool], list[ListEntry]] = defaultdict(list)
-    for (scheme, year), own in spans.items():
-        for entry in own:
-            found[scheme, year, entry.unit, _rate_of(entry), entry.rate is None].append(entry)
-    return {Rate(*key): found[key] for key in sorted(found)}
+                scheme_entries.append(entry)
+    by_rate: dict[tuple[str, int, str, Decimal, bool], list[ListEntry]] = defaultdict(list)
+    for (scheme, year), scheme_entries in spans.items():
+        for entry in scheme_entries:
+            by_rate[scheme, year, entry.unit, _rate_of(entry), entry.rate is None].append(entry)
+    return {Rate(*key): by_rate[key] for key in sorted(by_rate)}
 
 
 def rates_of_rows(books: Books) -> dict[Rate, list[ListEntry]]:
     """Return the entries by the rate of each row alone. A row of a monthly list counts as one month."""
-    found: dict[tuple[str, int, str, Decimal, bool, bool], list[ListEntry]] = defaultdict(list)
+    by_rate: dict[tuple[str, int, str, Decimal, bool, bool], list[ListEntry]] = defaultdict(list)
     for scheme, resource, entries in _lists(books):
         year = resource.period.start.year
         is_monthly = resource.period.kind == "month" and not is_back_payment(resource)
@@ -77,8 +81,10 @@ def rates_of_rows(books: Books) -> dict[Rate, list[ListEntry]]:
                 is_assumed = is_assumed or entry.rate is None
             # An amount per person or household may be for any number of months.
             if entry.quantity and (entry.rate is not None or entry.unit in ("亩", "月")):
-                found[scheme, year, entry.unit, _rate_of(entry), entry.rate is None, is_assumed].append(entry)
-    return {Rate(*key): found[key] for key in sorted(found)}
+                by_rate[scheme, year, entry.unit, _rate_of(entry), entry.rate is None, is_assumed].append(
+                    entry
+                )
+    return {Rate(*key): by_rate[key] for key in sorted(by_rate)}
 
 
 def _rate_of(entry: ListEntry) -> Decimal:
@@ -92,5 +98,7 @@ def _lists(books: Books) -> Iterator[tuple[str, Resource, list[ListEntry]]]:
         for entry in entries:
             if (category := entry.row.text("类别")) not in _MEANS_TESTED:
                 persons = entry.row.number("保障人数") or 1
-                each = entry if persons == 1 else replace(entry, quantity=entry.quantity * persons, rate=None)
-                yield category, resource, [each]
+                list_entry = (
+                    entry if persons == 1 else replace(entry, quantity=entry.quantity * persons, rate=None)
+                )
+                yield category, resource, [list_entry]

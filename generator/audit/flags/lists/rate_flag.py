@@ -43,7 +43,11 @@ class Paid(NamedTuple):
         if self.at.is_derived:
             # Amounts may be cut to the 元, and two payments may exceed a grade without meaning the next.
             return grades[0] if grades[0] * self.quantity - self.amount >= self.rows else None
-        return None if self.at.rate in grades else next((one for one in grades if one > self.at.rate), None)
+        return (
+            None
+            if self.at.rate in grades
+            else next((grade for grade in grades if grade > self.at.rate), None)
+        )
 
 
 class RateFlag(CountyRedFlag[Standard | Paid]):
@@ -71,18 +75,18 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
         for resource in books.unusable("subsidy_standard"):
             yield Standard("", resource.period.start.year, "", None)
         for at, entries in self.rates(books).items():
-            quantity = sum((one.quantity for one in entries), ZERO)
-            amount = sum((one.amount for one in entries), ZERO) if at.is_derived else at.rate * quantity
+            quantity = sum((entry.quantity for entry in entries), ZERO)
+            amount = sum((entry.amount for entry in entries), ZERO) if at.is_derived else at.rate * quantity
             titled = at._replace(scheme=entries[-1].resource.item.scheme_title(at.scheme))
             yield Paid(titled, len(entries), quantity, amount, self._draft(at, entries))
 
     def _draft(self, at: Rate, entries: Sequence[ListEntry]) -> Flag:
         """Return a flag on one row of the newest list, whose digest changes with any of the households."""
         draft = self.flag(
-            [next(one.row for one in entries if one.resource is entries[-1].resource)], None, ""
+            [next(entry.row for entry in entries if entry.resource is entries[-1].resource)], None, ""
         )
         row = draft.rows[0]
-        names = ",".join(chain.from_iterable(one.household for one in entries))
+        names = ",".join(chain.from_iterable(entry.household for entry in entries))
         unsealed = row.unsealed and short_digest(row.unsealed, names)
         row = row._replace(digest=short_digest(row.digest, names), unsealed=unsealed)
         return replace(draft, subject=f"{at.scheme}/{at.year}/{at.unit}", rows=(row,))
@@ -91,7 +95,7 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
         """Yield the flags of each village, scheme and year."""
         standards = [fact for fact in facts if isinstance(fact, Standard)]
         lists: dict[tuple[str, str], list[Paid]] = defaultdict(list)
-        for fact in (one for one in facts if isinstance(one, Paid)):
+        for fact in (paid_rate for paid_rate in facts if isinstance(paid_rate, Paid)):
             lists[fact.draft.village, fact.draft.subject].append(fact)
         for paid in lists.values():
             yield from self.judge(paid, standards, config)
@@ -99,7 +103,9 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
 
 def standards_for(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Standard]]:
     """Return the year of the standards in force, and those whose name and unit fit the scheme."""
-    year = max((one.year for one in standards if one.year <= at.year), default=0)
+    year = max((standard.year for standard in standards if standard.year <= at.year), default=0)
     name = plain(at.scheme).casefold()
-    valid = [one for one in standards if one.year == year and one.unit == at.unit]
-    return year, [one for one in valid if name and (name in one.scheme or one.scheme in name)]
+    valid = [standard for standard in standards if standard.year == year and standard.unit == at.unit]
+    return year, [
+        standard for standard in valid if name and (name in standard.scheme or standard.scheme in name)
+    ]

@@ -56,11 +56,13 @@ class RateBelowStandard(RateFlag):
             if any(scheme in item.schemes.values() for item in config.catalogue.latest()):
                 scheme = translate_term(scheme)
             yield NotCompared(self.name, paid[0].draft.village, reason.format(year=at.year, scheme=scheme))
-        elif short := [(one, due) for one in paid if (due := one.short_of(grades))]:
+        elif short := [(paid_rate, due) for paid_rate in paid if (due := paid_rate.short_of(grades))]:
             first, due = short[0]
-            missing = round(sum((grade * one.quantity - one.amount for one, grade in short), ZERO), 2)
-            row_count = sum(one.rows for one, _due in short)
-            said = ngettext(
+            missing = round(
+                sum((grade * paid_rate.quantity - paid_rate.amount for paid_rate, grade in short), ZERO), 2
+            )
+            row_count = sum(paid_rate.rows for paid_rate, _due in short)
+            sentence = ngettext(
                 "{count} row is below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
                 "{count} rows are below the county's standard, "
                 "such as ¥{rate} per {unit} where ¥{due} is due.",
@@ -71,14 +73,14 @@ class RateBelowStandard(RateFlag):
                 due=money(due),
                 rate=money(first.at.rate),
             )
-            rows = tuple(one.draft.rows[0] for one, _due in short)
+            rows = tuple(paid_rate.draft.rows[0] for paid_rate, _due in short)
             is_likely = year != at.year or due != grades[0]
-            yield replace(first.draft, amount=missing, message=said, rows=rows, is_likely=is_likely)
+            yield replace(first.draft, amount=missing, message=sentence, rows=rows, is_likely=is_likely)
 
 
 def _grades(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Decimal]]:
     """Return the year of the standards in force, and those of the scheme, lowest first."""
     year, like = standards_for(standards, at)
     name = plain(at.scheme).casefold()
-    named = [one for one in like if one.scheme == name] or like
-    return year, sorted(one.rate for one in named if one.rate)
+    named = [standard for standard in like if standard.scheme == name] or like
+    return year, sorted(standard.rate for standard in named if standard.rate)

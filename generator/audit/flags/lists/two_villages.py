@@ -109,41 +109,41 @@ class PaidInTwoVillages(CountyRedFlag[AreaList]):
     def compare(self, facts: Sequence[AreaList], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each of the villages that share a claim."""
         years: dict[str, list[AreaList]] = defaultdict(list)
-        for one in facts:
-            if one.scheme:
-                years[f"{one.scheme}/{one.end.year}"].append(one)
+        for fact in facts:
+            if fact.scheme:
+                years[f"{fact.scheme}/{fact.end.year}"].append(fact)
         for subject, lists in years.items():
             for claims in self._shared_claims(lists):
                 yield from (self._flag_on(claim, claims, subject) for claim in claims)
 
     def _shared_claims(self, lists: Sequence[AreaList]) -> list[list[_Claim]]:
         """Return, for each name and area that several villages have, the first such row of each village."""
-        counts = _count_villages([(one.table.village, one.claims) for one in lists])
+        counts = _count_villages([(area_list.table.village, area_list.claims) for area_list in lists])
         shared = {claim for claim, count in counts.items() if 1 < count <= self.most}
         if not shared:
             return []
-        namesakes = _count_villages([(one.table.village, one.names) for one in lists])
-        found: dict[int, dict[str, _Claim]] = defaultdict(dict)
-        for one in lists:
-            hashes = zip(array("Q", one.claims), array("Q", one.names), strict=False)
+        namesakes = _count_villages([(area_list.table.village, area_list.names) for area_list in lists])
+        by_claim: dict[int, dict[str, _Claim]] = defaultdict(dict)
+        for area_list in lists:
+            hashes = zip(array("Q", area_list.claims), array("Q", area_list.names), strict=False)
             for index, (claim, name) in enumerate(hashes):
                 if claim in shared and namesakes[name] <= self.most:
-                    found[claim].setdefault(one.table.village, _unpacked(one, index))
-        return [list(by_village.values()) for by_village in found.values()]
+                    by_claim[claim].setdefault(area_list.table.village, _unpacked(area_list, index))
+        return [list(by_village.values()) for by_village in by_claim.values()]
 
-    def _flag_on(self, own: _Claim, claims: Sequence[_Claim], subject: str) -> Flag:
-        said = _(
+    def _flag_on(self, village_claim: _Claim, claims: Sequence[_Claim], subject: str) -> Flag:
+        sentence = _(
             "This household received ¥{amount} for {area} mu. "
             "Another village lists the same name and area for the same scheme and year."
-        ).format(amount=money(own.amount), area=own.area)
-        rows = (own.row, *(claim.row for claim in claims if claim is not own))
+        ).format(amount=money(village_claim.amount), area=village_claim.area)
+        rows = (village_claim.row, *(claim.row for claim in claims if claim is not village_claim))
         return Flag(
             self.name,
-            own.row.village,
-            f"{subject}/{own.area}",
-            own.end,
-            own.amount,
-            said,
+            village_claim.row.village,
+            f"{subject}/{village_claim.area}",
+            village_claim.end,
+            village_claim.amount,
+            sentence,
             rows,
             is_likely=True,
             is_dated=False,

@@ -46,15 +46,15 @@ class VotesOutOfSight(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield one flag for each election that has such a round."""
         rounds = filter(self._is_high, books.rows("election", "投票"))
-        for stem, own in groupby(rounds, key=lambda row: row.resource.stem):
-            rows = list(own)
+        for stem, election_rounds in groupby(rounds, key=lambda row: row.resource.stem):
+            rows = list(election_rounds)
             box, proxy = (rows[0].text(column) or _("(empty)") for column in ("流动票箱", "委托投票"))
-            said = _(
+            sentence = _(
                 "Of {voted} voters, {box} used the mobile ballot box and {proxy} voted by proxy."
             ).format(voted=rows[0].text("参加投票"), box=box, proxy=proxy)
-            yield self.flag(rows, None, said, subject=f"election/{stem}")
+            yield self.flag(rows, None, sentence, subject=f"election/{stem}")
 
     def _is_high(self, row: Row) -> bool:
-        voted, box, proxy = (row.number(one) or ZERO for one in ("参加投票", "流动票箱", "委托投票"))
+        voted, box, proxy = (row.number(column) or ZERO for column in ("参加投票", "流动票箱", "委托投票"))
         lines = (box, self.box_percent), (proxy, self.proxy_percent), (box + proxy, self.joint_percent)
         return voted > 0 and any(count * 100 >= voted * percent for count, percent in lines)

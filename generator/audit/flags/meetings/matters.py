@@ -41,13 +41,13 @@ class Matter:
     @property
     def rows(self) -> list[Row]:
         """Return the rows of its payments and meetings."""
-        return [*(one.row for one in self.entries), *(one.row for one in self.meetings)]
+        return [*(entry.row for entry in self.entries), *(entry.row for entry in self.meetings)]
 
 
 def matters_of(books: Books) -> list[Matter]:
     """Return the matters of all payments that nothing else accounts for; ask through ``books.once``."""
     links = links_of(books)
-    found = dict[object, Matter]()
+    by_key = dict[object, Matter]()
     for entry in books.ledger.payments:
         link = links[entry]
         projects = tuple(thing for thing in link.things if thing.item == "projects")
@@ -56,11 +56,11 @@ def matters_of(books: Books) -> list[Matter]:
         named = link.named_meeting or "".join(thing.row.text("决议") for thing in projects[:1])
         on_record = (projects or (link.meetings, entry.day.year)) if link.meetings else None
         key = on_record or ((projects, named) if projects or named else entry)
-        matter = found.setdefault(key, Matter(projects, named))
+        matter = by_key.setdefault(key, Matter(projects, named))
         matter.entries.append(entry)
         matter.meetings |= dict.fromkeys(link.meetings)
         matter.is_guessed |= link.things != link.stated_things
-    return list(found.values())
+    return list(by_key.values())
 
 
 def allowed_by(meeting: Meeting, projects: Sequence[CitedThing] = ()) -> Decimal | None:
@@ -73,11 +73,13 @@ def allowed_by(meeting: Meeting, projects: Sequence[CitedThing] = ()) -> Decimal
     if not meeting.decisions:
         return sum(meeting.sums, ZERO) or None
     amounts = [
-        one.amount
-        for one in meeting.decisions
-        if one.result in _GRANTS
+        decision.amount
+        for decision in meeting.decisions
+        if decision.result in _GRANTS
         and not (
-            projects and one.things and all(x.item == "projects" and x not in projects for x in one.things)
+            projects
+            and decision.things
+            and all(x.item == "projects" and x not in projects for x in decision.things)
         )
     ]
     return None if None in amounts else sum(filter(None, amounts), ZERO)
@@ -85,20 +87,22 @@ def allowed_by(meeting: Meeting, projects: Sequence[CitedThing] = ()) -> Decimal
 
 def paid_under(books: Books) -> dict[Meeting, list[Matter]]:
     """Return the matters that each meeting is named for; ask through ``books.once``."""
-    found: dict[Meeting, list[Matter]] = {}
+    by_meeting: dict[Meeting, list[Matter]] = {}
     for matter in books.once(matters_of):
         for meeting in matter.meetings:
-            found.setdefault(meeting, []).append(matter)
-    return found
+            by_meeting.setdefault(meeting, []).append(matter)
+    return by_meeting
 
 
 def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
     """Return whether ``meeting`` has room left for a matter that does not name it, or speaks of it."""
     first = matter.entries[0]
     if meeting.decisions:
-        return any(_has_room(books, one, matter) for one in meeting.decisions if one.result in _GRANTS)
+        return any(
+            _has_room(books, decision, matter) for decision in meeting.decisions if decision.result in _GRANTS
+        )
     allowed = allowed_by(meeting)
-    used = sum(one.total for one in books.once(paid_under).get(meeting, ()))
+    used = sum(approved_matter.total for approved_matter in books.once(paid_under).get(meeting, ()))
     return allowed is None or used + matter.total <= allowed * OVERRUN or is_about(first, meeting)
 
 
@@ -106,7 +110,8 @@ def _has_room(books: Books, decision: MeetingDecision, matter: Matter) -> bool:
     """Return whether a decision is large enough, and on nothing that such money cannot belong to."""
     link = links_of(books)[matter.entries[0]]
     fits = (
-        one in link.things or one in link.evidence or one.item == "special_funds" for one in decision.things
+        thing in link.things or thing in link.evidence or thing.item == "special_funds"
+        for thing in decision.things
     )
     is_enough = decision.amount is None or matter.total <= decision.amount * OVERRUN
     return is_enough and (not decision.things or any(fits))

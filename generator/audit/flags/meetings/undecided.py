@@ -47,7 +47,7 @@ class _Undecided(RedFlag):
 
     def large(self, books: Books) -> Iterator[Matter]:
         """Yield the matters above the line."""
-        return (one for one in books.once(matters_of) if one.total > self.large_expense)
+        return (matter for matter in books.once(matters_of) if matter.total > self.large_expense)
 
 
 class NoMeetingNamed(_Undecided):
@@ -71,10 +71,14 @@ class NoMeetingNamed(_Undecided):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that no meeting can cover, and a gap for the others that name none."""
         meetings = meetings_of(books)
-        for matter in (one for one in self.large(books) if not one.named and not one.meetings):
+        for matter in (
+            large_matter
+            for large_matter in self.large(books)
+            if not large_matter.named and not large_matter.meetings
+        ):
             first = matter.entries[0]
             link = links_of(books)[matter.entries[0]]
-            said = _(
+            sentence = _(
                 "¥{amount} was paid, which exceeds the threshold of ¥{line} ({whose}), "
                 "and no meeting is cited."
             ).format(
@@ -88,24 +92,24 @@ class NoMeetingNamed(_Undecided):
             if (
                 is_unknown
                 or may_need_none
-                or any(may_cover(books, one, matter) for one in meetings.in_time(first.day))
+                or any(may_cover(books, meeting, matter) for meeting in meetings.in_time(first.day))
             ):
-                yield self.gap(matter.rows, matter.total, said)
+                yield self.gap(matter.rows, matter.total, sentence)
             else:
-                yield self.flag(matter.rows, matter.total, said, is_likely=matter.is_guessed)
+                yield self.flag(matter.rows, matter.total, sentence, is_likely=matter.is_guessed)
         monthly = (
-            one
-            for one in books.ledger.payments
-            if one.amount > self.large_expense and one in books.once(regular)
+            payment
+            for payment in books.ledger.payments
+            if payment.amount > self.large_expense and payment in books.once(regular)
         )
-        for own in equal_amounts(one for one in monthly if not is_due(books, one)):
-            if not any(is_decided(books, one) for one in own):
-                said = ngettext(
+        for instalments in equal_amounts(entry for entry in monthly if not is_due(books, entry)):
+            if not any(is_decided(books, entry) for entry in instalments):
+                sentence = ngettext(
                     "{count} payment of ¥{amount} does not cite a meeting.",
                     "{count} payments of ¥{amount} each do not cite a meeting.",
-                    len(own),
-                ).format(count=len(own), amount=money(own[0].amount))
-                yield self.gap([one.row for one in own], total_of(own), said)
+                    len(instalments),
+                ).format(count=len(instalments), amount=money(instalments[0].amount))
+                yield self.gap([entry.row for entry in instalments], total_of(instalments), sentence)
 
 
 class MeetingNotOnRecord(_Undecided):
@@ -127,17 +131,21 @@ class MeetingNotOnRecord(_Undecided):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter whose meeting should be on record by now."""
         start = books.resources(LEDGER)[0].period.start
-        for matter in (one for one in self.large(books) if one.named and not one.meetings):
+        for matter in (
+            large_matter
+            for large_matter in self.large(books)
+            if large_matter.named and not large_matter.meetings
+        ):
             paid = matter.entries[0].day
             days = days_named(matter.named.partition("--")[0], paid + RATIFIED_WITHIN)
             is_due = any(start <= day <= books.as_of - _PUBLISHED_WITHIN for day in days)
-            said = _("¥{amount} was paid; no record of the named meeting was found.").format(
+            sentence = _("¥{amount} was paid; no record of the named meeting was found.").format(
                 amount=money(matter.total)
             )
             if is_due and not (books.has_only_ledger or meetings_of(books).lacks_minutes(paid)):
-                yield self.flag(matter.rows, matter.total, said, is_likely=matter.is_guessed)
+                yield self.flag(matter.rows, matter.total, sentence, is_likely=matter.is_guessed)
             else:
-                yield self.gap(matter.rows, matter.total, said)
+                yield self.gap(matter.rows, matter.total, sentence)
 
 
 class MeetingOnOtherMatter(_Undecided):
@@ -160,14 +168,14 @@ class MeetingOnOtherMatter(_Undecided):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that its meetings refused, or for which they allowed less."""
-        for matter in (one for one in self.large(books) if one.meetings):
+        for matter in (large_matter for large_matter in self.large(books) if large_matter.meetings):
             allowed, is_read = _allowed(books, matter)
             rows = matter.rows
             total = matter.total
             # A small sum in the minutes is a rate.
             is_whole = allowed is not None and allowed > self.large_expense
             if allowed is not None and total > allowed * OVERRUN and (is_whole or not is_read):
-                said = (
+                sentence = (
                     _("¥{amount} was paid; the sums in the minutes total ¥{limit}.")
                     if is_read
                     else _("¥{amount} was paid; the meeting approved ¥{limit}.")
@@ -178,35 +186,43 @@ class MeetingOnOtherMatter(_Undecided):
                     )
                 ).format(amount=money(total), limit=money(allowed))
                 if is_read and not _is_alone(books, matter):  # the sum may be another matter's
-                    yield self.gap(rows, total, said)
+                    yield self.gap(rows, total, sentence)
                 else:
-                    yield self.flag(rows, total, said, is_likely=is_read or matter.is_guessed)
+                    yield self.flag(rows, total, sentence, is_likely=is_read or matter.is_guessed)
             elif not matter.projects:
-                for entry in (one for one in matter.entries if one.amount > self.large_expense):
-                    if not any(is_about(entry, one) for one in matter.meetings):
-                        said = _(
+                for entry in (payment for payment in matter.entries if payment.amount > self.large_expense):
+                    if not any(is_about(entry, meeting) for meeting in matter.meetings):
+                        sentence = _(
                             "¥{amount} was paid, "
                             "but it is unclear which of the meeting's decisions covers it."
                         ).format(amount=money(entry.amount))
-                        yield self.gap([entry.row, *(one.row for one in matter.meetings)], entry.amount, said)
+                        yield self.gap(
+                            [entry.row, *(meeting.row for meeting in matter.meetings)], entry.amount, sentence
+                        )
 
 
 def _allowed(books: Books, matter: Matter) -> tuple[Decimal | None, bool]:
     """Return the most that was allowed for ``matter``, and whether that was read from the minutes' words."""
     meetings = meetings_of(books)
     last = matter.entries[-1]
-    stated = [ZERO if one.is_refused else one.approved for one in map(meetings.decided, matter.projects)]
+    stated = [
+        ZERO if decision.is_refused else decision.approved
+        for decision in map(meetings.decided, matter.projects)
+    ]
     if stated and None not in stated:
         return sum(filter(None, stated), ZERO), False
-    own = {*matter.meetings, *(one for thing in matter.projects for one in meetings.of_thing(thing))}
-    if any(allowed_by(one) and not one.decisions for one in own):
+    related_meetings = {
+        *matter.meetings,
+        *(meeting for thing in matter.projects for meeting in meetings.of_thing(thing)),
+    }
+    if any(allowed_by(meeting) and not meeting.decisions for meeting in related_meetings):
         # A sum that was only read may have been raised in words too.
-        own |= {one for one in meetings.in_time(last.day) if is_about(last, one)}
-    sums = {one: allowed_by(one, matter.projects) for one in own}
-    is_read = any(allowed and not one.decisions for one, allowed in sums.items())
+        related_meetings |= {meeting for meeting in meetings.in_time(last.day) if is_about(last, meeting)}
+    sums = {meeting: allowed_by(meeting, matter.projects) for meeting in related_meetings}
+    is_read = any(allowed and not meeting.decisions for meeting, allowed in sums.items())
     return None if None in sums.values() else sum(filter(None, sums.values()), ZERO), is_read
 
 
 def _is_alone(books: Books, matter: Matter) -> bool:
-    is_one_thing = bool(matter.projects) or len({one.category for one in matter.entries}) == 1
-    return is_one_thing and all(books.once(paid_under)[one] == [matter] for one in matter.meetings)
+    is_one_thing = bool(matter.projects) or len({entry.category for entry in matter.entries}) == 1
+    return is_one_thing and all(books.once(paid_under)[meeting] == [matter] for meeting in matter.meetings)

@@ -47,13 +47,17 @@ class PartyChanged(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such row, and a gap for any other change, which shows nowhere else."""
-        changed = {path: one.former for path, one in books.once(party_files).items() if one.former}
+        changed = {
+            path: party_file.former
+            for path, party_file in books.once(party_files).items()
+            if party_file.former
+        }
         if not changed:
             return
         for entry in (*books.ledger.entries, *books.ledger.transfers):
             if former := changed.get(entry.row.resource.path, {}).get(entry.row.index):
-                if said := _trace_gone(books, entry, former):
-                    yield self.flag([entry.row], abs(entry.amount), said, is_likely=True)
+                if sentence := _trace_gone(books, entry, former):
+                    yield self.flag([entry.row], abs(entry.amount), sentence, is_likely=True)
                 else:
                     yield self.gap(
                         [entry.row],

@@ -47,17 +47,17 @@ class ExtraMonthsPaid(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such row."""
         posts: dict[tuple[str, str], list[Row]] = defaultdict(list)
-        for row in (one for one in books.rows("cadre_pay") if one.text("计算单位") == "月"):
+        for row in (pay_row for pay_row in books.rows("cadre_pay") if pay_row.text("计算单位") == "月"):
             posts[row.text("主体"), plain(row.text("岗位"))].append(row)
         for rows in posts.values():
             following = {row.resource.period.following for row in rows}
             for row, extra in _extra_months(rows):
                 amount = round((row.number("发放金额") or ZERO) * extra / _months(row), 2)
                 if amount and row.resource.period in following:
-                    said = _("The period has {span} months, and each person was paid for {months}.").format(
-                        span=months_in(row.resource.period), months=_months(row)
-                    )
-                    yield self.flag([row], amount, said)
+                    sentence = _(
+                        "The period has {span} months, and each person was paid for {months}."
+                    ).format(span=months_in(row.resource.period), months=_months(row))
+                    yield self.flag([row], amount, sentence)
 
 
 def months_in(period: Period) -> int:

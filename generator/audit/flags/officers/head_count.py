@@ -46,25 +46,27 @@ class MoreOfficersPaid(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield one flag for each kind of officers and year."""
-        found: dict[str, list[tuple[list[Row], int, Decimal]]] = defaultdict(list)
+        by_body: dict[str, list[tuple[list[Row], int, Decimal]]] = defaultdict(list)
         for (period, kinds, _pay), rows in _payrolls(books).items():
-            bodies = [[one for one in officers_of(books) if one.body in BODIES[kind]] for kind in kinds]
+            bodies = [
+                [officer for officer in officers_of(books) if officer.body in BODIES[kind]] for kind in kinds
+            ]
             counts = [_in_office(body, period) for body in bodies]
             latest_first = sorted(chain(*bodies), key=attrgetter("start"), reverse=True)
-            starts = {one.name: one.start for one in latest_first}.values()
+            starts = {officer.name: officer.start for officer in latest_first}.values()
             begun = sum(period.start - _HANDOVER <= start <= period.end for start in starts)
             if all(counts) and (amount := _excess(rows, sum(counts), begun)) > 0:
-                found[f"{period.end.year}/{kinds}"].append((rows, sum(counts), amount))
-        for subject, excesses in found.items():
+                by_body[f"{period.end.year}/{kinds}"].append((rows, sum(counts), amount))
+        for subject, excesses in by_body.items():
             first, serving, _amount = excesses[0]
-            said = ngettext(
+            sentence = ngettext(
                 "The pay table for {period} lists {paid} people in total, but {named} is in office.",
                 "The pay table for {period} lists {paid} people in total, but {named} are in office.",
                 serving,
             ).format(period=first[0].resource.period.title, paid=sum(map(_heads, first)), named=serving)
-            rows = [*(row for own, *_rest in excesses for row in own), books.rows(ROSTER)[-1]]
+            rows = [*(row for pay_rows, *_rest in excesses for row in pay_rows), books.rows(ROSTER)[-1]]
             total = sum((amount for *_rest, amount in excesses), ZERO)
-            yield self.flag(rows, total, said, subject=subject, is_likely=True)
+            yield self.flag(rows, total, sentence, subject=subject, is_likely=True)
 
 
 def _heads(row: Row) -> Decimal:
@@ -73,24 +75,38 @@ def _heads(row: Row) -> Decimal:
 
 def _payrolls(books: Books) -> dict[tuple[Period, tuple[int, ...], object], list[Row]]:
     """Return the rows that pay different persons, by period, kinds of officers and kind of pay."""
-    found: dict[tuple[Period, tuple[int, ...], object], list[Row]] = defaultdict(list)
+    by_period: dict[tuple[Period, tuple[int, ...], object], list[Row]] = defaultdict(list)
     for row in sorted(books.rows("cadre_pay"), key=lambda row: (row.resource.period, -_heads(row))):
         if _heads(row) and row.number("发放金额") and (kinds := bodies_paid(row.text("岗位"))):
             pay = (row.text("主体"), *kinds_of_pay(row.text("岗位"))) if row.text("计算单位") == "月" else row
-            found[row.resource.period, kinds, pay].append(row)
-    return found
+            by_period[row.resource.period, kinds, pay].append(row)
+    return by_period
 
 
 def _in_office(body: Sequence[Officer], period: Period) -> int:
     """Return the most who serve on one day of ``period``; 0 if the lists do not reach back to it."""
-    lists_all = any(one.row.resource.item.name != ELECTION for one in body)
-    if not lists_all or {one.body for one in body if one.start <= period.end} != {one.body for one in body}:
+    lists_all = any(officer.row.resource.item.name != ELECTION for officer in body)
+    if not lists_all or {officer.body for officer in body if officer.start <= period.end} != {
+        officer.body for officer in body
+    }:
         return 0
     most = 0
-    for day in {period.start, *(one.start for one in body if period.start < one.start <= period.end)}:
+    for day in {
+        period.start,
+        *(officer.start for officer in body if period.start < officer.start <= period.end),
+    }:
         # Whoever joins a list later had a predecessor.
-        lists = {one.row.resource.path for one in body if one.serves(day)}
-        most = max(most, len({one.name for one in body if one.row.resource.path in lists and day <= one.end}))
+        lists = {officer.row.resource.path for officer in body if officer.serves(day)}
+        most = max(
+            most,
+            len(
+                {
+                    officer.name
+                    for officer in body
+                    if officer.row.resource.path in lists and day <= officer.end
+                }
+            ),
+        )
     return most
 
 

@@ -83,21 +83,21 @@ class OfficerBuilder(RedFlag):
         for name, jobs in (outlays | asked).items():
             rows = [job.row for job in jobs]
             total = largest_total((job.row, job.amount) for job in jobs)
-            said = _("A builder or payee has the same name as an official; ¥{amount} is involved.").format(
-                amount=money(total)
-            )
+            sentence = _(
+                "A builder or payee has the same name as an official; ¥{amount} is involved."
+            ).format(amount=money(total))
             if total >= self.least and name in asked:
-                yield self.flag(rows, total, said, day=jobs[0].day, is_likely=True)
+                yield self.flag(rows, total, sentence, day=jobs[0].day, is_likely=True)
             elif total >= self.least:
-                yield self.gap(rows, total, said)
+                yield self.gap(rows, total, sentence)
 
     def _payments(self, books: Books) -> Iterator[tuple[_Job, bool]]:
         """Yield each payment to an officer's name, and whether it is more than an outlay paid back."""
-        for entry in (one for one in books.ledger.payments if one.category not in _OWN_MONEY):
+        for entry in (payment for payment in books.ledger.payments if payment.category not in _OWN_MONEY):
             shown = [
-                (x, found)
+                (x, namesake)
                 for x in books.once(shown_payees).get(entry, ())
-                if (found := officer_in(books, x.name, entry.day))
+                if (namesake := officer_in(books, x.name, entry.day))
             ]
             if not (officer := shown[0][1] if shown else officer_behind(books, entry)):
                 continue
@@ -171,8 +171,8 @@ class OfficerTenant(RedFlag):
                         ),
                     )
                 else:
-                    said = _("The tenant has the same name as an official, and is not declared as one.")
-                    yield self.flag([row], rent, said, day=day, is_likely=True)
+                    sentence = _("The tenant has the same name as an official, and is not declared as one.")
+                    yield self.flag([row], rent, sentence, day=day, is_likely=True)
 
 
 class OfficerOnWelfare(RedFlag):
@@ -200,18 +200,18 @@ class OfficerOnWelfare(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield one flag for each officer; the latest list comes first."""
-        found: dict[str, list[Row]] = defaultdict(list)
+        by_officer: dict[str, list[Row]] = defaultdict(list)
         for row in reversed(books.rows("welfare_list")):
             if is_recovery(row.resource):
                 continue
             for name in dict.fromkeys((head_of(row.role("person")), *kin_of(row.role("person")))):
-                posts = (one.post for one in officers_of(books) if one.name == name)
+                posts = (officer.post for officer in officers_of(books) if officer.name == name)
                 is_near = any(not are_apart(post, row.text("组")) for post in posts)
                 if is_near and officer_in(books, name, row.resource.period.end):
-                    found[name].append(row)
-        for rows in found.values():
+                    by_officer[name].append(row)
+        for rows in by_officer.values():
             total = sum((row.number("金额") or ZERO for row in rows), ZERO)
-            said = _(
+            sentence = _(
                 "An official's name is listed as the head of a household that received ¥{amount}."
             ).format(amount=money(total))
-            yield self.flag(rows, total, said, is_likely=True, known_by=rows[-1])
+            yield self.flag(rows, total, sentence, is_likely=True, known_by=rows[-1])

@@ -37,8 +37,8 @@ def bodies_paid(post: str) -> tuple[int, ...]:
     seats, committees, leaders, supervisors = (
         any(word in text for word in words) for words in (_SEATS, _COMMITTEES, _LEADERS, _SUPERVISORS)
     )
-    found = committees or (seats and not supervisors), leaders, supervisors
-    return tuple(at for at, is_paid in enumerate(found) if is_paid)
+    paid_bodies = committees or (seats and not supervisors), leaders, supervisors
+    return tuple(at for at, is_paid in enumerate(paid_bodies) if is_paid)
 
 
 def kinds_of_pay(post: str) -> list[str]:

@@ -61,22 +61,29 @@ class OfficerDebtor(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield one flag for each officer; the ledger and the tables of debts may tell of the same money."""
-        found: dict[str, list[_Debt]] = defaultdict(list)
+        by_officer: dict[str, list[_Debt]] = defaultdict(list)
         for debt in (*self._advances(books), *self._debts(books)):
-            found[debt.officer.name].append(debt)
-        for debts in found.values():
-            if (total := largest_total((one.rows[0], one.amount) for one in debts)) >= self.least:
-                rows = [*(one.rows[0] for one in debts), *(row for one in debts for row in one.rows[1:])]
-                said = _(
+            by_officer[debt.officer.name].append(debt)
+        for debts in by_officer.values():
+            if (
+                total := largest_total((borrowed.rows[0], borrowed.amount) for borrowed in debts)
+            ) >= self.least:
+                rows = [
+                    *(borrowed.rows[0] for borrowed in debts),
+                    *(row for borrowed in debts for row in borrowed.rows[1:]),
+                ]
+                sentence = _(
                     "A borrower or debtor has the same name as an official; ¥{amount} is involved."
                 ).format(amount=money(total))
-                yield self.flag(list(dict.fromkeys(rows)), total, said, is_likely=True)
+                yield self.flag(list(dict.fromkeys(rows)), total, sentence, is_likely=True)
 
     def _advances(self, books: Books) -> Iterator[_Debt]:
         for advance in books.once(advances_of):
             entry = advance.entry
             due = advance.entry.day + timedelta(self.days)
-            days = [one.day for one in advance.returns] + [one.day for one in entry.row.reversals]
+            days = [repayment.day for repayment in advance.returns] + [
+                repayment.day for repayment in entry.row.reversals
+            ]
             if not advance.left and all(day <= due for day in days):
                 continue
             is_due = entry.booked >= self.large or (due <= books.as_of and books.covers(entry.day, due))
@@ -118,19 +125,22 @@ class HandlerApproves(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield one flag for each person and year; the largest payment comes first."""
-        settled = {one.entry.row.place for one in books.once(advances_of) if not one.left}
-        found: dict[tuple[int, str], list[LedgerEntry]] = defaultdict(list)
+        settled = {advance.entry.row.place for advance in books.once(advances_of) if not advance.left}
+        by_person: dict[tuple[int, str], list[LedgerEntry]] = defaultdict(list)
         for entry in books.ledger.payments:
             _payee, handler, approver = parties_of(books, entry)
             if handler and approver and entry.row.place not in settled:
                 handlers, approvers = (persons_in(books, cell, entry.day) for cell in (handler, approver))
                 if len(approvers) == 1 and approvers <= handlers:
-                    found[entry.day.year, min(approvers)].append(entry)
-        for (year, _person), entries in found.items():
-            rows = [one.row for one in sorted(entries, key=lambda one: -one.amount)]
-            said = ngettext(
+                    by_person[entry.day.year, min(approvers)].append(entry)
+        for (year, _person), entries in by_person.items():
+            rows = [
+                ledger_entry.row
+                for ledger_entry in sorted(entries, key=lambda ledger_entry: -ledger_entry.amount)
+            ]
+            sentence = ngettext(
                 "In {year}, one person both handled and approved {count} payment.",
                 "In {year}, one person both handled and approved {count} payments.",
                 len(rows),
             ).format(year=year, count=len(rows))
-            yield self.flag(rows, total_of(entries), said)
+            yield self.flag(rows, total_of(entries), sentence)

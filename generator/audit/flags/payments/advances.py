@@ -33,23 +33,23 @@ class Advance:
     @property
     def rows(self) -> list[Row]:
         """Return its own row, that of its debt, and those of what came back."""
-        return [self.entry.row, *filter(None, [self.debt]), *(one.row for one in self.returns)]
+        return [self.entry.row, *filter(None, [self.debt]), *(entry.row for entry in self.returns)]
 
 
 def advances_of(books: Books) -> Sequence[Advance]:
     """Return the ledger's advances, less what later entries brought back; ask through ``books.once``."""
     links = links_of(books)
-    found = list[Advance]()
+    advances = list[Advance]()
     owing = list[Advance]()
     for entry in books.ledger.net_entries:
         link = links[entry]
         inflow = entry.amount if entry.is_income else -entry.amount
         if inflow < 0 and not entry.is_income and is_lent(books, entry):
             debt = next((thing.row for thing in link.things if thing.item == "debts"), None)
-            found.append(
+            advances.append(
                 Advance(entry, entry.amount, debt, entry.category not in entry.row.resource.item.natures)
             )
-            owing.append(found[-1])
+            owing.append(advances[-1])
         elif inflow > 0 and owing:
             for advance in _repaid_by(books, entry, owing[-4 * NEIGHBOURS :]):
                 if share := min(inflow, advance.left):
@@ -58,7 +58,7 @@ def advances_of(books: Books) -> Sequence[Advance]:
                     advance.returns.append(entry)
                 if not advance.left:
                     owing.remove(advance)
-    return found
+    return advances
 
 
 def is_lent(books: Books, entry: LedgerEntry) -> bool:
@@ -76,12 +76,16 @@ def _repaid_by(books: Books, entry: LedgerEntry, owing: Sequence[Advance]) -> li
     is_return = link.nature in (Nature.RECOVERED, Nature.LENT)
     if not is_return and entry.is_income and entry.category not in UNSPECIFIED:
         return []
-    vouched = [one for ref in link.refs for one in Vouchers([x.entry for x in owing]).named(ref, entry.day)]
+    vouched = [
+        ledger_entry
+        for ref in link.refs
+        for ledger_entry in Vouchers([x.entry for x in owing]).named(ref, entry.day)
+    ]
     signs: dict[Advance, tuple[bool, ...]] = {}
-    for one in owing:
-        is_named = one.entry in vouched or not set(link.things).isdisjoint(links[one.entry].things)
-        payee = same_payee(books, one.entry, entry)
-        own = is_named, bool(payee), one.left == abs(entry.amount), same_matter(one.entry, entry)
-        if is_named or (payee is not False and (is_return or (one.is_guessed and any(own)))):
-            signs[one] = own
+    for advance in owing:
+        is_named = advance.entry in vouched or not set(link.things).isdisjoint(links[advance.entry].things)
+        payee = same_payee(books, advance.entry, entry)
+        likeness = is_named, bool(payee), advance.left == abs(entry.amount), same_matter(advance.entry, entry)
+        if is_named or (payee is not False and (is_return or (advance.is_guessed and any(likeness)))):
+            signs[advance] = likeness
     return sorted(signs, key=signs.__getitem__, reverse=True)

@@ -50,8 +50,10 @@ class CashAboveLimit(RedFlag):
             # A dip within a day does not start the days anew.
             at_night = {day: balance for day, balance, _row in booked}
             at = 0
-            balances = [one for one in booked if not one[1] <= self.cash_limit < at_night[one[0]]]
-            for is_above, run in groupby(balances, key=lambda one: one[1] > self.cash_limit):
+            balances = [
+                balance for balance in booked if not balance[1] <= self.cash_limit < at_night[balance[0]]
+            ]
+            for is_above, run in groupby(balances, key=lambda balance: balance[1] > self.cash_limit):
                 stretch = list(run)
                 at += len(stretch)
                 start, _balance, first = stretch[0]
@@ -59,7 +61,7 @@ class CashAboveLimit(RedFlag):
                 allowed = books.config.workdays.after(start, self.days) or start + timedelta(self.days + 2)
                 if is_above and end > allowed and books.covers(start, allowed):
                     _day, peak, highest = max(stretch, key=itemgetter(1))
-                    said = _(
+                    sentence = _(
                         "From {day} the cash in the books exceeds ¥{line} ({whose}), reaching ¥{amount}."
                     ).format(
                         day=start,
@@ -68,12 +70,12 @@ class CashAboveLimit(RedFlag):
                         amount=money(peak),
                     )
                     rises = (now[2] for before, now in pairwise(stretch) if now[1] > before[1])
-                    yield self.flag(list(dict.fromkeys((first, highest, *rises))), peak, said)
+                    yield self.flag(list(dict.fromkeys((first, highest, *rises))), peak, sentence)
 
 
 def _cash_balances(books: Books) -> dict[str, list[tuple[date, Decimal, Row]]]:
     """Return day, balance and row of each entity's cash account, by day."""
-    found: dict[str, list[tuple[date, Decimal, Row]]] = {}
+    by_entity: dict[str, list[tuple[date, Decimal, Row]]] = {}
     for resource in books.resources(LEDGER):
         table = resource.table
         accounts, entities, days, balances = (
@@ -82,6 +84,10 @@ def _cash_balances(books: Books) -> dict[str, list[tuple[date, Decimal, Row]]]:
         )
         for index, account in enumerate(accounts):
             if account_kind(account or "") is AccountKind.CASH and balances[index] is not None:
-                one = (days[index] or resource.period.end, balances[index], Row(resource, table, index))
-                found.setdefault(entities[index] or "", []).append(one)
-    return {entity: sorted(rows, key=itemgetter(0)) for entity, rows in found.items()}
+                row_balance = (
+                    days[index] or resource.period.end,
+                    balances[index],
+                    Row(resource, table, index),
+                )
+                by_entity.setdefault(entities[index] or "", []).append(row_balance)
+    return {entity: sorted(rows, key=itemgetter(0)) for entity, rows in by_entity.items()}

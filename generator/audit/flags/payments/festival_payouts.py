@@ -66,11 +66,14 @@ class FestivalPayouts(RedFlag):
         for entries in rounds.values():
             payouts = equal_amounts(entries)
             taken = {entry for paid in payouts for entry in paid}
-            for paid in (*payouts, *([one] for one in entries if one not in taken and _festive_words(one))):
+            for paid in (
+                *payouts,
+                *([payment] for payment in entries if payment not in taken and _festive_words(payment)),
+            ):
                 if says(paid[0], "festival_money") or not _is_granted(books, paid):
                     words = _festive_words(paid[0])
                     total = total_of(paid)
-                    said = (
+                    sentence = (
                         ngettext(
                             "{count} payment totalling ¥{amount} has “{word}” in the description.",
                             "{count} payments totalling ¥{amount} have “{word}” in the description.",
@@ -82,7 +85,7 @@ class FestivalPayouts(RedFlag):
                             "¥{amount}."
                         )
                     ).format(count=len(paid), amount=money(total), word="".join(words[:1]))
-                    yield self.flag([one.row for one in paid], total, said)
+                    yield self.flag([ledger_entry.row for ledger_entry in paid], total, sentence)
 
 
 def _festive_words(entry: LedgerEntry) -> Sequence[str]:
@@ -104,6 +107,6 @@ def _is_granted(books: Books, paid: Sequence[LedgerEntry]) -> bool:
     rows = (
         row for row in books.rows("cadre_pay") if -100 <= (first.day - row.resource.period.end).days <= 200
     )
-    return any(one.passed for one in links_of(books)[first].meetings) or any(
+    return any(meeting.passed for meeting in links_of(books)[first].meetings) or any(
         row.number("发放金额") in sums for row in rows
     )

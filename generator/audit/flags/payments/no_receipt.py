@@ -61,25 +61,26 @@ class NoReceipt(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag or gap for a month; its largest payment without a receipt comes first."""
-        backed = {one.entry for one in books.once(with_receipts)}
-        scanned_to = max((one.day for one in backed), default=date.min)
+        backed = {payment.entry for payment in books.once(with_receipts)}
+        scanned_to = max((entry.day for entry in backed), default=date.min)
         due_to = max(scanned_to, books.as_of - timedelta(_SCANNED_WITHIN))
         for period, entries in groupby(
-            books.ledger.payments if backed else (), lambda one: one.row.resource.period
+            books.ledger.payments if backed else (), lambda entry: entry.row.resource.period
         ):
-            month = [one for one in entries if one.day <= due_to]
-            having = [one for one in month if one in backed]
+            month = [entry for entry in entries if entry.day <= due_to]
+            having = [entry for entry in month if entry in backed]
             if not having or has_period_receipts(books, having[0]):
                 continue
-            lacking = [one for one in month if one not in backed and self._needs_one(books, one)]
+            lacking = [entry for entry in month if entry not in backed and self._needs_one(books, entry)]
             if len(having) < 2 * max(len(lacking) - 1, 1):
                 having, lacking = (
-                    [one for one in own if one.amount > self.large] for own in (having, lacking)
+                    [entry for entry in payments if entry.amount > self.large]
+                    for payments in (having, lacking)
                 )
             if not having or not lacking or len(having) < 2 * (len(lacking) - 1):
                 continue
-            lacking.sort(key=lambda one: -one.amount)
-            said = ngettext(
+            lacking.sort(key=lambda entry: -entry.amount)
+            sentence = ngettext(
                 "In {period}, {count} payment totalling ¥{amount} has no receipt, "
                 "unlike {others} of the comparable payments.",
                 "In {period}, {count} payments totalling ¥{amount} have no receipt, "
@@ -89,10 +90,11 @@ class NoReceipt(RedFlag):
                 period=period.title, count=len(lacking), amount=money(total_of(lacking)), others=len(having)
             )
             is_due = any(
-                one.amount >= 10 * self.least or is_business(parties_of(books, one).payee) for one in lacking
+                entry.amount >= 10 * self.least or is_business(parties_of(books, entry).payee)
+                for entry in lacking
             )
             yield (self.flag if is_due else self.gap)(
-                [one.row for one in lacking], total_of(lacking), said, subject=period.text
+                [entry.row for entry in lacking], total_of(lacking), sentence, subject=period.text
             )
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:

@@ -50,26 +50,28 @@ class OpenAdvance(RedFlag):
             due = advance.entry.day + timedelta(self.days)
             if not advance.left or due > books.as_of or (debt and _is_running(books, debt)):
                 continue
-            said = _("On {day}, ¥{amount} was advanced or lent; ¥{left} is still outstanding in the ledger.")
-            said = said.format(day=entry.day, amount=money(entry.booked), left=money(advance.left))
+            sentence = _(
+                "On {day}, ¥{amount} was advanced or lent; ¥{left} is still outstanding in the ledger."
+            )
+            sentence = sentence.format(day=entry.day, amount=money(entry.booked), left=money(advance.left))
             may_be_spent = advance.is_guessed and (
                 advance.returns or entry.row.reversals or entry.row.receipts
             )
             if may_be_spent or (debt and not debt.number("期末余额")) or not books.covers(entry.day, due):
-                yield self.gap(advance.rows, advance.left, said)
+                yield self.gap(advance.rows, advance.left, sentence)
             else:
-                yield self.flag(advance.rows, advance.left, said, is_likely=advance.is_guessed)
-        followed = {one.debt for one in advances}
+                yield self.flag(advance.rows, advance.left, sentence, is_likely=advance.is_guessed)
+        followed = {lent.debt for lent in advances}
         for thing in things_of(books).of_item("debts"):
             row = thing.row
             left = thing.row.number("期末余额")
             is_lent = row.text("种类") in OWED_TO_US and words_in(thing.name, "advance")
             is_stale = row.resource.period == books.resources("debts")[-1].period and row.number("期初余额")
             if left and is_lent and is_stale and row not in followed and not _is_running(books, row):
-                said = _(
+                sentence = _(
                     "¥{left} of an advance or loan in the table of debts was still outstanding on {day}."
                 )
-                yield self.flag([row], left, said.format(day=row.resource.period.end, left=money(left)))
+                yield self.flag([row], left, sentence.format(day=row.resource.period.end, left=money(left)))
 
 
 def _is_running(books: Books, debt: Row) -> bool:

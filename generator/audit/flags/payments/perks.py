@@ -44,23 +44,25 @@ class Hospitality(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment; the invoice's seller and the bank's party count as payees."""
         shown = books.once(shown_payees)
-        for entry in (one for one in books.ledger.payments if one.amount >= self.least):
-            payees = "/".join((parties_of(books, entry).payee, *(one.name for one in shown.get(entry, ()))))
+        for entry in (payment for payment in books.ledger.payments if payment.amount >= self.least):
+            payees = "/".join(
+                (parties_of(books, entry).payee, *(shown_payee.name for shown_payee in shown.get(entry, ())))
+            )
             treats = words_said(entry, "treat")
             if not treats and (booked := _booked_as_treat(entry)):
-                said = _("¥{amount} was paid on {day}, and the category contains “{word}”.")
-                said = said.format(day=entry.day, amount=money(entry.amount), word=booked[0])
-                yield self.flag([entry.row], entry.amount, said)
+                sentence = _("¥{amount} was paid on {day}, and the category contains “{word}”.")
+                sentence = sentence.format(day=entry.day, amount=money(entry.amount), word=booked[0])
+                yield self.flag([entry.row], entry.amount, sentence)
             elif (
                 words := treats
                 or words_said(entry, "meal")
                 or words_said(entry, "caterer")
                 or words_in(payees, "caterer")
             ):
-                said = _("On {day}, ¥{amount} was paid; the description or payee contains “{word}”.")
-                said = said.format(day=entry.day, amount=money(entry.amount), word=words[0])
+                sentence = _("On {day}, ¥{amount} was paid; the description or payee contains “{word}”.")
+                sentence = sentence.format(day=entry.day, amount=money(entry.amount), word=words[0])
                 is_due = not treats and entry.amount <= self.most and says(entry, "meal_is_due")
-                yield (self.gap if is_due else self.flag)([entry.row], entry.amount, said)
+                yield (self.gap if is_due else self.flag)([entry.row], entry.amount, sentence)
 
 
 def _booked_as_treat(entry: LedgerEntry) -> Sequence[str]:
@@ -74,7 +76,7 @@ def _booked_as_treat(entry: LedgerEntry) -> Sequence[str]:
 
 def is_hospitality(books: Books, entry: LedgerEntry) -> bool:
     """Return whether an entry has a word for guests, meals, tobacco or drink."""
-    return any(says(entry, one) for one in ("treat", "meal", "caterer")) or is_caterer(
+    return any(says(entry, word_list) for word_list in ("treat", "meal", "caterer")) or is_caterer(
         parties_of(books, entry).payee
     )
 

@@ -73,11 +73,11 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
             if last.entry and is_counted(books, digest):
                 amount = min(amount, books.once(excesses).get(last.entry, amount))
             rows = [last.row, *(use.row for use in uses if use is not last)]
-            said = _("One receipt is attached to {count} rows.").format(count=len(uses))
+            sentence = _("One receipt is attached to {count} rows.").format(count=len(uses))
             if all(_may_be_parts(books, a.entry, b.entry) for a, b in pairwise(uses)):
-                yield self.gap(rows, amount or None, said, subject=digest)
+                yield self.gap(rows, amount or None, sentence, subject=digest)
             else:
-                flags.append(self.flag(rows, amount or None, said, subject=digest))
+                flags.append(self.flag(rows, amount or None, sentence, subject=digest))
         yield from without_covered(flags)
 
     def facts(self, books: Books) -> Iterator[PackedRows]:
@@ -91,24 +91,29 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
             for digest in use.papers:
                 shared.setdefault(digest, []).append(use._replace(row=use.row._replace(receipts=(digest,))))
         for digest, uses in shared.items():
-            villages = {slug: list(own) for slug, own in groupby(uses, lambda use: use.row.village)}
+            villages = {
+                slug: list(village_uses) for slug, village_uses in groupby(uses, lambda use: use.row.village)
+            }
             if len(villages) == 1 or all(use.papers[digest] for use in uses):
                 continue
-            said = _("The same receipt is attached in the records of {count} villages or offices.").format(
-                count=len(villages)
-            )
-            for slug, own in villages.items():
+            sentence = _(
+                "The same receipt is attached in the records of {count} villages or offices."
+            ).format(count=len(villages))
+            for slug, village_uses in villages.items():
                 # A project's row and its payments are the same money.
-                amount = sum(use.amount for use in own if use.row.item == LEDGER) or own[0].amount
+                amount = (
+                    sum(use.amount for use in village_uses if use.row.item == LEDGER)
+                    or village_uses[0].amount
+                )
                 others = (use for use in uses[:NEIGHBOURS] if use.row.village != slug)
-                rows = tuple(use.row for use in (*own, *others))
+                rows = tuple(use.row for use in (*village_uses, *others))
                 yield Flag(
                     self.name,
                     slug,
                     digest,
-                    own[0].day,
+                    village_uses[0].day,
                     amount or None,
-                    said,
+                    sentence,
                     rows,
                     is_dated=rows[0].item == LEDGER,
                 )
@@ -118,14 +123,16 @@ def _uses(books: Books) -> list[tuple[ReceiptUse, dict[str, str]]]:
     """Return projects and then payments, each with its receipts and whether these were read as invoices."""
     projects = (thing.row for thing in things_of(books).of_item("projects") if thing.row.receipts)
     uses = [ReceiptUse(row, row.resource.period.end, row.number("已付") or ZERO, None) for row in projects]
-    uses += (one.use for one in books.once(with_receipts))
-    found = []
+    uses += (payment.use for payment in books.once(with_receipts))
+    receipt_uses = []
     for use in uses:
-        own = (one.sha256 for one in use.row.receipts if not words_in(one.caption, "standing_paper"))
-        found.append(
-            (use, {digest: "read" if use.entry and is_counted(books, digest) else "" for digest in own})
+        digests = (
+            receipt.sha256 for receipt in use.row.receipts if not words_in(receipt.caption, "standing_paper")
         )
-    return found
+        receipt_uses.append(
+            (use, {digest: "read" if use.entry and is_counted(books, digest) else "" for digest in digests})
+        )
+    return receipt_uses
 
 
 def _is_same_money(books: Books, first: ReceiptUse, second: ReceiptUse) -> bool:

@@ -65,16 +65,26 @@ class PaidTwice(RedFlag):
             alike: dict[tuple[date, str], list[list[LedgerEntry]]] = {}
             for entry in equal:
                 sets = alike.setdefault(_as_written(entry), [])
-                if own := next((x for x in sets[-NEIGHBOURS:] if not are_distinct(books, x[0], entry)), None):
-                    own.append(entry)
+                if twin_set := next(
+                    (x for x in sets[-NEIGHBOURS:] if not are_distinct(books, x[0], entry)), None
+                ):
+                    twin_set.append(entry)
                 else:
                     sets.append([entry])
-            twins = [own for sets in alike.values() for own in sets if len(own) > 1]
+            twins = [twin_set for sets in alike.values() for twin_set in sets if len(twin_set) > 1]
             months = Counter(matter for matter, _month in {(matter_of(x[0]), x[0].day.month) for x in twins})
-            for own in (own for own in twins if months[matter_of(own[0])] < REGULAR_MONTHS):
-                said = _("On {day}, {count} payments have the same description; the first is ¥{amount}.")
-                said = said.format(day=own[0].day, count=len(own), amount=money(own[0].amount))
-                yield self.flag([one.row for one in reversed(own)], total_of(own[1:]), said)
+            for twin_set in (
+                twin_set for twin_set in twins if months[matter_of(twin_set[0])] < REGULAR_MONTHS
+            ):
+                sentence = _("On {day}, {count} payments have the same description; the first is ¥{amount}.")
+                sentence = sentence.format(
+                    day=twin_set[0].day, count=len(twin_set), amount=money(twin_set[0].amount)
+                )
+                yield self.flag(
+                    [ledger_entry.row for ledger_entry in reversed(twin_set)],
+                    total_of(twin_set[1:]),
+                    sentence,
+                )
 
 
 class PaidAgain(RedFlag):
@@ -114,27 +124,29 @@ class PaidAgain(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment that others repeat, or a gap if small; the last comes first."""
-        for equal in (one for one in books.once(_equal_payments) if one[0].amount >= self.least):
+        for equal in (
+            payments for payments in books.once(_equal_payments) if payments[0].amount >= self.least
+        ):
             chains: dict[LedgerEntry, list[LedgerEntry]] = {}
             for at, later in enumerate(equal):
                 before = reversed(equal[max(at - NEIGHBOURS, 0) : at])
-                if earlier := next((one for one in before if self._repeats(books, one, later)), None):
+                if earlier := next((entry for entry in before if self._repeats(books, entry, later)), None):
                     chains[later] = chains.pop(earlier, [earlier])
                     chains[later].append(later)
             for last, chain in chains.items():
-                said = _("On {day}, ¥{amount} was paid; ¥{before} had been paid on {earlier}.").format(
+                sentence = _("On {day}, ¥{amount} was paid; ¥{before} had been paid on {earlier}.").format(
                     day=last.day,
                     amount=money(last.amount),
                     earlier=chain[-2].day,
                     before=money(chain[-2].amount),
                 )
-                rows = [one.row for one in reversed(chain)]
+                rows = [entry.row for entry in reversed(chain)]
                 amount = total_of(chain[1:])
                 is_striking = last.amount >= _STRIKING or last.amount % 10
                 yield (
-                    self.flag(rows, amount, said, is_likely=True)
+                    self.flag(rows, amount, sentence, is_likely=True)
                     if is_striking
-                    else self.gap(rows, amount, said)
+                    else self.gap(rows, amount, sentence)
                 )
 
     def _repeats(self, books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:

@@ -54,17 +54,21 @@ class PaidAndReturned(RedFlag):
             if entry.is_income or not entry.row.reversals or links_of(books)[entry].nature:
                 continue
             allowed = 0 if officers_named(books, parties_of(books, entry).payee, entry.day) else self.days
-            back = [one for one in entry.row.reversals if (one.day - entry.day).days > allowed]
-            if not back or (amount := sum((one.amount for one in back), ZERO)) < self.large_expense:
+            back = [reversal for reversal in entry.row.reversals if (reversal.day - entry.day).days > allowed]
+            if not back or (amount := sum((reversal.amount for reversal in back), ZERO)) < self.large_expense:
                 continue
-            said = _("On {day}, ¥{paid} was paid; by {last}, ¥{amount} was reversed or refunded.")
-            said = said.format(
+            sentence = _("On {day}, ¥{paid} was paid; by {last}, ¥{amount} was reversed or refunded.")
+            sentence = sentence.format(
                 day=entry.day, paid=money(entry.booked), last=back[-1].day, amount=money(amount)
             )
             # Here what came back is what counts.
-            rows = [replace(entry.row, reversals=()), *(one.row for one in back)]
-            has_moved = any(_has_moved(books, one.row) for one in back)
-            yield self.flag(rows, amount, said, is_likely=True) if has_moved else self.gap(rows, amount, said)
+            rows = [replace(entry.row, reversals=()), *(reversal.row for reversal in back)]
+            has_moved = any(_has_moved(books, reversal.row) for reversal in back)
+            yield (
+                self.flag(rows, amount, sentence, is_likely=True)
+                if has_moved
+                else self.gap(rows, amount, sentence)
+            )
 
 
 def _has_moved(books: Books, row: Row) -> bool:

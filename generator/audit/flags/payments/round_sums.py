@@ -60,8 +60,8 @@ class RoundSum(RedFlag):
                 or has_period_receipts(books, entry)
             ):
                 continue
-            said = _("On {day}, exactly ¥{amount} was paid without a receipt.").format(
+            sentence = _("On {day}, exactly ¥{amount} was paid without a receipt.").format(
                 day=entry.day, amount=money(entry.booked)
             )
             stands_out = entry.category == "其他支出" and books.once(with_receipts)
-            yield (self.flag if stands_out else self.gap)([entry.row], entry.amount, said)
+            yield (self.flag if stands_out else self.gap)([entry.row], entry.amount, sentence)

@@ -92,7 +92,7 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                 total = _price(works)
                 count = len({work.row.village for work in works})
                 if count >= self.villages and total > self.tender and total * 100 >= whole * self.percent:
-                    said = _(
+                    sentence = _(
                         "In {year}, one builder was awarded ¥{amount} of projects "
                         "in {count} villages without a tender, {percent}% of all such projects in {area}."
                     ).format(
@@ -102,19 +102,29 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
                         area=_("the township") if township else _("Whole county"),
                         percent=int(total * 100 / whole),
                     )
-                    for flag in self._by_village(works, f"{year}/{short_digest(builder)}", said):
+                    for flag in self._by_village(works, f"{year}/{short_digest(builder)}", sentence):
                         flags.setdefault(flag.id, flag)
         return iter(flags.values())
 
-    def _by_village(self, works: Sequence[UntenderedWork], subject: str, said: str) -> Iterator[Flag]:
+    def _by_village(self, works: Sequence[UntenderedWork], subject: str, sentence: str) -> Iterator[Flag]:
         largest = sorted(works, key=lambda work: -work.price)[:NEIGHBOURS]
-        is_likely = any(sameness(works[0].builder, one.builder) < Sameness.CERTAIN for one in works)
+        is_likely = any(sameness(works[0].builder, work.builder) < Sameness.CERTAIN for work in works)
         for slug, grouped in groupby(works, lambda work: work.row.village):
-            own = list(grouped)
-            rows = tuple(work.row for work in (*own, *(one for one in largest if one.row.village != slug)))
+            village_works = list(grouped)
+            rows = tuple(
+                work.row for work in (*village_works, *(work for work in largest if work.row.village != slug))
+            )
             is_dated = "开工日" in dict(rows[0].cells)
             yield Flag(
-                self.name, slug, subject, own[0].day, _price(own), said, rows, is_likely, is_dated=is_dated
+                self.name,
+                slug,
+                subject,
+                village_works[0].day,
+                _price(village_works),
+                sentence,
+                rows,
+                is_likely,
+                is_dated=is_dated,
             )
 
 

@@ -68,9 +68,9 @@ class SplitSpending(RedFlag):
                     continue
                 asked.update(chain)
                 first = chain[0]
-                rows = [one.row for one in chain]
+                rows = [entry.row for entry in chain]
                 total = total_of(chain)
-                said = _(
+                sentence = _(
                     "{count} payments starting on {day} are each at most ¥{line} ({whose}), "
                     "but together total ¥{amount}."
                 ).format(
@@ -81,15 +81,15 @@ class SplitSpending(RedFlag):
                     amount=money(total),
                 )
                 if any(is_about(first, meeting) for meeting in meetings_of(books).in_time(first.day)):
-                    yield self.gap(rows, total, said)
+                    yield self.gap(rows, total, sentence)
                 else:
-                    is_known = all(same_payee(books, first, one) for one in chain)
-                    yield self.flag(rows, total, said, is_likely=not is_known)
+                    is_known = all(same_payee(books, first, entry) for entry in chain)
+                    yield self.flag(rows, total, sentence, is_likely=not is_known)
 
     def _chains(self, books: Books, line: Decimal) -> list[list[LedgerEntry]]:
         chains: list[list[LedgerEntry]] = []
         least = line * _COUNTS
-        for entry in (one for one in books.ledger.payments if least <= one.amount <= line):
+        for entry in (payment for payment in books.ledger.payments if least <= payment.amount <= line):
             if accounted(books, entry) or is_decided(books, entry):
                 continue
             if chain := next((x for x in chains[-NEIGHBOURS:] if self._follows(books, x[-1], entry)), None):
@@ -111,5 +111,5 @@ class SplitSpending(RedFlag):
             and matter_of(first) == matter_of(last)
         )
         return total_of(chain) > line and (
-            is_at_once or sum(one.amount >= line * _JUST_UNDER for one in chain) > 1
+            is_at_once or sum(entry.amount >= line * _JUST_UNDER for entry in chain) > 1
         )

@@ -56,7 +56,7 @@ class TransferUnmatched(RedFlag):
         years = dict[int, list[Run]]()
         for run in unmatched_runs(books.ledger.transfers, near):
             if books.covers(*days_of_other_half(run, near)) and not all(
-                _is_deposit(books, one) for one in run
+                _is_deposit(books, entry) for entry in run
             ):
                 years.setdefault(run[0].day.year, []).append(run)
             else:
@@ -67,16 +67,18 @@ class TransferUnmatched(RedFlag):
 
 def _unmatched(runs: Sequence[Run]) -> tuple[list[Row], Decimal, str]:
     """Return rows, amount and message; a run that adds up to nothing left an account and came back later."""
-    nets = [net for run in runs for net in ([inflow(run)] if inflow(run) else (inflow([one]) for one in run))]
+    nets = [
+        net for run in runs for net in ([inflow(run)] if inflow(run) else (inflow([entry]) for entry in run))
+    ]
     left = -sum((net for net in nets if net < 0), ZERO)
     came = sum((net for net in nets if net > 0), ZERO)
-    entries = sorted((one for run in runs for one in run), key=lambda one: -abs(one.amount))
-    said = (
+    entries = sorted((entry for run in runs for entry in run), key=lambda entry: -abs(entry.amount))
+    sentence = (
         _("¥{amount} was transferred out with no matching transfer in. ")
         if left >= came
         else _("¥{amount} was transferred in with no matching transfer out. ")
     )
-    return [one.row for one in entries], max(left, came), said.format(amount=money(max(left, came)))
+    return [entry.row for entry in entries], max(left, came), sentence.format(amount=money(max(left, came)))
 
 
 def _is_deposit(books: Books, entry: LedgerEntry) -> bool:

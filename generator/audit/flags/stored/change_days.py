@@ -34,21 +34,21 @@ class ChangeDays:
 
     def is_unchanged(self, flag: Flag, since: date) -> bool:
         """Return whether each file that ``flag`` cites, with its payees and invoices, is as it was then."""
-        own = [row for row in flag.rows if row.village == flag.village]
-        cited = [self._files.get(_record_name(Path(row.file)), [_UNKNOWN]) for row in own]
+        village_rows = [row for row in flag.rows if row.village == flag.village]
+        cited = [self._files.get(_record_name(Path(row.file)), [_UNKNOWN]) for row in village_rows]
         # Whatever day a reply bears, it is no older than the first of its records.
-        since = max(since, min(one.added for files in cited for one in files))
-        cited += (self._files.get(f"{INVOICES}/{row.item}-{row.stem}", []) for row in own)
+        since = max(since, min(file.added for files in cited for file in files))
+        cited += (self._files.get(f"{INVOICES}/{row.item}-{row.stem}", []) for row in village_rows)
         # A reply has no time of day, and may have come before a change of the same day.
-        return all(one.added <= since and one.changed < since for files in cited for one in files)
+        return all(file.added <= since and file.changed < since for files in cited for file in files)
 
     @cached_property
     def _files(self) -> dict[str, list[_Days]]:
-        found: dict[str, list[_Days]] = {}
+        by_folder: dict[str, list[_Days]] = {}
         for folder in filter(Path.is_dir, self.folders):
             for path, days in _days_of_files(folder).items():
-                found.setdefault(_record_name(path), []).append(days)
-        return found
+                by_folder.setdefault(_record_name(path), []).append(days)
+        return by_folder
 
 
 def _record_name(path: Path) -> str:

@@ -45,12 +45,12 @@ class LetToOther(RedFlag):
         for tender, price, _opened, leases, others in books.once(auctions_of):
             if others and not leases:
                 rent = yearly_rent(others)
-                said = _(
+                sentence = _(
                     "“{name}” was won at ¥{price}; in the table of contracts, "
                     "a property with a similar name is let to someone other than the winner. "
                 ).format(name=tender.text("项目"), price=money(price))
                 yield self.flag(
-                    [tender, *others], price - rent if 0 < rent < price else None, said, is_likely=True
+                    [tender, *others], price - rent if 0 < rent < price else None, sentence, is_likely=True
                 )
 
 
@@ -89,20 +89,22 @@ class AuctionWithoutContract(RedFlag):
             proceeds = sum((row.number("处置收入") or ZERO for row in assets), ZERO)
             if leases or others or proceeds >= price or signed > books.as_of:
                 continue
-            said = _(
+            sentence = _(
                 "“{name}” was won on {day} at ¥{price}; "
                 "no contract or proceeds for it were found in the tables. "
             ).format(name=tender.text("项目"), day=opened, price=money(price))
-            is_booked = any(one.amount == price and one.day >= opened for one in books.ledger.incomes)
+            is_booked = any(
+                income.amount == price and income.day >= opened for income in books.ledger.incomes
+            )
             if proceeds or is_booked or not _has_contracts_of(books, signed):
-                yield self.gap([tender], price, said)
+                yield self.gap([tender], price, sentence)
             else:
-                yield self.flag([tender], price, said, is_likely=True)
+                yield self.flag([tender], price, sentence, is_likely=True)
 
 
 def _has_contracts_of(books: Books, day: date) -> bool:
     posted = books.once(posting_days)
     return not books.unusable("contracts") and any(
-        min(one.period.end, posted.get(("contracts", one.stem), books.as_of)) >= day
-        for one in books.resources("contracts")
+        min(resource.period.end, posted.get(("contracts", resource.stem), books.as_of)) >= day
+        for resource in books.resources("contracts")
     )

@@ -44,7 +44,7 @@ def auctions_of(books: Books) -> Sequence[Auction]:
                 auction.others.append(row)
     # The thing may have been auctioned again, or have a namesake.
     won = {row for auction in auctions for row in auction.leases}
-    return [one._replace(others=[row for row in one.others if row not in won]) for one in auctions]
+    return [sale._replace(others=[row for row in sale.others if row not in won]) for sale in auctions]
 
 
 def yearly_rent(leases: Sequence[Row]) -> Decimal:

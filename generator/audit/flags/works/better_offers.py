@@ -60,14 +60,14 @@ class BetterOfferLost(RedFlag):
             if better:
                 rows = [tender, *winners, *better]
                 most = max(better.values())
-                said = _("“{name}” was won at ¥{price}; another qualified bidder offered ¥{offer}.").format(
-                    name=tender.text("项目"), price=money(price), offer=money(price + sign * most)
-                )
+                sentence = _(
+                    "“{name}” was won at ¥{price}; another qualified bidder offered ¥{offer}."
+                ).format(name=tender.text("项目"), price=money(price), offer=money(price + sign * most))
                 is_by_price = said_to_let("", tender.text("评选办法")) is not None
                 if is_by_price or not all(offer.text("原因") for offer in better):
-                    yield self.flag(rows, most, said, is_likely=not is_by_price)
+                    yield self.flag(rows, most, sentence, is_likely=not is_by_price)
                 else:
-                    yield self.gap(rows, most, said)
+                    yield self.gap(rows, most, sentence)
 
 
 class LetBelowOffer(RedFlag):
@@ -100,13 +100,13 @@ class LetBelowOffer(RedFlag):
             name = tender.text("项目")
             rent = yearly_rent(leases)
             if (agreed := tender.number("合同价")) and agreed < price:
-                said = _(
+                sentence = _(
                     "“{name}”: the winning bid is ¥{offered}, but the contract price is ¥{agreed}."
                 ).format(name=name, offered=money(price), agreed=money(agreed))
-                yield self.flag([tender], price - agreed, said)
+                yield self.flag([tender], price - agreed, sentence)
             elif 0 < rent < price and abs(whole_rent(leases) - price) >= 1:
-                said = _(
+                sentence = _(
                     "“{name}”: the winning bid is ¥{offered}, "
                     "but the annual rent in the table of contracts is ¥{rent}."
                 ).format(name=name, offered=money(price), rent=money(rent))
-                yield self.gap([tender, *leases], price - rent, said)
+                yield self.gap([tender, *leases], price - rent, sentence)

@@ -29,23 +29,33 @@ class _RiseFlag(RedFlag):
         meetings = meetings_of(books)
         since = project.opened or date.min
         thing = things_of(books).of_row(project.row) if project.row.resource.item.name == "projects" else None
-        later = [one for one in meetings.all if one.day >= since and one.passed and not one.revoked_by]
-        decisions = (one for meeting in later for one in meeting.decisions if thing in one.things)
+        later = [
+            other_meeting
+            for other_meeting in meetings.all
+            if other_meeting.day >= since and other_meeting.passed and not other_meeting.revoked_by
+        ]
+        decisions = (
+            decision for meeting in later for decision in meeting.decisions if thing in decision.things
+        )
         allowed = _allowed_price(project, first, decisions)
         if allowed >= last:
             return
         named = meetings.of_thing(thing) if thing else ()
-        for meeting in (one for one in later if not (one.decisions and all(x.things for x in one.decisions))):
-            sums = [*meeting.sums, *(one.amount for one in meeting.decisions if one.amount)]
+        for meeting in (
+            later_meeting
+            for later_meeting in later
+            if not (later_meeting.decisions and all(x.things for x in later_meeting.decisions))
+        ):
+            sums = [*meeting.sums, *(decision.amount for decision in meeting.decisions if decision.amount)]
             is_enough = not sums or _highest_price(sums, first, allowed) >= last
             if flag.amount in sums or (
                 is_enough and (meeting in named or names_matter(meeting.title, project.name))
             ):
-                said = _(
+                sentence = _(
                     "The price of “{name}” rose, "
                     "and the increase could not be matched to an amount approved by the meeting of {day}."
                 ).format(name=project.name, day=meeting.day)
-                yield self.gap([project.row, meeting.row], flag.amount, said, subject=flag.subject)
+                yield self.gap([project.row, meeting.row], flag.amount, sentence, subject=flag.subject)
                 return
         yield flag
 
@@ -80,17 +90,17 @@ class SettlementAboveContract(_RiseFlag):
             row = project.row
             lots = [] if row.number("合同价") else project.lots
             agreed = row.number("合同价") or sum(
-                (one.number("合同价") or _offered([one]) for one in lots), ZERO
+                (lot.number("合同价") or _offered([lot]) for lot in lots), ZERO
             )
             final = row.number("结算价") or row.number("已付") or ZERO
             if final > agreed > 0:
-                said = (
+                sentence = (
                     _("“{name}”: the contract price is ¥{agreed}, but the final price is ¥{final}.")
                     if row.number("结算价")
                     else _("“{name}”: the contract is for ¥{agreed}, and ¥{final} was paid.")
                 ).format(name=project.name, agreed=money(agreed), final=money(final))
                 is_likely = project.is_likely and bool(lots)
-                flag = self.flag([row, *lots], final - agreed, said, is_dated=False, is_likely=is_likely)
+                flag = self.flag([row, *lots], final - agreed, sentence, is_dated=False, is_likely=is_likely)
                 first = min(_offered(project.lots) or agreed, agreed)
                 yield from self.unless_decided(books, project, flag, first=first, last=final)
 
@@ -121,22 +131,22 @@ class ContractAboveOffer(_RiseFlag):
         projects = books.once(projects_of)
         owners = {tender: project for project in projects for tender in project.tenders}
         priced = [(project, project.row, project.lots) for project in projects]
-        bought = (one for one in books.rows("tenders") if not is_letting(one))
-        priced += [(owners.get(one, Project(one)), one, [one]) for one in bought]
+        bought = (tender_row for tender_row in books.rows("tenders") if not is_letting(tender_row))
+        priced += [(owners.get(purchase, Project(purchase)), purchase, [purchase]) for purchase in bought]
         asked: dict[Row, Decimal] = {}
         for project, row, lots in priced:
             offered = _offered(lots)
             agreed = row.number("合同价") or ZERO
             if offered and agreed - offered > asked.get(row, ZERO):
                 asked |= dict.fromkeys(lots, agreed - offered)
-                said = _(
+                sentence = _(
                     "“{name}”: the winning bid is ¥{offered}, but the contract price is ¥{agreed}."
                 ).format(name=project.name, offered=money(offered), agreed=money(agreed))
                 day = lots[-1].day("合同签订日")
                 flag = self.flag(
                     list(dict.fromkeys((row, *lots))),
                     agreed - offered,
-                    said,
+                    sentence,
                     day=day,
                     is_dated=bool(day),
                     subject=f"tenders/{lots[-1].resource.stem}",

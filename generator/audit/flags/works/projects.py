@@ -59,7 +59,7 @@ class Project:
 def projects_of(books: Books) -> Sequence[Project]:
     """Return the projects, each tender with the only one that fits it best; ask through ``books.once``."""
     projects = [Project(row) for row in newest_rows(books, "projects")]
-    for tender in (one for one in books.rows("tenders") if not is_letting(one)):
+    for tender in (row for row in books.rows("tenders") if not is_letting(row)):
         signs = [_signs(project, tender) for project in projects]
         if any(best := max(signs, default=())) and signs.count(best) == 1:
             project = projects[signs.index(best)]
@@ -109,7 +109,7 @@ def is_letting(tender: Row) -> bool:
         return False
     name = tender.text("项目")
     method = tender.text("评选办法")
-    if (said := said_to_let(name, method)) is not None:
-        return said
+    if (is_let := said_to_let(name, method)) is not None:
+        return is_let
     is_above = (tender.number("中选价") or ZERO) >= (tender.number("控制价") or ZERO)
     return is_above and (tender.text("方式") == "竞价" or hints_at_letting(name, method))

@@ -54,35 +54,35 @@ class SplitWorks(RedFlag):
         county_line = books.config.settings.thresholds.get("tender")
         lacks_tenders = not books.resources("tenders") or books.unusable("tenders")
         small = [
-            one
-            for one in books.once(projects_of)
-            if one.builder and _price(one) and (county_line is None or _price(one) <= county_line)
-            if not (one.tenders or (lacks_tenders and one.row.day("开标日")))
+            project
+            for project in books.once(projects_of)
+            if project.builder and _price(project) and (county_line is None or _price(project) <= county_line)
+            if not (project.tenders or (lacks_tenders and project.row.day("开标日")))
         ]
         for job in self._jobs(small):
             prices = [_price(project) for project in job]
             line = county_line or self.tender * ceil(max(prices) / self.tender)
             if (total := sum(prices, ZERO)) > line:
-                said = _(
+                sentence = _(
                     "{count} projects by the same builder, including “{name}”, total ¥{total}, "
                     "which exceeds the tender threshold of ¥{line}."
                 ).format(name=job[0].name, count=len(job), total=money(total), line=money(line))
                 rows = [project.row for project in job]
                 day = job[-1].row.day("开工日")
-                yield self.flag(rows, total, said, day=day, is_likely=True, is_dated=bool(day))
+                yield self.flag(rows, total, sentence, day=day, is_likely=True, is_dated=bool(day))
 
     def _jobs(self, projects: Sequence[Project]) -> Iterator[list[Project]]:
         """Yield the sets of one firm's projects in which each follows another."""
         firms = firms_of(project.builder for project in projects)
         jobs: dict[str, list[list[Project]]] = defaultdict(list)
         for project in sorted(projects, key=_start):
-            own = jobs[firms[project.builder]]
-            for job in reversed(own[-_REACH:]):
-                if any(self._follows(one, project) for one in job[-_REACH:]):
+            firm_jobs = jobs[firms[project.builder]]
+            for job in reversed(firm_jobs[-_REACH:]):
+                if any(self._follows(earlier_project, project) for earlier_project in job[-_REACH:]):
                     job.append(project)
                     break
             else:
-                own.append([project])
+                firm_jobs.append([project])
         return chain.from_iterable(jobs.values())
 
     def _follows(self, first: Project, second: Project) -> bool:

@@ -56,12 +56,12 @@ class SoleValidOffer(RedFlag):
             count = len(offers) or int(tender.number("报价家数") or 0)
             firms = len({firm_name(offer.text("单位")) for offer in valid}) if offers else count
             if count and firms < 2:
-                said = ngettext(
+                sentence = ngettext(
                     "“{name}” received {count} bid; bidders with a valid bid: {valid}.",
                     "“{name}” received {count} bids; bidders with a valid bid: {valid}.",
                     count,
                 ).format(name=tender.text("项目"), count=count, valid=firms)
-                yield self.flag([tender, *offers], price, said)
+                yield self.flag([tender, *offers], price, sentence)
 
 
 class StartBeforeTender(RedFlag):
@@ -87,12 +87,14 @@ class StartBeforeTender(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each project that began too early."""
         for project in books.once(projects_of):
-            days = [day for one in (project.row, *project.tenders[:1]) if (day := one.day("开标日"))]
+            days = [day for row in (project.row, *project.tenders[:1]) if (day := row.day("开标日"))]
             if days and (deed := next(_early_deeds(books, project, max(days)), None)):
                 price = project.row.number("合同价") or project.row.number("预算")
-                said = deed.said.format(name=project.name, start=deed.day, opened=deed.opened)
+                sentence = deed.said.format(name=project.name, start=deed.day, opened=deed.opened)
                 is_likely = project.is_likely or deed.is_guessed
-                yield self.flag([project.row, *deed.rows], price, said, day=deed.opened, is_likely=is_likely)
+                yield self.flag(
+                    [project.row, *deed.rows], price, sentence, day=deed.opened, is_likely=is_likely
+                )
 
 
 class _Deed(NamedTuple):
@@ -116,27 +118,27 @@ def _early_deeds(books: Books, project: Project, opened: date) -> Iterator[_Deed
             first,
         )
     for tender in project.tenders:
-        if (signed := tender.day("合同签订日")) and signed < (own := tender.day("开标日") or signed):
+        if (signed := tender.day("合同签订日")) and signed < (opened_on := tender.day("开标日") or signed):
             yield _Deed(
                 _("“{name}”: the contract was signed on {start}, and bids were opened only on {opened}."),
                 signed,
-                own,
+                opened_on,
                 [tender],
             )
-    early = (one for one in links.entries_of(things_of(books).of_row(row)) if one.day < opened)
+    early = (entry for entry in links.entries_of(things_of(books).of_row(row)) if entry.day < opened)
     paid = [
-        one
-        for one in early
-        if not one.is_income
-        and one.amount > 0
-        and same_party(project.builder, parties_of(books, one).payee)
+        entry
+        for entry in early
+        if not entry.is_income
+        and entry.amount > 0
+        and same_party(project.builder, parties_of(books, entry).payee)
         # The builder may have done another job before.
-        and ("things" not in links[one].guessed or names_matter(matter_of(one), project.name))
+        and ("things" not in links[entry].guessed or names_matter(matter_of(entry), project.name))
     ]
     if paid:
-        said = _("“{name}”: the builder was paid on {start}, and bids were opened only on {opened}.")
-        rows = [*first, *(one.row for one in paid)]
-        yield _Deed(said, paid[0].day, opened, rows, "things" in links[paid[0]].guessed)
+        sentence = _("“{name}”: the builder was paid on {start}, and bids were opened only on {opened}.")
+        rows = [*first, *(entry.row for entry in paid)]
+        yield _Deed(sentence, paid[0].day, opened, rows, "things" in links[paid[0]].guessed)
 
 
 class BuilderNotWinner(RedFlag):
@@ -166,24 +168,29 @@ class BuilderNotWinner(RedFlag):
         """Yield a flag for each project whose builder won no tender, and a gap for each loose tender."""
         projects = books.once(projects_of)
         joined = {tender for project in projects for tender in project.tenders}
-        for tender in (one for one in books.rows("tenders") if one not in joined and not is_letting(one)):
-            said = _("“{name}” is not linked to a row in the projects table.").format(
+        for tender in (
+            tender_row
+            for tender_row in books.rows("tenders")
+            if tender_row not in joined and not is_letting(tender_row)
+        ):
+            sentence = _("“{name}” is not linked to a row in the projects table.").format(
                 name=tender.text("项目")
             )
-            yield self.gap([tender], tender.number("中选价"), said)
-        for project in (one for one in projects if one.tenders and one.builder):
+            yield self.gap([tender], tender.number("中选价"), sentence)
+        for project in (tendered for tendered in projects if tendered.tenders and tendered.builder):
             row = project.row
             builder = project.builder
             last = project.tenders[-1]
             winners = (tender.text("中选单位") for tender in project.tenders)
             if not any(
-                own_trades(builder) == own_trades(one) and same_party(builder, one) for one in winners
+                own_trades(builder) == own_trades(winner) and same_party(builder, winner)
+                for winner in winners
             ):
-                said = _("The builder of “{name}” is not the winner of the tender opened on {day}. ").format(
-                    name=project.name, day=last.day("开标日")
-                )
+                sentence = _(
+                    "The builder of “{name}” is not the winner of the tender opened on {day}. "
+                ).format(name=project.name, day=last.day("开标日"))
                 price = row.number("合同价") or last.number("中选价")
                 day = row.day("开工日")
                 yield self.flag(
-                    [row, last], price, said, day=day, is_dated=bool(day), is_likely=project.is_likely
+                    [row, last], price, sentence, day=day, is_dated=bool(day), is_likely=project.is_likely
                 )

@@ -19,11 +19,21 @@ def with_added_books(change: RecordChange, before: VillageState, after: VillageS
     version = change.after
     assert version is not None
     earlier = before.of_item(change.subject.name)
-    remaining = {one.period for one in after.of_item(change.subject.name) if one is not version}
-    if not any(one.period.overlaps(version.period) and one.period in remaining for one in earlier):
+    remaining = {
+        record_version.period
+        for record_version in after.of_item(change.subject.name)
+        if record_version is not version
+    }
+    if not any(
+        record_version.period.overlaps(version.period) and record_version.period in remaining
+        for record_version in earlier
+    ):
         return change
-    edited = (one for one in before.records.values() if one.subject.name == change.subject.name)
-    if any(one.period.overlaps(version.period) and before.resource(one) is None for one in edited):
+    edited = (record for record in before.records.values() if record.subject.name == change.subject.name)
+    if any(
+        record_version.period.overlaps(version.period) and before.resource(record_version) is None
+        for record_version in edited
+    ):
         # The new file may only have the rows of a version that cannot be read.
         return change
     resource = after.resource(version)

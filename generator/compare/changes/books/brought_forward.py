@@ -105,7 +105,7 @@ class BroughtForward:
         if not balance:
             return balance is not None
         periods = [*reversed(self.periods_before(period)), period]
-        resources = [file for own in periods for file in (self._files_of(own) or {}).values()]
+        resources = [file for idle_period in periods for file in (self._files_of(idle_period) or {}).values()]
         resources.sort(key=lambda resource: (resource.period, resource.slug))
         # A state does not know the register, so a month without a file counts as one without entries.
         months = (Period.holding(day, "month") for day in _month_starts(periods[0], period))

@@ -80,7 +80,7 @@ def _restated(
     rows: Iterable[RowAt],
     table: TableChange,
     files: Iterable[RecordVersion | None],
-    own: BroughtForward,
+    brought_forward: BroughtForward,
     other: BroughtForward,
 ) -> Iterator[tuple[RowAt, Decimal]]:
     """Yield each of ``rows`` that only brings a balance forward in one of ``files``, with that balance."""
@@ -91,22 +91,22 @@ def _restated(
     balances = ((row, row.cells[names.index(column)]) for row in rows)
     stating = {(row.line, cell_number(text)): row for row, text in balances if text and are_readable(text)}
     for version in filter(None, files if stating else ()):
-        for book in own.books_in(version).values():
+        for book in brought_forward.books_in(version).values():
             if book.opening_row is None or book.opening is None:
                 continue
             row = stating.get((book.opening_row.line, book.opening))
-            if row is not None and own.only_repeats(version, book, other):
+            if row is not None and brought_forward.only_repeats(version, book, other):
                 yield row, book.opening
 
 
 def _without_opening(effects: list[BalanceChange], opening: Decimal) -> Iterator[BalanceChange]:
     """Yield ``effects`` without the ``opening`` balance of one book that entered or left the file."""
-    own = next(
+    explaining = next(
         (effect for effect in effects if (effect.is_new or effect.is_gone) and effect.opening == opening),
         None,
     )
     for effect in effects:
-        if effect is not own:
+        if effect is not explaining:
             yield effect
         elif effect.closing != opening:
             yield BalanceChange(effect.series, effect.unit, ZERO, effect.closing - opening)

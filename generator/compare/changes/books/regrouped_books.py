@@ -45,21 +45,21 @@ def compare_books(
     for group in sorted(groups, key=lambda group: _version(group[0]).period.start, reverse=True):
         if not _may_be_regrouped(group):
             continue
-        old = {one.key: before.resource(one.before) for one in group if one.before}
-        new = {one.key: after.resource(one.after) for one in group if one.after}
+        old = {change.key: before.resource(change.before) for change in group if change.before}
+        new = {change.key: after.resource(change.after) for change in group if change.after}
         unread = {key for files in (old, new) for key, resource in files.items() if resource is None}
-        old_files = {key: one for key, one in old.items() if one and key not in unread}
-        new_files = {key: one for key, one in new.items() if one and key not in unread}
-        units = {unit_of(one) for files in (old_files, new_files) for one in files.values()}
+        old_files = {key: resource for key, resource in old.items() if resource and key not in unread}
+        new_files = {key: resource for key, resource in new.items() if resource and key not in unread}
+        units = {unit_of(file) for files in (old_files, new_files) for file in files.values()}
         if not (old_files and new_files) or len(units) > 1:
             continue
         schema = next(iter(new_files.values())).item.schema
         linked = _linked_files(BookPairing(read_books(old_files), read_books(new_files), schema))
         if linked:
             regrouping = _Regrouping(
-                {one.key: one for one in group if one.key in linked},
-                {key: one for key, one in old_files.items() if key in linked},
-                {key: one for key, one in new_files.items() if key in linked},
+                {change.key: change for change in group if change.key in linked},
+                {key: resource for key, resource in old_files.items() if key in linked},
+                {key: resource for key, resource in new_files.items() if key in linked},
                 renamed,
             )
             yield from regrouping.changes()
@@ -70,7 +70,7 @@ def _overlapping(changes: Sequence[RecordChange]) -> list[list[RecordChange]]:
     groups: list[list[RecordChange]] = []
     moved = []
     end = None
-    for change in sorted(changes, key=lambda one: _version(one).period.start):
+    for change in sorted(changes, key=lambda record_change: _version(record_change).period.start):
         period = _version(change).period
         if change.before and change.before.period != period:
             moved.append([change])
@@ -93,9 +93,12 @@ def _may_be_regrouped(group: Sequence[RecordChange]) -> bool:
     """Return False if the comparison of each file is certainly complete, which saves reading it again."""
     edits = [table.entered for change in group for table in change.rows.tables]
     has_old = any(change.before for change in group)
-    if len(group) > 1 and has_old and any(one.removed or one.changed for one in edits):
+    if len(group) > 1 and has_old and any(edit.removed or edit.changed for edit in edits):
         return True
-    return any(one.before and one.after and _books_in(one.before) != _books_in(one.after) for one in group)
+    return any(
+        change.before and change.after and _books_in(change.before) != _books_in(change.after)
+        for change in group
+    )
 
 
 def _books_in(version: RecordVersion) -> object:
@@ -211,7 +214,7 @@ class _Regrouping:
 
     def _was_covered(self, row: BookRow) -> bool:
         """Return whether an entry belongs to a period that already had a record."""
-        periods = [one.period for one in self._old.values()]
+        periods = [resource.period for resource in self._old.values()]
         is_within = any(period.start <= row.day <= period.end for period in periods)
         return is_within or row.file in self._old or self._new[row.file].period in periods
 

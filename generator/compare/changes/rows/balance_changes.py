@@ -93,7 +93,9 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
             cell = new.stated.get(series)
             effect = BalanceChange(" ".join(label), new.unit, opening, closing, is_new, is_gone, cell)
             is_named = all(new.shown) and (any(label) or len(new.closing) == 1)
-            if is_named and all(series in one.opening and series in one.closing for one in (old, new)):
+            if is_named and all(
+                series in summary.opening and series in summary.closing for summary in (old, new)
+            ):
                 effect = replace(effect, closings=(old.closing[series], new.closing[series]))
             effects.append(effect)
     return tuple(effects)
@@ -122,8 +124,8 @@ def _ledger(
         net_amounts = [cell_number(row[income]) - cell_number(row[expense]) for row, _line in rows]
         stated = [cell_number(row[balance]) if row[balance] else None for row, _line in rows]
         computed = computed_balances(net_amounts, stated, ZERO)
-        for line, own, expected in zip(lines, stated, computed, strict=True):
-            if line == lines[0] or own in (None, expected):
+        for line, written, expected in zip(lines, stated, computed, strict=True):
+            if line == lines[0] or written in (None, expected):
                 following.add((column, line))
         if (implied := implied_opening(net_amounts, stated)) is not None:
             opening[series] = implied

@@ -92,10 +92,10 @@ class TableChange:
 
         This is never true of a table inside a YAML document, or of a table without a key.
         """
-        found = self.difference
-        is_whole_file = bool(found.key and self.schema.fields) and not self.part
-        has_several = len(found.added) * len(found.removed) > 1
-        return is_whole_file and has_several and not (found.changed or found.unchanged)
+        rows = self.difference
+        is_whole_file = bool(rows.key and self.schema.fields) and not self.part
+        has_several = len(rows.added) * len(rows.removed) > 1
+        return is_whole_file and has_several and not (rows.changed or rows.unchanged)
 
 
 @dataclass(frozen=True, slots=True)

@@ -159,7 +159,10 @@ def with_amounts(
 ) -> ManualChanges:
     """Return ``manual`` with the change of each money column."""
     mixed = set(_mixed_columns(manual, difference, item)) if item and item.is_ledger else set()
-    moves = (replace(one, is_mixed=one.column in mixed) for one in amount_changes(manual, difference, schema))
+    moves = (
+        replace(change, is_mixed=change.column in mixed)
+        for change in amount_changes(manual, difference, schema)
+    )
     return replace(manual, moves=tuple(moves))
 
 
@@ -174,7 +177,7 @@ def _mixed_columns(manual: ManualChanges, difference: TableDiff, ledger: Disclos
     rows: list[RowAt | RowChange] = [*manual.added, *manual.removed, *manual.changed]
     for row in rows:
         versions = [row] if isinstance(row, RowAt) else [row.before, row.after]
-        words = {one.cells[position] for one in versions} - {"", field.default}
+        words = {version.cells[position] for version in versions} - {"", field.default}
         for column, was, now in _money_cells(row, difference, schema):
             side = schema.field_named(column).role
             kinds = {kind_of(ledger, standard_word(ledger, field, word, side, ()), side) for word in words}
@@ -208,9 +211,9 @@ def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
     return max((abs(now - was) * factors[name] for name, was, now in cells), default=ZERO)
 
 
-def largest_of(found: ManualChanges, difference: TableDiff, schema: TableSchema) -> list[RowAt | RowChange]:
+def largest_of(edits: ManualChanges, difference: TableDiff, schema: TableSchema) -> list[RowAt | RowChange]:
     """Return the manually changed rows, largest amount first, ties in order of line."""
-    rows: list[RowAt | RowChange] = [*found.changed, *found.added, *found.removed]
+    rows: list[RowAt | RowChange] = [*edits.changed, *edits.added, *edits.removed]
     return sorted(rows, key=lambda row: (-weight_of(row, difference, schema), _line(row)))
 
 
@@ -306,9 +309,9 @@ def amount_changes(
             for name, was, now in _money_cells(row, difference, schema):
                 steps[name].setdefault(kind if is_known else name, []).append(sign * (now - was))
     for field in schema.fields:
-        for name, own in steps[field.name].items():
-            if any(own):
-                yield AmountChange(name, field.unit, sum(own, ZERO), sum(map(abs, own), ZERO))
+        for name, amounts in steps[field.name].items():
+            if any(amounts):
+                yield AmountChange(name, field.unit, sum(amounts, ZERO), sum(map(abs, amounts), ZERO))
 
 
 def _money_cells(

@@ -196,4 +196,4 @@ def _is_distinctive(field: Field, text: str) -> bool:
 def row_count(changes: FileChanges) -> int:
     """Return how many rows were added, removed or edited."""
     edits = (table.entered for table in changes.tables)
-    return sum(len(one.added) + len(one.removed) + len(one.changed) for one in edits)
+    return sum(len(edit.added) + len(edit.removed) + len(edit.changed) for edit in edits)

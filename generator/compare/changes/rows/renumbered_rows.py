@@ -33,14 +33,14 @@ def pair_rows(
     whole table was replaced, no rows are paired.
     """
     pairing = _NumberedPairing(old, new, names, schema)
-    said = pairing.said
+    text_columns = pairing.said
     day = pairing.in_role("date")
     lead = pairing.in_role("lead")
     voucher = pairing.in_role("voucher")
-    pairing.pair_alike(said + voucher)
+    pairing.pair_alike(text_columns + voucher)
     if voucher and lead:
-        pairing.pair_edited(day + lead, [pairing.key, *voucher], said)
-    for columns in (said, lead and day + lead):
+        pairing.pair_edited(day + lead, [pairing.key, *voucher], text_columns)
+    for columns in (text_columns, lead and day + lead):
         pairing.pair_alike(columns)
     if not (pairing.old and pairing.new):
         return pairing.pairs
@@ -49,7 +49,7 @@ def pair_rows(
     is_gapless = all(step_between(*two) in (1, None) for two in pairwise(numbers))
     if is_gapless:
         for edited in filter(None, (lead, day)):
-            pairing.pair_alike([at for at in said if at not in edited], among=pairing.with_money())
+            pairing.pair_alike([at for at in text_columns if at not in edited], among=pairing.with_money())
     pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
     pairs = [(old[former], new[index]) for index, former in pairing.pairs.items()]
     return {} if len(new) == len(numbers) and pairing.is_by_chance(pairs) else pairing.pairs
@@ -87,20 +87,20 @@ class RowMatching:
         for before, after in self.groups(columns):
             self.pair(zip((at for at in after if among is None or at in among), before, strict=False))
 
-    def pair_edited(self, matter: Sequence[int], label: Sequence[int], said: Sequence[int]) -> None:
+    def pair_edited(self, matter: Sequence[int], label: Sequence[int], text_columns: Sequence[int]) -> None:
         """Pair similar rows that were edited in place, before matching by content can confuse them.
 
         A corrected amount may happen to equal the old amount of a similar row, or two amounts may have been
         swapped. So rows that are equal in the columns ``matter`` are paired in order if their ``label``
         columns are unchanged, and at least one of them has an old row's content. The exception is a group in
-        which most, but not all, of the content (the columns ``said``) reappears, which suggests that the rows
+        which most, but not all, of the content (``text_columns``) reappears, which suggests that the rows
         have shifted.
         """
         for before, after in self.groups(matter):
             old = [self.old[at] for at in before]
             new = [self.new[at] for at in after]
-            known = {_cells(row, said) for row in old}
-            moved = sum(_cells(row, said) in known for row in new)
+            known = {_cells(row, text_columns) for row in old}
+            moved = sum(_cells(row, text_columns) in known for row in new)
             has_same_labels = [_cells(row, label) for row in old] == [_cells(row, label) for row in new]
             if moved and (2 * moved <= len(after) or moved == len(after)) and has_same_labels:
                 self.pair(zip(after, before, strict=True))
@@ -123,8 +123,8 @@ class _NumberedPairing(RowMatching):
         self._money = [at for at, field in stated.items() if money_factor(field.unit)]
         self._distinctive = [
             at
-            for at, one in stated.items()
-            if one.role not in _GROUPING_ROLES and "enum" not in one.constraints
+            for at, field in stated.items()
+            if field.role not in _GROUPING_ROLES and "enum" not in field.constraints
         ]
 
     def in_role(self, role: str) -> list[int]:
@@ -137,12 +137,12 @@ class _NumberedPairing(RowMatching):
     def _has_money(self, row: Row) -> bool:
         return any(row[at] not in ("", "0") for at in self._money)
 
-    def _shared(self, one: Row, other: Row) -> list[int]:
-        return [at for at in self._distinctive if one[at] == other[at] and one[at] not in ("", "0")]
+    def _shared(self, first: Row, other: Row) -> list[int]:
+        return [at for at in self._distinctive if first[at] == other[at] and first[at] not in ("", "0")]
 
-    def _are_unrelated(self, one: Row, other: Row) -> bool:
-        differing = sum(one[at] != other[at] for at in self._distinctive)
-        return differing >= _CELLS_OF_ANOTHER_ROW and not self._shared(one, other)
+    def _are_unrelated(self, first: Row, other: Row) -> bool:
+        differing = sum(first[at] != other[at] for at in self._distinctive)
+        return differing >= _CELLS_OF_ANOTHER_ROW and not self._shared(first, other)
 
     def is_by_chance(self, pairs: Sequence[tuple[Row, Row]]) -> bool:
         """Return whether the ``pairs`` are coincidences, meaning that the whole table was replaced.

@@ -72,10 +72,12 @@ def are_progress(item: DisclosureItem | None, cells: Collection[CellChange]) -> 
 def only_reports_progress(item: DisclosureItem | None, changes: FileChanges) -> bool:
     """Return whether all changes to a file are a plan's progress."""
     differences = [table.difference for table in changes.tables]
-    if any(one.added or one.removed or one.columns.is_changed for one in differences):
+    if any(
+        difference.added or difference.removed or difference.columns.is_changed for difference in differences
+    ):
         return False
     return bool(differences) and all(
-        are_progress(item, row.cells) for one in differences for row in one.changed
+        are_progress(item, row.cells) for difference in differences for row in difference.changed
     )
 
 
@@ -88,12 +90,12 @@ def adds_receipts(schema: TableSchema, cell: CellChange) -> bool:
 def only_adds_receipts(changes: FileChanges) -> bool:
     """Return whether the only change to a file is added receipts, perhaps in a new receipts column."""
     return bool(changes.tables) and all(
-        not (found.added or found.removed or found.is_reordered)
-        and not (found.columns.removed or found.columns.renamed)
-        and set(found.columns.added) <= {table.schema.name_of(ROLE)}
-        and all(adds_receipts(table.schema, cell) for row in found.changed for cell in row.cells)
+        not (rows.added or rows.removed or rows.is_reordered)
+        and not (rows.columns.removed or rows.columns.renamed)
+        and set(rows.columns.added) <= {table.schema.name_of(ROLE)}
+        and all(adds_receipts(table.schema, cell) for row in rows.changed for cell in row.cells)
         for table in changes.tables
-        for found in (table.difference,)
+        for rows in (table.difference,)
     )
 
 

@@ -26,18 +26,18 @@ class RunningNumber(NamedTuple):
 
 def read_running_number(text: str) -> RunningNumber | None:
     """Split a cell at its last number; None if it has none, or more than two characters follow it."""
-    found = _NUMBER.fullmatch(text)
-    return RunningNumber(found[1], int(found[2]), found[3]) if found else None
+    match = _NUMBER.fullmatch(text)
+    return RunningNumber(match[1], int(match[2]), match[3]) if match else None
 
 
 def step_between(first: str, second: str) -> int | None:
     """Return ``second`` minus ``first``; None unless both are numbers with the same prefix and suffix."""
-    one = read_running_number(first)
+    number = read_running_number(first)
     other = read_running_number(second)
-    if one is None or other is None:
+    if number is None or other is None:
         return None
-    step = other.value - one.value
-    return step if one.plus(step) == other else None
+    step = other.value - number.value
+    return step if number.plus(step) == other else None
 
 
 def is_cited(item: DisclosureItem, column: str) -> bool:

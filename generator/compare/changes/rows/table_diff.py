@@ -178,7 +178,7 @@ class _Matcher:
     def _followed(self, old: list[int], new: list[int], keys: Sequence[str | Row]) -> dict[int, int]:
         """Match possibly renumbered rows by content; return a map from new row indexes to old ones."""
         before, after = (
-            {at: self._normalised(side, at) for at in own} for side, own in enumerate((old, new))
+            {at: self._normalised(side, at) for at in positions} for side, positions in enumerate((old, new))
         )
         numbers = [key if isinstance(key, str) else key[0] for key in keys]
         return pair_rows(before, after, self._columns.common, self._schema, numbers)

@@ -168,15 +168,15 @@ def _ragged(table: TextTable) -> CompareProblem | None:
         return None
     index, cells = next((i, count) for i, count in enumerate(widths) if count != width)
     columns = len(table.columns)
-    found = cells + columns - width
+    cell_count = cells + columns - width
     reason = ngettext(
         "This row has {cells} cell but the heading has {width} columns, so it is unclear which "
         "cell belongs to which column",
         "This row has {cells} cells but the heading has {width} columns, so it is unclear which "
         "cell belongs to which column",
-        found,
+        cell_count,
     )
-    return CompareProblem(reason.format(cells=found, width=columns), table.lines[index])
+    return CompareProblem(reason.format(cells=cell_count, width=columns), table.lines[index])
 
 
 def normalise_number(text: str) -> str:

@@ -82,7 +82,7 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
     if "say" not in section and (is_of_ledger or is_of_statement or (name == "summary" and has_articles)):
         asked = section.texts("asked")
         for placeholder, operation in (
-            found for text in asked for found in _placeholders(section, "asked", text)
+            placeholder for text in asked for placeholder in _placeholders(section, "asked", text)
         ):
             if placeholder not in _LEDGER_PLACEHOLDERS or operation:
                 section.fail(
@@ -93,21 +93,21 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
         return AnswerRule(name, "", asked)
     first = _sentence(section, item, _choice(section, item))
     rows = first.rows
-    each = section.text("each", "")
-    if each:
-        _printable(section, "each", item, _column(section, "each", _schema(item, rows), each))
-    further = _further(section, item, rows.part if each else "", is_same_table=bool(each))
+    each_column = section.text("each", "")
+    if each_column:
+        _printable(section, "each", item, _column(section, "each", _schema(item, rows), each_column))
+    further = _further(section, item, rows.part if each_column else "", is_same_table=bool(each_column))
     rule = AnswerRule(
         name=name,
         question=_checked(section, "question", item, rows, section.text("question", "")),
         asked=tuple(_checked(section, "asked", item, rows, text) for text in section.texts("asked")),
         sentences=(first, *further),
-        each=each,
+        each=each_column,
         time=section.choice("time", TIMES, "record" if item.period_kind is None else TIMES[0]),
         counts=section.text("counts", ""),
         heading=_checked(section, "heading", item, rows, section.text("heading", "")),
         figure=_figure(section, item, rows),
-        lines=_lines(section.section("lines"), item, rows, each) if "lines" in section else None,
+        lines=_lines(section.section("lines"), item, rows, each_column) if "lines" in section else None,
         closed=section.text("closed", ""),
         remark=section.text("remark", ""),
         ended=tuple(_further(section, item, rows.part, is_same_table=True, key="ended")),
@@ -149,10 +149,10 @@ def _further(
     return sentences
 
 
-def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each: str) -> LinesRule:
+def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each_column: str) -> LinesRule:
     has_own_rows = any(key in section for key in _CHOICE_KEYS)
     rows = _choice(section, item, inherited.part) if has_own_rows else inherited
-    if each and rows.part != inherited.part:
+    if each_column and rows.part != inherited.part:
         section.fail(
             _("An answer that is broken down by a column can use only the table that contains that column"),
             "part",

@@ -138,7 +138,9 @@ SUB_ACCOUNTS: Mapping[str, str] = {
     "征地补偿费": "",
 }
 
-_PRESENT_NAMES = {name: present for present, one in CHART.items() for name in (present, *one.other_names)}
+_PRESENT_NAMES = {
+    name: present for present, account in CHART.items() for name in (present, *account.other_names)
+}
 # The accounts whose sub-accounts are debtors or creditors.
 _KEPT_BY_PERSON = (
     *(name for name, present in _PRESENT_NAMES.items() if CHART[present].income is _UNSETTLED),

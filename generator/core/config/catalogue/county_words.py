@@ -45,7 +45,10 @@ class CountyWords(NamedTuple):
             for side, word, written in self.keywords:
                 before = suggested.get(side, {})
                 category = written if written in before else choice_in_english(written, before) or written
-                after = {kind: tuple(one for one in before[kind] if one != word) for kind in before}
+                after = {
+                    kind: tuple(other_word for other_word in before[kind] if other_word != word)
+                    for kind in before
+                }
                 suggested[side] = after = after | {category: (*after.get(category, ()), word)}
                 # The category without words takes all the rest, and must remain the only one.
                 if any(bool(after[kind]) != bool(before.get(kind)) for kind in after):

@@ -38,7 +38,7 @@ def _rests(words: Iterable[str], starts: Iterable[str]) -> set[str]:
 def _may_begin(word: str, start: str) -> bool:
     if len(start) > len(word):
         return False
-    return all(one == other or _ANY in (one, other) for one, other in zip(word, start, strict=False))
+    return all(letter == other or _ANY in (letter, other) for letter, other in zip(word, start, strict=False))
 
 
 def _words(tree: Any) -> list[str]:

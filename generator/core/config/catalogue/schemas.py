@@ -127,7 +127,7 @@ class Catalogue:
     def guest_of(self, name: str) -> DisclosureItem | None:
         """Return the public table that the folder ``name`` also holds, if the county has that item."""
         guests = self.versions.get(self.versions[name][-1].also_holds, ())
-        return next((one for one in guests[-1:] if not (one.is_private or one.is_document)), None)
+        return next((guest for guest in guests[-1:] if not (guest.is_private or guest.is_document)), None)
 
     def latest(self) -> tuple[DisclosureItem, ...]:
         """Return the newest version of each item, in order of name."""
@@ -168,8 +168,8 @@ def load_catalogue(
     for *_older, host in list(versions.values()):
         if host.is_ledger and host.schema.name_of("category") and host.also_holds in versions:
             versions[host.also_holds] = tuple(
-                replace(one, ledger=host) if one.schema.rows.statement else one
-                for one in versions[host.also_holds]
+                replace(item, ledger=host) if item.schema.rows.statement else item
+                for item in versions[host.also_holds]
             )
     every = (item for items in versions.values() for item in items)
     return Catalogue(versions, as_register(_in_order(register)[-1], every), schemas_digest(own_schemas(root)))
@@ -256,7 +256,9 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
     if person and is_masked_later and schema.field_named(person).privacy in ("", "public"):
         # No setting keeps whole names on a page after the list's last day.
-        fields = (replace(one, privacy="surname") if one.name == person else one for one in schema.fields)
+        fields = (
+            replace(field, privacy="surname") if field.name == person else field for field in schema.fields
+        )
         schema = replace(schema, fields=tuple(fields))
     is_document = disclosure.flag("document", default=bool(parts))
     if is_document and is_private:

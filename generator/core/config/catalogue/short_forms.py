@@ -53,8 +53,8 @@ def require_short_names(item: DisclosureItem, section: Section) -> None:
 
     for part, schema in {"": item.schema, **item.parts}.items():
         form = schema.short
-        own = [field.name for field in schema.fields]
-        require((*form.ask, *form.may_lack, *form.defaults, *form.from_head), own, part)
-        require(form.keys, own if part else [*own, *item.parts], part)
+        field_names = [field.name for field in schema.fields]
+        require((*form.ask, *form.may_lack, *form.defaults, *form.from_head), field_names, part)
+        require(form.keys, field_names if part else [*field_names, *item.parts], part)
         require(form.from_head.values(), [field.name for field in item.schema.fields], part)
         require([form.implied_by], item.parts, part)

@@ -89,7 +89,7 @@ class MkDocsFile:
         self.extensions = tuple(name for name in OPTIONAL if f"markdown_extensions: {name}" in keys)
         self._docs = self._docs_folder()
         folders = (root / str(theme.get("custom_dir", THEME)), root / self._docs)
-        self._folders = [one for one in folders if one.resolve().is_relative_to(root.resolve())]
+        self._folders = [folder for folder in folders if folder.resolve().is_relative_to(root.resolve())]
         for key in (key for key in keys if not _HONOURED.fullmatch(key)):
             if key not in _WITH_PLUGIN:
                 self._warn(key, _("cunwu ignores this setting; you can remove it"))
@@ -253,15 +253,15 @@ class MkDocsFile:
         linked = {
             target: source for source, links in follow_links(self._folders, names).items() for target in links
         }
-        found = [name for name, source in linked.items() if page_url(name) and self._add(name, source)]
-        return [name for name in found if not name.endswith(".md")]
+        added_pages = [name for name, source in linked.items() if page_url(name) and self._add(name, source)]
+        return [name for name in added_pages if not name.endswith(".md")]
 
     def _read_look(self, theme: dict[str, Any]) -> None:
         self.copyright = str(self.values.get("copyright", ""))
         if (logo := str(theme.pop("logo", ""))) and self._add(normpath(logo), "theme.logo"):
             self.logo = normpath(logo)
-        palettes = (one for one in _listed(theme.pop("palette", None)) if isinstance(one, dict))
-        written = next((str(one["primary"]) for one in palettes if "primary" in one), None)
+        palettes = (palette for palette in _listed(theme.pop("palette", None)) if isinstance(palette, dict))
+        written = next((str(palette["primary"]) for palette in palettes if "primary" in palette), None)
         if written is None:
             return
         sheets = (path for path in self.files.values() if path.suffix == ".css")
@@ -316,7 +316,9 @@ def _keys(values: dict[str, Any], above: str = "") -> Iterator[str]:
             yield from (f"{key}: {name}" for name in _extension_keys(value))
         elif key in ("plugins", "hooks"):
             for inner in _listed(value):
-                yield from (f"{key}: {one}" for one in (inner if isinstance(inner, dict) else [inner]))
+                yield from (
+                    f"{key}: {setting}" for setting in (inner if isinstance(inner, dict) else [inner])
+                )
         elif (key, value) not in _AS_IT_IS:
             yield key
 

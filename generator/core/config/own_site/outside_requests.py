@@ -16,14 +16,14 @@ _LOADING_LINK = re.compile(
 
 def outside_requests(html: str, site_url: str) -> list[re.Match[str]]:
     """Return the elements of a page or template that load an address outside ``site_url``."""
-    found = []
+    matches = []
     for element in _LOADING_ELEMENT.finditer(html):
         if element[0].lower().startswith("<link") and not _LOADING_LINK.search(element[0]):
             continue
         address = _ADDRESS.search(element[0])
         if address and not (site_url and address[1].startswith(f"{site_url.rstrip('/')}/")):
-            found.append(element)
-    return found
+            matches.append(element)
+    return matches
 
 
 def without_outside_requests(html: str, site_url: str) -> str:

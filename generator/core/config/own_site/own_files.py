@@ -67,8 +67,8 @@ def follow_links(folders: Sequence[Path], names: Iterable[str]) -> dict[str, dic
         if name in links or path is None or path.suffix not in (".md", ".css") or not page_url(name):
             continue
         targets = (
-            linked_name(page_url(name) if found["html"] else name, found["target"].strip("<>\"' \r"))
-            for found in _LINK.finditer(path.read_text("utf-8", "replace"))
+            linked_name(page_url(name) if match["html"] else name, match["target"].strip("<>\"' \r"))
+            for match in _LINK.finditer(path.read_text("utf-8", "replace"))
         )
         links[name] = {target: file_in(folders, target) for target in targets if target}
         pending += links[name]

@@ -84,7 +84,9 @@ def differs_only_in(before: bytes | None, after: bytes | None, keys: Iterable[st
     old, new = (_merged(values_in(content), left_out) for content in (before, after))
     if not (before and after and old and old == new):
         return False
-    return all(one.encode() in before for one in read_spans(after.decode("utf-8-sig", "replace"))[1].values())
+    return all(
+        comment.encode() in before for comment in read_spans(after.decode("utf-8-sig", "replace"))[1].values()
+    )
 
 
 def _merged(mapping: Mapping[str, Any], values: Mapping[str, object]) -> dict[str, Any]:
@@ -114,13 +116,15 @@ def _entry(key: object, value: object, indent: str) -> str:
     if isinstance(value, dict):
         return f"{key}:" + "".join(f"\n{indent}  {name}: {_inline(inner)}" for name, inner in value.items())
     if isinstance(value, list) and value and isinstance(value[0], dict):
-        return f"{key}:" + "".join(f"\n{_item(one, indent + '  ')}" for one in value)
+        return f"{key}:" + "".join(f"\n{_item(element, indent + '  ')}" for element in value)
     return f"{key}: {_inline(value)}"
 
 
 def _item(value: object, indent: str) -> str:
     if isinstance(value, dict):
-        return f"{indent}- " + f"\n{indent}  ".join(f"{key}: {_inline(one)}" for key, one in value.items())
+        return f"{indent}- " + f"\n{indent}  ".join(
+            f"{key}: {_inline(inner)}" for key, inner in value.items()
+        )
     return f"{indent}- {_inline(value)}"
 
 
@@ -186,11 +190,11 @@ class _Editor:
 
     def _change_items(self, path: YamlPath, old: list[Any], new: list[Any]) -> None:
         indent = self._indent((*path, 0))
-        ours, theirs = ([json.dumps(one, sort_keys=True) for one in items] for items in (old, new))
+        ours, theirs = ([json.dumps(element, sort_keys=True) for element in items] for items in (old, new))
         for kind, first, last, begin, stop in reversed(SequenceMatcher(None, ours, theirs).get_opcodes()):
             if kind != "equal":
                 place = self._spans[(*path, last - 1)].end if last else self._spans[path].start
-                self._add_after(place, [_item(one, indent) for one in new[begin:stop]])
+                self._add_after(place, [_item(element, indent) for element in new[begin:stop]])
                 for index in reversed(range(first, last)):
                     self._remove((*path, index))
 

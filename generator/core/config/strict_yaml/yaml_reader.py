@@ -87,7 +87,7 @@ def read_spans(text: str) -> tuple[dict[YamlPath, Span], dict[int, str]]:
         return spans[path].end
 
     note(yaml.compose(text, Loader=_Loader), (), 0)
-    return spans, {found.start(): found[0] for found in re.finditer("#[^\r\n]*", "".join(bare))}
+    return spans, {match.start(): match[0] for match in re.finditer("#[^\r\n]*", "".join(bare))}
 
 
 def _first_break(text: str) -> Spot | None:

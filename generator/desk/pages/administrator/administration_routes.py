@@ -67,7 +67,9 @@ def add_village() -> AnyResponse:
         settings = snapshot.config.settings
         if settings.requires_sign_off:
             raise AnswerError(_("This county adds no villages here"))
-        month = next((one for one in _first_months(snapshot) if one.text == request.form.get("month")), None)
+        month = next(
+            (period for period in _first_months(snapshot) if period.text == request.form.get("month")), None
+        )
         if month is None:
             raise AnswerError(_("Choose the first month to disclose"))
         added.append(village := plan_village(name, code, township, snapshot.county, settings))
@@ -110,11 +112,11 @@ def _page(problem: str = "") -> str:
     views = [account_view(entry, snapshot, faults.get(entry.number)) for entry in accounts]
     # The list is cut short, and must not hide these.
     views.sort(key=lambda view: not view.advice)
-    found = [view for view in views if plain_name(wanted) in plain_name(view.search_text)]
+    matching = [view for view in views if plain_name(wanted) in plain_name(view.search_text)]
     return render_template(
         "accounts.html.j2",
-        accounts=found[:_MAX_LISTED],
-        total=len(found),
+        accounts=matching[:_MAX_LISTED],
+        total=len(matching),
         wanted=wanted,
         roles=list(AccountRole),
         places=place_choices(snapshot),
@@ -182,10 +184,10 @@ def _retire_key() -> None:
 
 
 def _numbered(number: int) -> Account:
-    found = current_context().require_county_desk().accounts.numbered(number)
-    if found is None:
+    account = current_context().require_county_desk().accounts.numbered(number)
+    if account is None:
         raise NotFound
-    return found
+    return account
 
 
 @administration.get(_ONE)

@@ -120,7 +120,9 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
     for key in setting.key.split("."):
         value = (value or {}).get(key)
     listed = (value if setting.is_list else [value]) if value else []
-    stored = tuple(tuple(one.get(c.key, "") if c.key else one for c in setting.columns) for one in listed)
+    stored = tuple(
+        tuple(entry.get(c.key, "") if c.key else entry for c in setting.columns) for entry in listed
+    )
     known = {cell for row in stored for cell in row}
     cells = (
         [cell if cell in known else _tidy(column, cell) for cell in form.getlist(setting.key + column.key)]
@@ -135,7 +137,9 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
 
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
     """Return the words of the ledger's categories, by side."""
-    return next((one.suggested for one in config.catalogue.latest() if one.is_ledger and one.suggested), {})
+    return next(
+        (item.suggested for item in config.catalogue.latest() if item.is_ledger and item.suggested), {}
+    )
 
 
 def known_words(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:

@@ -77,13 +77,13 @@ def change(page: str) -> AnyResponse:
         _commit(before, after, changed)
     except SetupError as error:
         wrong = next((entry for entry in entries if error.key.startswith(entry.setting.key)), None)
-        said = pgettext("by law", "Required") if wrong and not wrong.rows else error.problem
-        said = (
-            _("{where}: {problem}").format(where=translate_message(wrong.setting.label), problem=said)
+        explanation = pgettext("by law", "Required") if wrong and not wrong.rows else error.problem
+        explanation = (
+            _("{where}: {problem}").format(where=translate_message(wrong.setting.label), problem=explanation)
             if wrong
-            else said
+            else explanation
         )
-        return _page("settings.html.j2", page, entries, said, wrong=wrong)
+        return _page("settings.html.j2", page, entries, explanation, wrong=wrong)
     except (BadFormError, GitRefusedError) as problem:
         return _page("settings.html.j2", page, _read(page)[1], str(problem))
     flash(_("The settings are saved. The site will follow shortly."))
@@ -98,7 +98,7 @@ def _read(page: str) -> tuple[bytes, list[SettingEntry]]:
     content = (config.root / FILE).read_bytes()
     values = values_in(content)
     used = [f"thresholds.{name}" for name in used_thresholds(config.catalogue)]
-    offered = (one for one in PAGES[page] if page != "thresholds" or one.key in used)
+    offered = (setting for setting in PAGES[page] if page != "thresholds" or setting.key in used)
     return content, [read_entry(setting, values, request.form) for setting in offered]
 
 

@@ -54,13 +54,15 @@ class SettingEffects(NamedTuple):
 
 def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: bytes, day: date) -> None:
     """Raise BadFormError for a personal number in the settings, or one in a record that they excused."""
-    before, after = (office_lines(office_phones(one, snapshot.county)) for one in (snapshot.config, new))
+    before, after = (
+        office_lines(office_phones(config, snapshot.county)) for config in (snapshot.config, new)
+    )
     allowlist = load_allowances(new.root)
     endings = {phone[-4:] for phone in before - after}
 
     def leaks(name: str, text: bytes, offices: frozenset[str]) -> int:
-        found = LeakScanner(offices).scan(name, read_file(name, text), is_content=name != FILE)
-        return sum(leak.is_error for leak in allowlist.keep(found, day))
+        detected = LeakScanner(offices).scan(name, read_file(name, text), is_content=name != FILE)
+        return sum(leak.is_error for leak in allowlist.keep(detected, day))
 
     if leaks(FILE, content, after):
         raise BadFormError(
@@ -95,7 +97,7 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
             listing = list_files(village, old)
             if has_limits or _is_concerned(listing.all_files, old.settings.words, new.settings.words):
                 before, after = (
-                    check_tables(one.read_package(village, listing), by, day) for one, by in readers
+                    check_tables(reader.read_package(village, listing), by, day) for reader, by in readers
                 )
                 by_path = {resource.path: resource for resource in after.resources}
                 for resource in before.resources:

@@ -37,12 +37,12 @@ def rows(name: str) -> str:
 def original(name: str) -> str:
     """Return the sheets that a submission was made from."""
     context = current_context()
-    found = original_of(context, submission_named(context, name))
+    kept = original_of(context, submission_named(context, name))
     return render_template(
         "review_original.html.j2",
         name=name,
-        sheets=context.originals.sheets(found) if found else [],
-        files=found.files if found else (),
+        sheets=context.originals.sheets(kept) if kept else [],
+        files=kept.files if kept else (),
         kept_days=KEPT_DAYS,
     )
 
@@ -51,13 +51,13 @@ def original(name: str) -> str:
 def original_file(name: str, number: int) -> Response:
     """Return an uploaded file that holds nothing but the submission."""
     context = current_context()
-    found = original_of(context, submission_named(context, name))
-    if found is None or number >= len(found.files):
+    kept = original_of(context, submission_named(context, name))
+    if kept is None or number >= len(kept.files):
         raise UploadNotFoundError(name)
-    content = context.originals.file(found, number)
+    content = context.originals.file(kept, number)
     # WeChat shows a picture, and downloads nothing.
     media_type = _PICTURE_TYPES.get(content[:3])
-    return Response(content, mimetype=media_type) if media_type else download(content, found.files[number])
+    return Response(content, mimetype=media_type) if media_type else download(content, kept.files[number])
 
 
 @evidence.get("/review/<name>/receipts")

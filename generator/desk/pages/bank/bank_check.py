@@ -25,11 +25,11 @@ def check_bank(books: Books, statements: Sequence[WaitingStatement], month: Peri
         return BankCheck()
     filing = plan_filing(books, statements)
     try:
-        results = [one for one in filing.books.once(reconciliations) if one.month == month]
+        results = [result for result in filing.books.once(reconciliations) if result.month == month]
     except BankError:
         # A file on record is damaged. The village's bank page names it.
         return BankCheck(BankState.DIFFERS, refusals=filing.refusals)
-    differing = [one for one in results if not one.agrees and not one.lacking]
+    differing = [result for result in results if not result.agrees and not result.lacking]
     if differing:
         state = BankState.DIFFERS
     elif not results:
@@ -41,8 +41,10 @@ def check_bank(books: Books, statements: Sequence[WaitingStatement], month: Peri
     lines = (item.line for result in differing for item in result.open_items)
     return BankCheck(
         state,
-        difference=sum((abs(one.bank_balance - one.ledger.closing) for one in differing), ZERO),
+        difference=sum((abs(result.bank_balance - result.ledger.closing) for result in differing), ZERO),
         unmatched=tuple(Unmatched(line.day, line.amount, line.row is not None) for line in lines),
-        refusals={number: one for number, one in filing.refusals.items() if number not in filing.undivided},
+        refusals={
+            number: refusal for number, refusal in filing.refusals.items() if number not in filing.undivided
+        },
         undivided=frozenset(filing.undivided),
     )

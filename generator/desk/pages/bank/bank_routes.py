@@ -77,11 +77,11 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
     books = _books(village)
     sheets = []
     missing = {}
-    said = []
+    explanations = []
     try:
         sheets = _sheets(books)
         missing = missing_months(books)
-        said = read_bank_files(books.package).explanations
+        explanations = read_bank_files(books.package).explanations
     except BankError as error:
         refusal = error
     # A month is called by its worst sheet.
@@ -98,7 +98,7 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         months=months,
         month=month,
         missing=missing,
-        said=said,
+        said=explanations,
         waiting_months=sorted({month for statement in waiting for month in statement.months}),
         asked_from=f"{ASKED_FROM:,}",
         sheets=[sheet for sheet in sheets if sheet.month == month],
@@ -148,7 +148,7 @@ def _write(village: str, change_of: Callable[[Books], BankChange], done: str) ->
     def make() -> Mapping[Path, bytes | None]:
         books = _books(village)
         change = change_of(books)
-        month = next((one for one in change.concerned if not one.agrees), None) or next(
+        month = next((result for result in change.concerned if not result.agrees), None) or next(
             reversed(change.concerned), None
         )
         shown.append(f"/bank/{books.village.slug}?month={month.month.text if month else ''}")
@@ -179,14 +179,14 @@ def bring(village: str) -> AnyResponse:
 @bank.post("/bank/<village>/explain")
 def explain(village: str) -> AnyResponse:
     """Put the explanation of a line on record."""
-    said = (
+    explanation = (
         text_field(request.form, "reference"),
         text_field(request.form, "text"),
         current_context().role_in({}),
     )
     return _write(
         village,
-        lambda books: explain_line(books, Explanation(*said, books.as_of)),
+        lambda books: explain_line(books, Explanation(*explanation, books.as_of)),
         _("The explanation is on record."),
     )
 

@@ -36,9 +36,9 @@ _OF_CONTENTS = (
 def correction_notice(data: VillageData, resource: Resource) -> list[str]:
     """Return the lines that announce a correction; none if the record's last edit was not a correction."""
     edits = (
-        one
-        for one in own_corrections(data, resource.path)
-        if one.kind in _OF_CONTENTS and not one.adds_receipts
+        change
+        for change in own_corrections(data, resource.path)
+        if change.kind in _OF_CONTENTS and not change.adds_receipts
     )
     correction = next(edits, None)
     if correction is None or correction.is_update:

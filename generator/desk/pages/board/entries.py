@@ -126,7 +126,11 @@ def work_by_village(
         return work.setdefault(folder, VillageWork()), key
 
     # What waits is newer than what is finished: a returned submission's moment is that of its return.
-    for submission in sorted(submissions, key=lambda one: (one.is_open, one.moment), reverse=True):
+    for submission in sorted(
+        submissions,
+        key=lambda other_submission: (other_submission.is_open, other_submission.moment),
+        reverse=True,
+    ):
         for path, about in zip(submission.paths, submission.about, strict=True):
             if not submission.is_request:
                 village_work, key = locate(path)
@@ -172,8 +176,12 @@ def _is_superseded(
         return True
     standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
     # 本期无 stands for no table.
-    tables = (one for one in submissions if not any(f"{ending}." in path for path in one.nil_paths))
-    return any(one.state in standing and one.moment > upload.begun for one in tables)
+    tables = (
+        submission
+        for submission in submissions
+        if not any(f"{ending}." in path for path in submission.nil_paths)
+    )
+    return any(table.state in standing and table.moment > upload.begun for table in tables)
 
 
 def record_title(item: DisclosureItem, stem: str) -> str:
@@ -213,7 +221,10 @@ class EntryMaker:
                 entries += [] if key in busy else [self._owed(village, record)]
             elif is_in_month or record.error or record.disagreement or key in work.submissions:
                 submissions = work.submissions.get(key, ())
-                landed = next((one for one in submissions if one.state is SubmissionStatus.LANDED), None)
+                landed = next(
+                    (submission for submission in submissions if submission.state is SubmissionStatus.LANDED),
+                    None,
+                )
                 entry = self._on_record(village, record, landed, work)
                 if key in busy and entry.turn is Turn.CLERK:
                     entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
@@ -246,13 +257,13 @@ class EntryMaker:
 
     def count_waiting(self, work: VillageWork, turn: Turn) -> int:
         """Return how many drafts and submissions wait for ``turn``; no record is read."""
-        turns = [Turn.SUPERVISOR for one in set(work.requests.values()) if one.is_open]
+        turns = [Turn.SUPERVISOR for request in set(work.requests.values()) if request.is_open]
         return [*turns, *(entry.turn for entry in self.without_village(work))].count(turn)
 
     def _in_progress(
         self, village: Village | None, work: VillageWork, records: Mapping[RecordKey, RecordStatus]
     ) -> dict[RecordKey | None, list[BoardEntry]]:
-        found: dict[RecordKey | None, list[BoardEntry]] = {}
+        by_table: dict[RecordKey | None, list[BoardEntry]] = {}
         for key in {**work.drafts, **work.submissions}:
             drafts = work.drafts.get(key, ())
             submissions = work.submissions.get(key, ())
@@ -262,15 +273,17 @@ class EntryMaker:
                 else self._draft(upload)
                 for upload in drafts
             ]
-            entries += [self._waiting(one, submissions, village) for one in submissions if one.is_open]
+            entries += [
+                self._waiting(pending, submissions, village) for pending in submissions if pending.is_open
+            ]
             for submission in submissions:
                 if submission.is_sent_back and not self._is_followed(submission, key, submissions, drafts):
                     entries += self._returned(submission)
             if entries:
-                found[key] = [
+                by_table[key] = [
                     self._for_table(entry, key, records) if key and village else entry for entry in entries
                 ]
-        return found
+        return by_table
 
     def _event_item(self, key: RecordKey | None) -> DisclosureItem | None:
         """Return the item of ``key`` if different records may meet there."""
@@ -295,9 +308,9 @@ class EntryMaker:
             return True
         standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
         return upload.document is not None and any(
-            is_draft_of(item, upload.document, self._content(one, key))
-            for one in submissions
-            if one.state in standing
+            is_draft_of(item, upload.document, self._content(submission, key))
+            for submission in submissions
+            if submission.state in standing
         )
 
     def _is_followed(
@@ -315,8 +328,10 @@ class EntryMaker:
         if is_followed and key and (item := self._event_item(key)) and not returned.nil_paths:
             ours = self._content(returned, key)
             later = others[: others.index(returned)]
-            is_followed = any(is_same_event(item, ours, self._content(one, key)) for one in later) or any(
-                one.begun >= returned.moment and is_draft_of(item, one.document, ours) for one in drafts
+            is_followed = any(
+                is_same_event(item, ours, self._content(submission, key)) for submission in later
+            ) or any(
+                draft.begun >= returned.moment and is_draft_of(item, draft.document, ours) for draft in drafts
             )
         return is_followed and not (
             is_recent and key is not None and is_typed(self._context.office, returned)
@@ -391,7 +406,10 @@ class EntryMaker:
         if submission.state is SubmissionStatus.STALE:
             note = _("The table has changed since this was submitted; withdraw or return it")
             standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
-            has_later = any(one.state in standing and one.moment >= submission.moment for one in of_table)
+            has_later = any(
+                other_submission.state in standing and other_submission.moment >= submission.moment
+                for other_submission in of_table
+            )
             if len(submission.paths) > 1 and not has_later:
                 note = _(
                     "A table submitted with this one has changed or was submitted again, so this one is no "
@@ -589,8 +607,8 @@ class EntryMaker:
 
 def _draft_problem(upload: Upload) -> str:
     """Return a draft's first error for its reader. Drafts of earlier releases have no English text."""
-    found = upload.found
+    summary = upload.found
     reader = user_language()
-    if not found.problem or reader is None or reader.code != ENGLISH:
-        return found.problem
-    return found.english_problem or _("Something still needs fixing")
+    if not summary.problem or reader is None or reader.code != ENGLISH:
+        return summary.problem
+    return summary.english_problem or _("Something still needs fixing")

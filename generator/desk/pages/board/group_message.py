@@ -77,8 +77,8 @@ def _message(data: VillageData, resource: Resource, address: str) -> GroupMessag
     sentences = _lead_sentences(view, answer)
     source = answer.source if answer and not view.rules else ""
     remarks = _remarks(view, answer)
-    dates = [one.line for one in home_days(data)]
-    days = [(one.note, one.title) for one in dates if one.last and not names_somebody(one.title)]
+    dates = [home_day.line for home_day in home_days(data)]
+    days = [(link.note, link.title) for link in dates if link.last and not names_somebody(link.title)]
     balance = bill.dated_balance if bill else ""
     is_demo = data.config.settings.is_demo
     points = {

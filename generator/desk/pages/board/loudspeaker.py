@@ -37,7 +37,9 @@ def loudspeaker_text(
     """Return the totals with what they leave out, and as many payments and ``days`` as fit a minute."""
     summary = village_data.summaries[resource.path]
     total = in_yuan(with_idle_books(summary))
-    balance = next((one for one in resource_answers(village_data, resource) if one.name == "balance"), None)
+    balance = next(
+        (answer for answer in resource_answers(village_data, resource) if answer.name == "balance"), None
+    )
     left = ""
     if balance is not None and total.closing is not None:
         left = _("{span}, the accounts hold {amount}. ").format(
@@ -114,6 +116,6 @@ def _amount(match: re.Match[str]) -> str:
     whole, point, fraction = chinese_number(
         Decimal(match["number"].replace(",", "")) * _SCALES[match["scale"]], _PLAIN
     ).partition(".")
-    for written, said in _SHORTER:
-        whole = re.sub(written, said, whole)
+    for written, spoken in _SHORTER:
+        whole = re.sub(written, spoken, whole)
     return f"{'负' * bool(match['sign'])}{whole}{'点' * bool(point)}{fraction.replace('〇', '零')}"

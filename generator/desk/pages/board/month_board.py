@@ -151,7 +151,12 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
     columns, all_rows = _table(by_village, month, snapshot, turns)
     rows = all_rows
     if context.has_packet and state is None:
-        columns, rows = _table([_without_packet(one, month) for one in by_village], month, snapshot, turns)
+        columns, rows = _table(
+            [_without_packet(village_entries, month) for village_entries in by_village],
+            month,
+            snapshot,
+            turns,
+        )
     all_entries = [entry for _board_row, entries in rows for entry in entries]
 
     own_places = place_titles(context.account.places if context.account else (EVERYWHERE,), snapshot)
@@ -188,9 +193,17 @@ def _table(
     by_village: Sequence[VillageEntries], month: Period, snapshot: CountySnapshot, turns: Sequence[Turn]
 ) -> tuple[list[str], list[tuple[BoardRow, Sequence[BoardEntry]]]]:
     """Return the titles of the columns, and the sorted rows, each with its entries."""
-    of_month = [entry for one in by_village for entry in one.entries if _is_in(entry, month)]
+    of_month = [
+        entry for village_entries in by_village for entry in village_entries.entries if _is_in(entry, month)
+    ]
     items, has_rest = _columns(of_month, snapshot)
-    rows = [(_row(one.name, one.entries, month, items, has_rest, turns), one.entries) for one in by_village]
+    rows = [
+        (
+            _row(village_entries.name, village_entries.entries, month, items, has_rest, turns),
+            village_entries.entries,
+        )
+        for village_entries in by_village
+    ]
     rows.sort(key=lambda pair: _row_order(pair[0], turns))
     return [*(translate_term(item.title) for item in items), *([_("Others")] if has_rest else [])], rows
 
@@ -315,7 +328,10 @@ def _entries_by_turn(
 ) -> list[tuple[str, list[BoardEntry]]]:
     """Group the entries by whose turn it is; with a ``state``, only those in that state."""
     listed = [entry for entry in entries if state in (None, entry.state)]
-    return [(group_title(context, turn), [one for one in listed if one.turn is turn]) for turn in turns]
+    return [
+        (group_title(context, turn), [board_entry for board_entry in listed if board_entry.turn is turn])
+        for turn in turns
+    ]
 
 
 def _listed_months(
@@ -325,7 +341,12 @@ def _listed_months(
 
     A new county owes nothing for last month, but that month's ledgers are usually the first to be submitted.
     """
-    stems = {key[1] for one in work.values() for key in (*one.drafts, *one.submissions) if key}
+    stems = {
+        key[1]
+        for village_work in work.values()
+        for key in (*village_work.drafts, *village_work.submissions)
+        if key
+    }
     return [month for month in recent if start <= month.end or month == chosen or month.text in stems]
 
 
@@ -487,7 +508,9 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
     names = distinct_names(snapshot.county.villages, snapshot.county.townships)
     for village in snapshot.county.villages:
         people = [
-            one for place in (village.folder, village.township, EVERYWHERE) for one in by_place.get(place, ())
+            clerk
+            for place in (village.folder, village.township, EVERYWHERE)
+            for clerk in by_place.get(place, ())
         ]
         lacking = [
             title

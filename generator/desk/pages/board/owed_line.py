@@ -38,10 +38,10 @@ def fill_from_line(context: AppContext, upload: Upload, line: TableHints) -> Non
     while True:
         imported = context.read(context.uploads.load(upload.key))
         sheets = dict(imported.upload.sheets)
-        for file, found in imported.findings:
-            if found.finding.is_error and (name := _HINT_FOR.get(found.finding.code)):
-                hints = sheets.get((file, found.sheet), TableHints())
-                sheets[file, found.sheet] = replace(hints, **{name: getattr(line, name)})
+        for file, cell_finding in imported.findings:
+            if cell_finding.finding.is_error and (name := _HINT_FOR.get(cell_finding.finding.code)):
+                hints = sheets.get((file, cell_finding.sheet), TableHints())
+                sheets[file, cell_finding.sheet] = replace(hints, **{name: getattr(line, name)})
         if sheets == imported.upload.sheets:
             return
         context.uploads.save(replace(imported.upload, sheets=sheets))

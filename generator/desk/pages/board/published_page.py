@@ -101,8 +101,8 @@ def _approved_page(context: AppContext, submission: Submission, problem: str) ->
         messages=[] if is_awaited else list(group_messages(context, ready)),
         printable=[table for table in tables if not table.record.is_nil and not table.record.error],
         requests={
-            kind: (submission_slug(one.name), one)
-            for kind, one in requests_about(context, submission).items()
+            kind: (submission_slug(requested.name), requested)
+            for kind, requested in requests_about(context, submission).items()
         },
         posted=request.form,
         **_posting_values(context, snapshot, submission, tables),
@@ -132,9 +132,13 @@ def _present_versions(
             # Any table of the period replaces its 本期无.
             key = period_of if path in submission.nil_paths else str
             landed = (
-                one for one in context.office.beside(submission) if one.state is SubmissionStatus.LANDED
+                neighbour
+                for neighbour in context.office.beside(submission)
+                if neighbour.state is SubmissionStatus.LANDED
             )
-            last = next((one for one in landed if key(path) in map(key, one.paths)), submission)
+            last = next(
+                (neighbour for neighbour in landed if key(path) in map(key, neighbour.paths)), submission
+            )
             yield title, "" if last.name == submission.name else submission_slug(last.name)
 
 
@@ -150,7 +154,7 @@ def poster_response(context: AppContext, table: PublishedTable) -> Response:
     day = max(today, line.posted_from) if line and line.posted_from else today
     posters = open_posters(context.root, table.location.village.slug, day, context.clock().date())
     resources = posters.village_data.items.get(table.record.item.name, ())
-    resource = next((one for one in resources if one.stem == table.record.stem), None)
+    resource = next((shown for shown in resources if shown.stem == table.record.stem), None)
     if resource is None or posters.leaks:
         raise BadFormError(
             _("This cannot be printed now: it has no table, or the village's records hold personal data.")

@@ -99,8 +99,8 @@ def unposted_beside(context: AppContext, submission: Submission, village: Villag
     snapshot = context.snapshot()
     records = context.statuses.last(village)
     listed = context.office.beside(submission, EVERY_KIND)
-    seen = {path for one in listed if one.is_request and one.is_open for path in one.paths}
-    found: dict[str, list[str]] = {}
+    seen = {path for pending in listed if pending.is_request and pending.is_open for path in pending.paths}
+    by_table: dict[str, list[str]] = {}
     for other in listed:
         if other.state is not SubmissionStatus.LANDED or other.is_request:
             continue
@@ -112,9 +112,9 @@ def unposted_beside(context: AppContext, submission: Submission, village: Villag
             ):
                 record = records.get((location.item.name, location.stem))
                 if record and record.is_unposted and not record.is_nil:
-                    found.setdefault(submission_slug(other.name), []).append(location.title)
+                    by_table.setdefault(submission_slug(other.name), []).append(location.title)
         seen.update(other.paths)
-    return found
+    return by_table
 
 
 def posting_proposal(

@@ -178,9 +178,9 @@ def save(key: str) -> AnyResponse:
         # An outdated form must not replace the source either.
         if form.get("version") == str(upload.version) and _store_source(context, key, form):
             village = context.snapshot().county.village_named(hints.village)
-            found = recognise_document(item, blocks_of(context, context.uploads.load(key))[1], village)
-            hints = hints if fields else with_stated_period(hints, item, found.fields, found.period)
-            fields = tidy_fields(item, with_fields(item, fields, found.fields))
+            recognised = recognise_document(item, blocks_of(context, context.uploads.load(key))[1], village)
+            hints = hints if fields else with_stated_period(hints, item, recognised.fields, recognised.period)
+            fields = tidy_fields(item, with_fields(item, fields, recognised.fields))
         changed = _with_line_choices(context, replace(upload, hints=hints, document=fields), item, form)
         changed = replace(changed, hints=location_for(changed, item, snapshot, is_taken_test(context)))
         draft = document_draft(changed, snapshot) if form.get("act") == "mask" else None

@@ -112,7 +112,9 @@ def _conflict_page(
         "stale.html.j2",
         work=upload,
         collisions=conflicts,
-        meanwhile=[change for change in meanwhile if change.where not in {one.where for one in conflicts}],
+        meanwhile=[
+            change for change in meanwhile if change.where not in {conflict.where for conflict in conflicts}
+        ],
         pending=pending,
         action=request.path,
     )

@@ -73,7 +73,7 @@ def confirm(key: str) -> AnyResponse:
     """Attach each invoice to its chosen row, and show again those that the privacy guard refuses."""
     context, imported, table = _asked_table(key)
     pictures = pictures_in(request.form, FILE_LIMIT, context.uploads, key)
-    chosen = {one.name: request.form.get(f"row.{number}", "") for number, one in enumerate(pictures)}
+    chosen = {cover.name: request.form.get(f"row.{number}", "") for number, cover in enumerate(pictures)}
     if request.form.get("act") == "add":
         return _page(imported, table, pictures, (), chosen)
     refused = []

@@ -41,7 +41,7 @@ def _lines_with_gaps(books: Books) -> set[tuple[str, int]]:
     worklist = context.flags.worklist(
         context.whole_county(),
         books.as_of,
-        lambda one: one == books.village,
+        lambda village: village == books.village,
         is_alone=True,
     )
     return {
@@ -67,16 +67,23 @@ def of_village(village: str) -> str:
     books = _books(village)
     gaps = _lines_with_gaps(books)
     stated = books.once(later_links)
-    entries = sorted((one for one in books.ledger.net_entries if one.amount > 0), key=lambda one: -one.amount)
+    entries = sorted(
+        (net_entry for net_entry in books.ledger.net_entries if net_entry.amount > 0),
+        key=lambda net_entry: -net_entry.amount,
+    )
     asked = (
-        one for one in entries if (one.row.resource.path, one.row.line) in gaps or is_worth_asking(books, one)
+        entry
+        for entry in entries
+        if (entry.row.resource.path, entry.row.line) in gaps or is_worth_asking(books, entry)
     )
     return render_template(
         "links.html.j2",
         village=books.village,
-        unlinked=[(one, choices) for one in asked if (choices := link_choices(books, one))],
+        unlinked=[(entry, choices) for entry in asked if (choices := link_choices(books, entry))],
         linked=[
-            (one, links_of(books)[one]) for one in entries if any(stated.get(linked_entry(one), {}).values())
+            (entry, links_of(books)[entry])
+            for entry in entries
+            if any(stated.get(linked_entry(entry), {}).values())
         ],
         name_of=_name,
         money=money,
@@ -101,11 +108,16 @@ def state(village: str) -> Response:
                 )
             )
         entry = next(
-            (one for one in books.ledger.net_entries if _name(one) == request.form.get("entry")), None
+            (
+                net_entry
+                for net_entry in books.ledger.net_entries
+                if _name(net_entry) == request.form.get("entry")
+            ),
+            None,
         )
         choices = link_choices(books, entry) if entry else ()
         language = books.config.settings.language
-        cells = {one.role: one.cell(language) for one in choices if one.name in chosen}
+        cells = {choice.role: choice.cell(language) for choice in choices if choice.name in chosen}
         if entry is None or len(cells) != len(chosen):
             raise BadFormError(_("This table has changed. Go back, reload and enter it again."))
         before = books.once(later_links).get(linked_entry(entry), {}) if chosen else {}

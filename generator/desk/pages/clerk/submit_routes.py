@@ -123,8 +123,8 @@ def _form(
         ],
         earlier=_continued_form(context, imported),
         has_list=any(
-            one.draft.item.is_private and not one.draft.item.withholds(one.draft.slug)
-            for one in imported.tables
+            table.draft.item.is_private and not table.draft.item.withholds(table.draft.slug)
+            for table in imported.tables
         ),
         problem=problem,
         attached=_attached(imported.upload),
@@ -174,8 +174,8 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
     is_whole = is_complete and not imported.upload.given_up
     submitted = submit_tables(context, imported, form, request.form.getlist("over"), is_whole=is_whole)
     if submitted.done:
-        set_aside(context, upload.key, [path for one in submitted.done for path in one.paths])
-    has_original = any(context.originals.find(one.name) for one in submitted.done)
+        set_aside(context, upload.key, [path for submission in submitted.done for path in submission.paths])
+    has_original = any(context.originals.find(submission.name) for submission in submitted.done)
     message = _confirmation(context, submitted.done, has_original=has_original)
     if submitted.clashes or submitted.problem:
         if submitted.done:
@@ -258,7 +258,11 @@ def _with_form(upload: Upload, form: Form) -> Upload:
 def _form_problem(context: AppContext, imported: ImportedUpload, form: Mapping[str, str]) -> str:
     if not imported.tables:
         # A row can become wrong while its preview is open, by what a colleague hands in.
-        errors = (found.finding.desk_message for _file, found in imported.findings if found.finding.is_error)
+        errors = (
+            cell_finding.finding.desk_message
+            for _file, cell_finding in imported.findings
+            if cell_finding.finding.is_error
+        )
         return _("No tables to submit: fix the errors first.") + (
             next(errors, "") if is_row(imported.upload) else ""
         )

@@ -33,7 +33,7 @@ def with_bank_result(
     for month in months_between(period.start, period.end):
         check = check_bank(books, statements, month)
         compared = _with_month(compared, month, check)
-        if any(month in one.months and one.number in check.refusals for one in statements):
+        if any(month in statement.months and statement.number in check.refusals for statement in statements):
             text = _("A bank statement for {month} could not be matched with this ledger")
             compared = replace(compared, doubted=(*compared.doubted, text.format(month=month.title)))
     if compared is review:

@@ -74,12 +74,12 @@ def _last_before(village: VillageData, resource: Resource) -> Resource | None:
 
 
 def _published_files(village: VillageData, resource: Resource) -> list[Resource]:
-    return [one for one in files_of(village, resource) if one.path in village.summaries]
+    return [part for part in files_of(village, resource) if part.path in village.summaries]
 
 
 def _totals(village: VillageData, files: Sequence[Resource]) -> EntityTotals:
     """Return the totals of one period's files, with the balances of its idle books."""
-    [summary] = balances_by_period([village.summaries[one.path] for one in files])
+    [summary] = balances_by_period([village.summaries[file.path] for file in files])
     return in_yuan(summary)
 
 

@@ -42,16 +42,16 @@ class PageLead:
 
 def lead_of(village: VillageData, resource: Resource) -> PageLead:
     """Return the lead of a table's page. A ledger that shares its period begins with the period's sum."""
-    own = month_bill(village, resource)
+    bill = month_bill(village, resource)
     files = ledgers_together(village, resource)
     whole = whole_period_bill(village, files, month_answer(village, files)) if files else None
-    if whole and (own is None or shows_whole_period(village, resource)):
+    if whole and (bill is None or shows_whole_period(village, resource)):
         return PageLead(tuple(_sums(whole, _("All published tables of this period"))), _remarks(whole))
-    if whole and own:
+    if whole and bill:
         total = _shown(_("All published tables of this period"), whole.lines)
-        return PageLead((total, *_sums(own, resource_title(resource))), _remarks(whole))
-    if own:
-        return PageLead(tuple(_sums(own, _("Total"))), _remarks(own))
+        return PageLead((total, *_sums(bill, resource_title(resource))), _remarks(whole))
+    if bill:
+        return PageLead(tuple(_sums(bill, _("Total"))), _remarks(bill))
     return _lead_without_bill(village, resource)
 
 

@@ -104,7 +104,7 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
     after = [replace(line, posted_from=first, posted_to=last) if line is newest else line for line in before]
     if names := names_text(location.item, location.slug, after, today):
         displays = (display_of(lines, today) for lines in (before, after))
-        is_shown, stays_shown = (one and (one.posted_from or today) <= today for one in displays)
+        is_shown, stays_shown = (display and (display.posted_from or today) <= today for display in displays)
         if is_shown and not stays_shown:
             yield _(
                 "The list is on display on the site. "

@@ -50,19 +50,19 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
             tables.append((location, now, bases[path]))
     today = context.day(snapshot)
     for village in dict.fromkeys(location.village for location, _now, _base in tables):
-        own = [table for table in tables if table[0].village == village]
-        package, reverted = _before_and_after(context.package_of(village), own, registered)
-        restored = [location.staged(base or b"") for location, now, base in own if now != base]
+        village_tables = [table for table in tables if table[0].village == village]
+        package, reverted = _before_and_after(context.package_of(village), village_tables, registered)
+        restored = [location.staged(base or b"") for location, now, base in village_tables if now != base]
         following = consequences_of(context.package_of(village), restored, snapshot.config, today)
         for carried in following.carried:
             resource, content = carried.resource, carried.content
             if location := parse_table_path(resource.path, snapshot):
-                own.append((location, resource.committed, content))
+                village_tables.append((location, resource.committed, content))
                 reverted = _with_content(reverted, location, content)
-        present, future = (checked_data(one, snapshot.config, today) for one in (package, reverted))
-        versions = {location.display_path: (now, base) for location, now, base in own}
+        present, future = (checked_data(state, snapshot.config, today) for state in (package, reverted))
+        versions = {location.display_path: (now, base) for location, now, base in village_tables}
         compared = ComparedTables(snapshot.config, village, versions, today)
-        for location, now, base in own:
+        for location, now, base in village_tables:
             shown = review_of(present, location, now) if now else None
             references = moved_references(package, reverted, [(location.item, location.stem)])
             if location.display_path in parties:

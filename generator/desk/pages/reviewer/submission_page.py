@@ -39,7 +39,7 @@ def submission_page(name: str, problem: str = "", *, is_returning: bool = False)
         notices=review_notices(context, submission) if is_open and not is_returning else [],
         tables=tables,
         reasons=return_reasons(tables),
-        pictures=[one for row in new_receipts_of(context, submission) for one in row.receipts],
+        pictures=[receipt for row in new_receipts_of(context, submission) for receipt in row.receipts],
         has_original=original_of(context, submission) is not None,
         link=f"{context.county_desk.address}/review/{name}" if context.county_desk else "",
         reviewers=reviewers_for(context, submission),

@@ -73,7 +73,10 @@ class _SubmissionReview:
         self._outdated = changed_paths(context, submission) if is_approved else set()
         self._villages: dict[str, VillageData] = {}
         self._register_lines: dict[tuple[str, str, str], Publication] = {}
-        self._changes = {one.village.slug: one for one in changes_of_submission(context, submission)}
+        self._changes = {
+            draft_change.village.slug: draft_change
+            for draft_change in changes_of_submission(context, submission)
+        }
         for slug, change in self._changes.items():
             self._villages[slug] = self._village_with(change)
             self._register_lines |= {(slug, line.item, line.stem): line for line in change.lines}
@@ -129,7 +132,11 @@ class _SubmissionReview:
         # Leave out the other periods of these items: they match the newer versions of the tables.
         paths = {table.display_path for table in change.tables}
         items = {table.item.name for table in change.tables}
-        kept = (one for one in package.resources if one.path in paths or one.item.name not in items)
+        kept = (
+            resource
+            for resource in package.resources
+            if resource.path in paths or resource.item.name not in items
+        )
         return checked_data(replace(package, resources=tuple(kept)), config, context.day(self._snapshot))
 
     def _review(self, path: str, current: bytes | None, submitted: bytes) -> TableReview:
@@ -265,7 +272,10 @@ def _with_subjects(review: TableReview, location: TablePath, village: VillageDat
         replace(row, cells=tuple((title, shown(title, text)) for title, text in row.cells))
         for row in review.rows
     )
-    changes, mended = (one.reworded(shown) if one else None for one in (review.changes, review.mended))
+    changes, mended = (
+        table_changes.reworded(shown) if table_changes else None
+        for table_changes in (review.changes, review.mended)
+    )
     return replace(review, rows=rows, changes=changes, mended=mended)
 
 

@@ -79,7 +79,9 @@ class TableReview:
     def signed_before(self) -> list[Unusual]:
         """Return those of ``unusual`` that are about rows which a correction leaves as they were."""
         changed = {row.number for row in self.changes.rows} if self.changes else set()
-        return [one for one in self.unusual if changed and one.row and one.row.number not in changed]
+        return [
+            remark for remark in self.unusual if changed and remark.row and remark.row.number not in changed
+        ]
 
 
 def checked_data(package: Package, config: CountyConfig, today: date) -> VillageData:
@@ -104,7 +106,7 @@ def review_of(
 ) -> TableReview:
     """Return a table of ``village``; of one that ``is_alone``, without its neighbours, nothing is checked."""
     item = location.item
-    resource = next(one for one in village.items[item.name] if one.path == location.display_path)
+    resource = next(shown for shown in village.items[item.name] if shown.path == location.display_path)
     summary = village.summaries.get(resource.path)
     # The sentences of pages cannot be translated afterwards, as findings can.
     with in_user_language():
@@ -122,7 +124,7 @@ def review_of(
     names = names_text(item, location.slug, lines_of(package, location), today)
     return TableReview(
         location.title,
-        tuple(one for one in lead.sentences if one != for_user(names)),
+        tuple(sentence for sentence in lead.sentences if sentence != for_user(names)),
         lead.sums,
         lead.unit,
         tuple(finding.message for finding in resource.findings if finding.is_error),

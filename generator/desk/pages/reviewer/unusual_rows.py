@@ -51,9 +51,9 @@ def unusual_in(
     # The checks have just said theirs again, and with the values.
     checked = {finding.code for finding in resource.findings}
     remarks += [
-        Remark(one.index, one.text, FixedReason.EXPLAIN.text if one.index is not None else "")
-        for one in reminded
-        if one.code not in checked
+        Remark(reminder.index, reminder.text, FixedReason.EXPLAIN.text if reminder.index is not None else "")
+        for reminder in reminded
+        if reminder.code not in checked
     ]
     if summary is not None and rows:
         remarks += [Remark(index, text) for index, text in word_notes(resource).items()]
@@ -91,7 +91,7 @@ def _payments(file: LedgerFile) -> list[LedgerEntry]:
 
 
 def _without_receipt(payments: Sequence[LedgerEntry], rows: Sequence[RowCard]) -> Iterator[Remark]:
-    lacking = [one.row.index for one in payments if not rows[one.row.index].receipts]
+    lacking = [payment.row.index for payment in payments if not rows[payment.row.index].receipts]
     if len(lacking) == len(payments) > 1:
         yield Remark(
             None,

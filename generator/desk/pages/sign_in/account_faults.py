@@ -55,13 +55,19 @@ def account_faults(context: AppContext, accounts: Iterable[Account]) -> dict[int
     snapshot = context.whole_county()
     county = snapshot.county
     today = context.day(snapshot)
-    known = {EVERYWHERE, *(one.folder for one in county.townships), *(one.folder for one in county.villages)}
+    known = {
+        EVERYWHERE,
+        *(township.folder for township in county.townships),
+        *(township.folder for township in county.villages),
+    }
     closed = {village.folder for village in county.villages if village.is_closed_on(today)}
 
     @cache
     def places_by_key() -> dict[str, tuple[str, ...]] | None:
         try:
-            return {one.name: one.places for one in context.office.reviewers() if one.has_key}
+            return {
+                reviewer.name: reviewer.places for reviewer in context.office.reviewers() if reviewer.has_key
+            }
         except (GitRefusedError, SetupError):
             return None  # no single account's fault; the board reports it
 

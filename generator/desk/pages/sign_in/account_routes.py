@@ -46,9 +46,13 @@ def enter() -> AnyResponse:
     if not county_desk.throttle.may_try(name, address):
         return Response(sign_in_page(_too_many_attempts(), target, held), 429, mimetype="text/html")
     password = form.get("password", "")[: LONGEST + 1]
-    found = next((one for one in one_click_accounts() if one.name == form.get("demo")), None)
-    found = found or county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
-    if found is None:
+    demo_account = next(
+        (offered for offered in one_click_accounts() if offered.name == form.get("demo")), None
+    )
+    demo_account = demo_account or county_desk.accounts.authenticate(
+        name, password, form.get("code", ""), context.clock()
+    )
+    if demo_account is None:
         county_desk.throttle.note_failure(name, address)
         problem = _(
             "The login name or passphrase is wrong; administrators must also enter a new one-time code. "
@@ -56,7 +60,7 @@ def enter() -> AnyResponse:
         )
         return Response(sign_in_page(problem, target, held), 401, mimetype="text/html")
     county_desk.throttle.note_success(name, address)
-    sign_in(found)
+    sign_in(demo_account)
     target = local_target(target)
     if fields := _held_fields(held):
         page = render_template("resume.html.j2", target=target, fields=fields)
@@ -91,21 +95,21 @@ def invitation(token: str) -> AnyResponse:
     """Return the form that sets a password; opening it uses nothing up, as chat programs open links too."""
     context = current_context()
     try:
-        found = context.require_county_desk().accounts.invitation(token, context.clock())
+        invited = context.require_county_desk().accounts.invitation(token, context.clock())
     except AccountError as refused:
         return problem_page(410, _("This invitation cannot be used"), str(refused))
-    return Response(_invitation_page(found), mimetype="text/html")
+    return Response(_invitation_page(invited), mimetype="text/html")
 
 
-def _invitation_page(found: Invitation, problem: str = "") -> str:
+def _invitation_page(invited: Invitation, problem: str = "") -> str:
     snapshot = current_context().whole_county()
-    setup = found.code_secret and setup_address(
-        found.code_secret, found.account.name, snapshot.config.settings.county_name
+    setup = invited.code_secret and setup_address(
+        invited.code_secret, invited.account.name, snapshot.config.settings.county_name
     )
     return render_template(
         "invitation.html.j2",
-        view=account_view(found.account, snapshot),
-        secret=" ".join(re.findall("....", found.code_secret)),
+        view=account_view(invited.account, snapshot),
+        secret=" ".join(re.findall("....", invited.code_secret)),
         code=qr_svg(setup, for_user(_("QR code for the authenticator"))) if setup else "",
         least=SHORTEST,
         problem=problem,
@@ -120,20 +124,22 @@ def accept(token: str) -> AnyResponse:
     moment = context.clock()
     with county_desk.account_lock:
         try:
-            found = county_desk.accounts.invitation(token, moment)
+            invited = county_desk.accounts.invitation(token, moment)
         except AccountError as refused:
             return problem_page(410, _("This invitation cannot be used"), str(refused))
-        problem = _new_password_problem(found.account)
-        step = step_of(request.form.get("code", ""), found.code_secret, moment) if found.code_secret else 0
+        problem = _new_password_problem(invited.account)
+        step = (
+            step_of(request.form.get("code", ""), invited.code_secret, moment) if invited.code_secret else 0
+        )
         if problem or step is None:
             problem = problem or _(
                 "The one-time code is wrong. Enter the 6 digits that the authenticator shows now; "
                 "the phone's clock must be right."
             )
-            return Response(_invitation_page(found, problem), 422, mimetype="text/html")
+            return Response(_invitation_page(invited, problem), 422, mimetype="text/html")
         password = request.form["password"]
-        signer = new_key(context, found.account, password)
-        accepted = county_desk.accounts.accept(found, password, moment, signer=signer, code_step=step)
+        signer = new_key(context, invited.account, password)
+        accepted = county_desk.accounts.accept(invited, password, moment, signer=signer, code_step=step)
         retire_unused_keys(context)
     county_desk.throttle.note_success(plain_name(accepted.name), request.remote_addr or "")
     sign_in(accepted)
@@ -162,12 +168,12 @@ def show() -> str:
 def _page(problem: str = "") -> str:
     context = current_context()
     county_desk = context.require_county_desk()
-    own = context.require_account()
+    signed_in = context.require_account()
     return render_template(
         "account.html.j2",
-        view=account_view(own, context.whole_county()),
-        sessions=county_desk.sessions.count(own, context.clock()),
-        events=event_lines(county_desk.accounts.events(own, context.clock().tzinfo)),
+        view=account_view(signed_in, context.whole_county()),
+        sessions=county_desk.sessions.count(signed_in, context.clock()),
+        events=event_lines(county_desk.accounts.events(signed_in, context.clock().tzinfo)),
         least=SHORTEST,
         problem=problem,
     )
@@ -178,24 +184,24 @@ def change_password() -> AnyResponse:
     """Change one's password, which ends the other sessions."""
     context = current_context()
     county_desk = context.require_county_desk()
-    own = context.require_account()
-    name = plain_name(own.name)
+    signed_in = context.require_account()
+    name = plain_name(signed_in.name)
     address = request.remote_addr or ""
     if not county_desk.throttle.may_try(name, address):
         return Response(_page(_too_many_attempts()), 429, mimetype="text/html")
     with county_desk.account_lock:
-        if not county_desk.accounts.has_password(own, request.form.get("current", "")[: LONGEST + 1]):
+        if not county_desk.accounts.has_password(signed_in, request.form.get("current", "")[: LONGEST + 1]):
             county_desk.throttle.note_failure(name, address)
             return Response(
                 _page(_("The current passphrase is wrong; nothing was changed.")), 422, mimetype="text/html"
             )
         county_desk.throttle.note_success(name, address)
-        if problem := _new_password_problem(own):
+        if problem := _new_password_problem(signed_in):
             return Response(_page(problem), 422, mimetype="text/html")
         password = request.form["password"]
-        signer = new_key(context, own, password)
-        county_desk.accounts.change_password(own, password, context.clock(), signer=signer)
+        signer = new_key(context, signed_in, password)
+        county_desk.accounts.change_password(signed_in, password, context.clock(), signer=signer)
         retire_unused_keys(context)
-    sign_in(own)
+    sign_in(signed_in)
     flash(_("Your passphrase is changed. Sign in again on other computers and phones."))
     return redirect(url_for("account.show"))

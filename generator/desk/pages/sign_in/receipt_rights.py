@@ -28,7 +28,7 @@ def _readable_tables(context: AppContext, likely: str) -> Iterator[bytes]:
         if not submission.commit:
             yield from (content for _path, _before, content in context.office.tables_of(submission.name))
     snapshot = context.snapshot()
-    for village in sorted(snapshot.county.villages, key=lambda one: one.slug != likely):
+    for village in sorted(snapshot.county.villages, key=lambda place: place.slug != likely):
         folder = snapshot.config.settings.content / village.folder
         yield from (path.read_bytes() for path in reversed(stored_files(folder, pattern="*/*.*")))
     # A draft taken up from a reverted submission names receipts that no table has any more.

@@ -175,13 +175,13 @@ def requested_folders(context: AppContext) -> Iterator[str]:
     if "name" in arguments:
         # The whole county's are many, and needed only to tell another village's from none.
         for listed in (context.submissions, context.office.submissions):
-            found = [
+            matching = [
                 entry
                 for entry in listed(kinds=EVERY_KIND)
                 if submission_slug(entry.name) == arguments["name"]
             ]
-            if found:
-                yield from context.folders_of(found[0])
+            if matching:
+                yield from context.folders_of(matching[0])
                 break
     county = context.whole_county().county
     for name in (arguments.get("village"), *request.values.getlist("village")):

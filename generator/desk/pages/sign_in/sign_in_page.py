@@ -21,7 +21,7 @@ def sign_in_page(problem: str, target: str, held: str = "") -> str:
         target=target,
         held=held,
         login=name,
-        demo_accounts=[account_view(one, context.whole_county()) for one in one_click_accounts()],
+        demo_accounts=[account_view(account, context.whole_county()) for account in one_click_accounts()],
         demo_password=context.require_county_desk().demo_password,
     )
 
@@ -29,5 +29,9 @@ def sign_in_page(problem: str, target: str, held: str = "") -> str:
 def one_click_accounts() -> list[Account]:
     """Return the accounts that open with one click; only the demonstration has any."""
     county_desk = current_context().require_county_desk()
-    named = (county_desk.accounts.named(one.name) for one in DEMO_ACCOUNTS if county_desk.demo_password)
-    return [one for one in named if one is not None and one.state is AccountState.ACTIVE]
+    named = (
+        county_desk.accounts.named(demo_account.name)
+        for demo_account in DEMO_ACCOUNTS
+        if county_desk.demo_password
+    )
+    return [account for account in named if account is not None and account.state is AccountState.ACTIVE]

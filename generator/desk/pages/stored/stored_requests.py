@@ -36,7 +36,7 @@ def convert_stored_requests(office: SubmissionService, config: CountyConfig, now
 
 
 def _convert(office: SubmissionService, config: CountyConfig, path: Path, now: datetime) -> None:
-    by_slug = {submission_slug(one.name): one for one in office.submissions()}
+    by_slug = {submission_slug(submission.name): submission for submission in office.submissions()}
     approved = by_slug[path.name.partition(".")[0]]
     written = path.stat().st_mtime
     role, fields, is_declined = json.loads(path.read_bytes())

@@ -93,7 +93,9 @@ def table_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:
     versions = snapshot.config.catalogue.versions
     register = snapshot.config.catalogue.register.name
     yield from (
-        found[-1] for name, found in versions.items() if not found[-1].is_document and name != register
+        item_versions[-1]
+        for name, item_versions in versions.items()
+        if not item_versions[-1].is_document and name != register
     )
 
 

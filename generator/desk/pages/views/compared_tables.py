@@ -61,7 +61,7 @@ class ComparedTables:
         states = SnapshotStates(before, after, config).of_villages([village], day)
         # The rows of a new file are shown as its content, and not as changes.
         changes = (compare_village(old, new).records_without_new_rows for old, new in states)
-        self.changes = {one.key: one for of_village in changes for one in of_village}
+        self.changes = {change.key: change for of_village in changes for change in of_village}
 
     def of(self, location: TablePath) -> TableChanges:
         """Return the changes of one record. Those of a list name persons, and are only for a reviewer."""

@@ -72,7 +72,7 @@ def pictures_to_cover(
             kind, content = cleaned(uploaded.content)
             is_pdf = kind == "pdf"
             proposed = [] if is_pdf or ocr_problem() else proposed_bars(content, offices)
-            bars = tuple(BarView(_points(bar), _reason_text(found)) for found, bar in proposed)
+            bars = tuple(BarView(_points(bar), _reason_text(reason)) for reason, bar in proposed)
             invoices = uploaded.invoices or ()
             name = store.hold_picture(key, content, invoices)
             picture = PictureToCover(name, uploaded.name, uploaded.caption, bars, is_pdf, invoices)

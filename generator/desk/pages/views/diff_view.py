@@ -76,10 +76,10 @@ def list_changes(location: TablePath, before: bytes, after: bytes) -> TableChang
     old = parse_table_rows(before, item.schema, path, location.mappings)
     if old is None:
         return TableChanges(location.title, path, replaced_text(len(new)), (), 0, True)
-    found = _household_changes(item.schema, old, new)
-    changes = describe_diff(location.title, path, item, found)
+    difference = _household_changes(item.schema, old, new)
+    changes = describe_diff(location.title, path, item, difference)
     numbers = {row: number for number, row in enumerate(new, 1)}
-    return replace(changes, rows=tuple(row_views(item, found, numbers, shows_lists=True)), left=0)
+    return replace(changes, rows=tuple(row_views(item, difference, numbers, shows_lists=True)), left=0)
 
 
 def _household_changes(schema: TableSchema, old: Sequence[Row], new: Sequence[Row]) -> RowsDiff:
@@ -101,13 +101,13 @@ def _household_changes(schema: TableSchema, old: Sequence[Row], new: Sequence[Ro
                 former[name] = was
         if tuple(former.values()) != row:
             changed.append((tuple(former.values()), row))
-    found = RowsDiff(
+    difference = RowsDiff(
         added=tuple(new_rows[entry.line] for entry in pairs.joined),
         removed=tuple(old_rows[entry.line] for entry in pairs.left),
         changed=tuple(changed),
     )
     is_reordered = any(earlier.line != later.line for earlier, later in pairs.stayed)
-    return replace(found, is_reordered=is_reordered and not found)
+    return replace(difference, is_reordered=is_reordered and not difference)
 
 
 def replaced_text(count: int) -> str:
@@ -151,11 +151,11 @@ def part_views(item: DisclosureItem, part: str, diff: RowsDiff) -> Iterator[RowC
         yield replace(row, label=title + row.label)
 
 
-def describe_diff(title: str, display_path: str, item: DisclosureItem, found: RowsDiff) -> TableChanges:
+def describe_diff(title: str, display_path: str, item: DisclosureItem, difference: RowsDiff) -> TableChanges:
     """Return a difference in words."""
-    rows = list(row_views(item, found, {}))
-    phrases = change_counts(found)
-    if found.is_reordered:
+    rows = list(row_views(item, difference, {}))
+    phrases = change_counts(difference)
+    if difference.is_reordered:
         phrases.append(_("Same rows in a different order"))
     summary = pgettext("clauses", ", ").join(phrases) or _("Same content")
     return TableChanges(

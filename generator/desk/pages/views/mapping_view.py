@@ -55,7 +55,10 @@ def mapping_view(
     headings = _asked_headings(imported, tab, questions)
     headings |= {text: name for text, name in upload.columns.items() if has_heading(tab.grid, text)}
     others = _other_headings(imported_tables, headings, hides)
-    missing = [found.finding.place.column or "" for found in _findings_with(tab, "sheet-column-missing")]
+    missing = [
+        cell_finding.finding.place.column or ""
+        for cell_finding in _findings_with(tab, "sheet-column-missing")
+    ]
     to_fill = [*missing, *(name for name in upload.constants if name not in missing)]
     spellings = _unmapped_spellings(imported, tab, imported_tables)
     spellings |= upload.values
@@ -79,7 +82,7 @@ def mapping_view(
 
 
 def _findings_with(tab: Tab, *codes: str) -> list[CellFinding]:
-    return [found for found in tab.findings if found.finding.code in codes]
+    return [cell_finding for cell_finding in tab.findings if cell_finding.finding.code in codes]
 
 
 def _asked_headings(
@@ -119,8 +122,8 @@ def _unmapped_spellings(
         category = table.draft.item.schema.name_of("category") or ""
         spellings |= {(category, text): "" for _record, text, _likely in unsure_categories(tab, table)}
         for name, column in table.draft.item.schema.open_fields.items():
-            own = (record for record in table.draft.records if column.is_own(record.cells[name]))
-            spellings |= {(name, record.cells[name]): "" for record in own}
+            own_word_records = (record for record in table.draft.records if column.is_own(record.cells[name]))
+            spellings |= {(name, record.cells[name]): "" for record in own_word_records}
     return spellings
 
 

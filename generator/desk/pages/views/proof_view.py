@@ -118,7 +118,7 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
 
 def headline(imported: ImportedUpload, doubt: str = "") -> str:
     """Return what the clerk must do next; 都对上了 only if all is proved, and without a ``doubt``."""
-    if any(found.finding.code == OUTSIDE for _file, found in imported.findings):
+    if any(cell_finding.finding.code == OUTSIDE for _file, cell_finding in imported.findings):
         return _("Another village's table cannot be submitted")
     if imported.questions:
         text = ngettext(

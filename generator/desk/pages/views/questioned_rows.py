@@ -71,7 +71,7 @@ def _sentence(
 
 def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:
     """Return the rows that a question can be about; the page itself has the key ""."""
-    resource = next((one for one in resources if one.stem == stem), None)
+    resource = next((shown for shown in resources if shown.stem == stem), None)
     if resource is None:
         return {}
     if resource.item.is_private or resource.item.is_document or not len(resource.table):

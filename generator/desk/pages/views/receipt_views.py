@@ -113,8 +113,10 @@ def tables_with(imported: ImportedUpload) -> list[ImportedTable]:
 def rows_page(imported: ImportedTable, words: str, first: int) -> RowsPage:
     """Return the rows that hold ``words`` (all for ""), from the ``first`` on; the store is not asked."""
     schema = imported.draft.item.schema
-    found = [row for row in _rows(schema, imported.target.content) if words in " ".join((*row[0], *row[1]))]
-    first = first if first < len(found) else 0
+    matching = [
+        row for row in _rows(schema, imported.target.content) if words in " ".join((*row[0], *row[1]))
+    ]
+    first = first if first < len(matching) else 0
     rows = tuple(
         ReceiptRow(
             key,
@@ -122,18 +124,18 @@ def rows_page(imported: ImportedTable, words: str, first: int) -> RowsPage:
             cells,
             tuple(ReceiptView(receipt, Stored(receipt.sha256)) for receipt in receipts),
         )
-        for key, cells, receipts in found[first : first + PAGE_ROWS]
+        for key, cells, receipts in matching[first : first + PAGE_ROWS]
     )
-    return RowsPage(rows, first, len(found))
+    return RowsPage(rows, first, len(matching))
 
 
 def row_of(imported: ImportedTable, store: ReceiptStore | None, key: Sequence[str]) -> ReceiptRow | None:
     """Return the row of a key, or None when there is none or several."""
     schema = imported.draft.item.schema
-    found = [row for row in _rows(schema, imported.target.content) if row[0] == tuple(key)]
-    if len(found) != 1:
+    matching = [row for row in _rows(schema, imported.target.content) if row[0] == tuple(key)]
+    if len(matching) != 1:
         return None
-    row_key, cells, receipts = found[0]
+    row_key, cells, receipts = matching[0]
     views = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in receipts)
     return ReceiptRow(row_key, _label(schema, row_key), cells, views)
 
@@ -160,14 +162,14 @@ def published_tables(context: AppContext, folder: str) -> list[ReceiptTable]:
     """Return the public tables of a village that may have receipts, the newest first."""
     config = context.snapshot().config
     content = config.settings.content
-    found = []
+    tables = []
     for path in stored_files(content / folder, pattern="*/*.*"):
         location = parse_table_path(config.display_path(path), context.snapshot())
         if location is None or location.item.is_private or location.item.schema.name_of(ROLE) is None:
             continue
-        found.append(ReceiptTable(location, len(digests_in(path.read_bytes()))))
+        tables.append(ReceiptTable(location, len(digests_in(path.read_bytes()))))
     return sorted(
-        found, key=lambda table: (table.location.period.text, table.location.display_path), reverse=True
+        tables, key=lambda table: (table.location.period.text, table.location.display_path), reverse=True
     )
 
 
@@ -184,10 +186,10 @@ def new_receipts(
         for key, _words, receipts in _rows(schema, before or b"")
         for receipt in receipts
     }
-    found = []
+    receipt_rows = []
     for key, words, receipts in _rows(schema, after):
         new = [receipt for receipt in receipts if (key, receipt.sha256) not in existing]
         if new:
             views = tuple(ReceiptView(receipt, look_up(store, receipt.sha256)) for receipt in new)
-            found.append(ReceiptRow(key, _label(schema, key), words, views))
-    return found
+            receipt_rows.append(ReceiptRow(key, _label(schema, key), words, views))
+    return receipt_rows

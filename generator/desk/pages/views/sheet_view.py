@@ -264,10 +264,12 @@ def _enum_values(tables: Sequence[ImportedTable], language: str) -> dict[int, tu
             for block in table.draft.columns:
                 if column.name in block and (words := allowed_words(column)):
                     # The village's own books are offered too.
-                    own = (
-                        (one.cells[column.name] for one in table.draft.records) if column.names_books else ()
+                    book_names = (
+                        (record.cells[column.name] for record in table.draft.records)
+                        if column.names_books
+                        else ()
                     )
-                    named = (name for name in own if name not in ("", column.default, *words))
+                    named = (name for name in book_names if name not in ("", column.default, *words))
                     offered = (names.cell(column.name, word) for word in words)
                     choices[block[column.name]] = tuple(dict.fromkeys((*offered, *named)))
     return choices

@@ -50,7 +50,9 @@ def submission_named(
 def requests_about(context: AppContext, approved: Submission) -> dict[SubmissionKind, Submission]:
     """Return the latest posting and the latest revert that were handed in for an approved submission."""
     listed = context.office.beside(approved, EVERY_KIND)
-    return {one.kind: one for one in reversed(listed) if approved.name in one.about}
+    return {
+        submission.kind: submission for submission in reversed(listed) if approved.name in submission.about
+    }
 
 
 def changed_paths(context: AppContext, submission: Submission) -> set[str]:
@@ -83,23 +85,23 @@ def tell_of_included(context: AppContext, withdrawn: Submission) -> None:
 def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]:
     """Return who may sign for a submission; on the county's desk, at most the person signed in."""
     folders = context.folders_of(submission)
-    own = context.account.signer if context.account else None
+    signer = context.account.signer if context.account else None
     return [
         reviewer
         for reviewer in context.office.reviewers()
-        if own in (None, reviewer.name) and not folders_without_permission(reviewer.places, folders)
+        if signer in (None, reviewer.name) and not folders_without_permission(reviewer.places, folders)
     ]
 
 
 def new_receipts_of(context: AppContext, submission: Submission) -> list[ReceiptRow]:
     """Return the new receipts of a submission, row by row: the reviewer looks at each."""
     snapshot = context.snapshot()
-    found: list[ReceiptRow] = []
+    receipt_rows: list[ReceiptRow] = []
     for display_path, before, after in context.office.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)
         if location is not None:
-            found += new_receipts(snapshot.config, location, before, after)
-    return found
+            receipt_rows += new_receipts(snapshot.config, location, before, after)
+    return receipt_rows
 
 
 def clash_view(context: AppContext, clash: Conflict) -> tuple[Conflict, TableChanges]:
@@ -156,5 +158,5 @@ def original_of(context: AppContext, submission: Submission) -> Original | None:
     """Return a submission's original; None as soon as it is not needed, even before it is deleted."""
     if submission.state is SubmissionStatus.LANDED and not context.may(Action.INQUIRE):
         return None
-    found = context.originals.find(submission.name)
-    return found if found and needs_original(submission, found, context.clock()) else None
+    kept = context.originals.find(submission.name)
+    return kept if kept and needs_original(submission, kept, context.clock()) else None

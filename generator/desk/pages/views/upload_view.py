@@ -107,7 +107,9 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
 def filled_by_rule(tab: Tab) -> list[str]:
     """Return what was filled in by rule, each once; the categories that are unsure are marked instead."""
     findings = (cell_finding.finding for cell_finding in tab.read_back)
-    return list(dict.fromkeys(found.desk_message for found in findings if found.code not in OPEN_CATEGORIES))
+    return list(
+        dict.fromkeys(finding.desk_message for finding in findings if finding.code not in OPEN_CATEGORIES)
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -273,7 +275,9 @@ def identity_view(imported: ImportedUpload, tab: Tab) -> IdentityView:
     """Return the form for a sheet's village, item and period."""
     hints = imported.upload.hints_of(tab.file, tab.sheet)
     titles = scheme_titles(imported.snapshot)
-    choices = next(filter(None, (found.finding.facts.get("choices") for found in tab.findings)), "")
+    choices = next(
+        filter(None, (cell_finding.finding.facts.get("choices") for cell_finding in tab.findings)), ""
+    )
     periods = tuple(map(Period.parse, str(choices).split()))
     name = titles.get(hints.slug) or spelt_name(hints.slug) or hints.slug
     is_asked = any(map(is_about_identity, tab.findings))
@@ -289,10 +293,12 @@ def is_about_identity(finding: CellFinding) -> bool:
 def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, str, str]]:
     """Yield each entry of doubtful category, its summary without our citations, and a likelier category."""
     guesses = {}
-    for found in (*tab.findings, *tab.read_back):
-        if found.finding.code in CATEGORY_DOUBTS:
-            facts = found.finding.facts
-            guesses[row_of(found.cell), facts.get("value"), facts.get("side")] = str(facts.get("likely", ""))
+    for cell_finding in (*tab.findings, *tab.read_back):
+        if cell_finding.finding.code in CATEGORY_DOUBTS:
+            facts = cell_finding.finding.facts
+            guesses[row_of(cell_finding.cell), facts.get("value"), facts.get("side")] = str(
+                facts.get("likely", "")
+            )
     category, lead = (table.draft.item.schema.name_of(role) for role in ("category", "lead"))
     if not (guesses and category and lead):
         return

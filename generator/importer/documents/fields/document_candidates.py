@@ -80,10 +80,10 @@ def post_above(reading: DocumentReading, index: int) -> str:
 
 def take_candidates(reading: DocumentReading) -> None:
     """Take lines such as 委员：丙某（200票）、丁某（150票）; below 当选名单 they name the elected."""
-    found = _list_of(reading)
-    if found is None:
+    candidates_part = _list_of(reading)
+    if candidates_part is None:
         return
-    list_name, schema = found
+    list_name, schema = candidates_part
     rounds, outcome = (schema.field_named(schema.name_of(role) or "") for role in ("round", "outcome"))
     won, lost, *_open = map(str, outcome.constraints["enum"])
     are_elected = False
@@ -117,20 +117,20 @@ def _candidates_in(text: str) -> tuple[str, list[re.Match[str]]]:
     match = _OF_POST.fullmatch(text)
     if match is None or re.sub(r"\W", "", _CANDIDATE.sub("", match[2])):
         return "", []
-    found = list(_CANDIDATE.finditer(match[2]))
+    matches = list(_CANDIDATE.finditer(match[2]))
     is_valid = all(
         not _NO_NAME.search(m["candidate"]) and (match[1] or m["verb"] or m["won"] or m["lost"])
-        for m in found
+        for m in matches
     )
-    return match[1] or "", found if is_valid else []
+    return match[1] or "", matches if is_valid else []
 
 
 def take_winners_without_votes(reading: DocumentReading) -> None:
     """In a text without a tally, take lines such as 主任：周某甲 below a sentence that announces winners."""
-    found = _list_of(reading)
-    if found is None or rows_of(reading.fields, found[0]):
+    candidates_part = _list_of(reading)
+    if candidates_part is None or rows_of(reading.fields, candidates_part[0]):
         return
-    list_name, schema = found
+    list_name, schema = candidates_part
     rounds = schema.field_named(schema.name_of("round") or "")
     is_announced = False
     for index, line in list(reading.paragraphs()):
@@ -160,9 +160,9 @@ def take_winners_without_votes(reading: DocumentReading) -> None:
 def _listed_winners(text: str) -> list[Winner]:
     """Return the winners in a line of posts and names. One English word, as in "Pending", is not a name."""
     winners = winners_in(text)
-    if any(one.name.isascii() and " " not in one.name for one in winners):
+    if any(winner.name.isascii() and " " not in winner.name for winner in winners):
         return []
-    return [one for one in winners if one.post]
+    return [winner for winner in winners if winner.post]
 
 
 def _continues_list(reading: DocumentReading, index: int, text: str) -> bool:
@@ -179,7 +179,7 @@ def _winners_in_sentence(text: str) -> list[Winner]:
             before = sentence[:start]
             rest = sentence[start:]
             winners = winners_in(rest)
-            if not winners or not all(one.post for one in winners):
+            if not winners or not all(winner.post for winner in winners):
                 continue
             # If an earlier clause names a post, it may have a winner who could not be read.
             is_whole = not re.search(f"当选为?\\w*?(?:{POST})(?!会)|(?:{POST})[：为]", text.replace(rest, ""))
@@ -190,10 +190,13 @@ def _winners_in_sentence(text: str) -> list[Winner]:
 
 def doubt_unread_candidates(reading: DocumentReading) -> None:
     """Flag for the clerk each line with a vote count that is in no candidate's row."""
-    found = _list_of(reading)
-    if found is None:
+    candidates_part = _list_of(reading)
+    if candidates_part is None:
         return
-    recorded_votes = {row.get(found[1].name_of("votes") or "") for row in rows_of(reading.fields, found[0])}
+    recorded_votes = {
+        row.get(candidates_part[1].name_of("votes") or "")
+        for row in rows_of(reading.fields, candidates_part[0])
+    }
     for index, line in list(reading.unassigned_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
         if votes - recorded_votes and not line.cells:
@@ -206,10 +209,10 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
 
 def take_outcomes(reading: DocumentReading) -> None:
     """Take 丙某、丁某当选为委员 into the candidates' rows; the others for that post were not elected."""
-    found = _list_of(reading)
-    if found is None:
+    candidates_part = _list_of(reading)
+    if candidates_part is None:
         return
-    list_name, schema = found
+    list_name, schema = candidates_part
     post, name, outcome = (schema.name_of(role) or "" for role in ("post", "candidate", "outcome"))
     won, lost, *_open = map(str, schema.field_named(outcome).constraints["enum"])
     rows = rows_of(reading.fields, list_name)
@@ -265,10 +268,10 @@ def _says_nobody_won(reading: DocumentReading) -> bool:
 
 def complete_tally(reading: DocumentReading) -> None:
     """Read the collected rows as those of a committed tally, and flag each row that raises a problem."""
-    found = _list_of(reading)
-    if found is None:
+    candidates_part = _list_of(reading)
+    if candidates_part is None:
         return
-    list_name, schema = found
+    list_name, schema = candidates_part
     rows = rows_of(reading.fields, list_name)
     item = reading.item
     candidates = (row for row in rows if not count_label(KeyedRow(row, {}, 1), item.schema, item.parts))

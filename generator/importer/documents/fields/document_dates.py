@@ -36,9 +36,9 @@ def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> Non
     is_rules = any(part.is_rule_book for part in reading.item.parts.values())
     if is_rules:
         _take_dates_of_rules(reading)
-    for name, found in stated.items():
-        if len(found) == 1:
-            ((day, index),) = found.items()
+    for name, day_lines in stated.items():
+        if len(day_lines) == 1:
+            ((day, index),) = day_lines.items()
             if reading.quote(index, name, day.isoformat()) and is_rules:
                 message = _("It is unclear whether {day} is “{field}”, but it was filled in. Please check")
                 reading.notes.append(message.format(field=name, day=day.isoformat()))

@@ -18,7 +18,11 @@ def take_masthead(reading: DocumentReading) -> None:
     """Take title and number; a text that nobody signed has the issuer that its masthead names."""
     name = reading.item.schema.name_of("lead")
     unassigned = dict(reading.unassigned_lines())
-    head = read_masthead(one for one in reading.paragraphs() if one[0] in unassigned or one[1].cells)
+    head = read_masthead(
+        numbered_paragraph
+        for numbered_paragraph in reading.paragraphs()
+        if numbered_paragraph[0] in unassigned or numbered_paragraph[1].cells
+    )
     if name and not reading.fields.get(name) and head.title:
         reading.fields[name] = head.text
         for index, line in head.title:
@@ -50,12 +54,12 @@ def _has_field(reading: DocumentReading, name: str) -> bool:
 
 def take_sign_off(reading: DocumentReading) -> tuple[int, date] | None:
     """Take issuer and day from the sign-off; return the block index and value of its day."""
-    found = read_sign_off(list(reading.paragraphs()))
-    if found is None:
+    sign_off = read_sign_off(list(reading.paragraphs()))
+    if sign_off is None:
         return None
     names = []
-    for index, signers in sorted(found.signers.items()):
-        is_public = signers or (found.day and index == found.day_index)
+    for index, signers in sorted(sign_off.signers.items()):
+        is_public = signers or (sign_off.day and index == sign_off.day_index)
         reading.dispositions[index] = (
             (UNDERSTOOD, _("signature")) if is_public else (LEFT_OUT, _("signatures are not published"))
         )
@@ -65,6 +69,6 @@ def take_sign_off(reading: DocumentReading) -> tuple[int, date] | None:
                 reading.note(index, ISSUER, name)
     if names:
         reading.fields[ISSUER] = "、".join(names)
-    if found.day and reading.item.schema.name_of("date") == ISSUED:
-        reading.quote(found.day_index, ISSUED, found.day.isoformat())
-    return (found.day_index, found.day) if found.day else None
+    if sign_off.day and reading.item.schema.name_of("date") == ISSUED:
+        reading.quote(sign_off.day_index, ISSUED, sign_off.day.isoformat())
+    return (sign_off.day_index, sign_off.day) if sign_off.day else None

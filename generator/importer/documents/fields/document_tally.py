@@ -57,8 +57,8 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         # The notes remain for the readers of running text.
         entries = [row for row in rows if isinstance(row, KeyedRow) and row.line not in signatures]
         others = rows_of_other_villages([row.cells for row in entries], schema, reading.village)
-        for position, own in others.items():
-            finding = Finding.of("title-village", Place(""), village=own)
+        for position, cell_text in others.items():
+            finding = Finding.of("title-village", Place(""), village=cell_text)
             reading.dispositions[first + entries[position].line - 1] = (OPEN, finding.message)
         entries = [row for position, row in enumerate(entries) if position not in others]
         _take_rows(reading, entries, schema, first)

@@ -196,15 +196,15 @@ def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
         rf"(?:[:：｜]?\s*(?P<count>{_COUNT})\s*[人名位票张户]|[:：｜]\s*(?P<bare>{_BARE}))"
         rf"|(?:(?<![0-9A-Za-z.])(?P<ahead>{_COUNT})\s*[人票]|无人?|没有人?)(?P<behind>{names})(?!的)"
     )
-    found: dict[str, list[CountMention]] = {}
+    mentions: dict[str, list[CountMention]] = {}
     for index, text in texts.items():
         for match in mention.finditer(text):
             count = re.sub(r"[,，\s]", "", match["count"] or match["bare"] or match["ahead"] or "0")
             number = count if count.isascii() else read_sum(f"{count}元")
             if number is not None:
                 hit = CountMention(index, match.start(), match[0], str(number).partition(".")[0])
-                found.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
-    return found
+                mentions.setdefault(columns[match["name"] or match["behind"]], []).append(hit)
+    return mentions
 
 
 def take_seats(reading: DocumentReading) -> None:
@@ -302,7 +302,7 @@ def _vote_doubt(
 ) -> str:
     """Return why the counts may not all belong to a single vote, or ""."""
     yes, no, abstained, present = (
-        int(found[0].count) if (found := mentions.get(schema.name_of(role) or "")) else None
+        int(role_mentions[0].count) if (role_mentions := mentions.get(schema.name_of(role) or "")) else None
         for role in ("yes", "no", "abstained", "present")
     )
     motions, outcomes, is_unanimous = _stated_outcomes(reading, hits)

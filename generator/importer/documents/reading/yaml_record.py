@@ -115,8 +115,8 @@ def read_tally(item: DisclosureItem, blocks: Sequence[Block], village: Village |
     content = format_csv([*lines, *table.rows]).encode()
     sheet_rows: dict[int | None, int] = dict(enumerate(table.sheet_rows, len(lines) + 1))
     findings = [
-        replace(one, place=Place("", sheet_rows.get(one.place.line)))
-        for one in _findings(item, content, ".csv", village)
+        replace(finding, place=Place("", sheet_rows.get(finding.place.line)))
+        for finding in _findings(item, content, ".csv", village)
     ]
     return YamlRecord(item, fields_of(item, content, ".csv"), findings)
 

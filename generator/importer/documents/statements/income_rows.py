@@ -114,10 +114,10 @@ def _verified_amounts(
 def _parts(rows: Sequence[StatementRow], lines: Mapping[str, StatementRow]) -> list[tuple[str, StatementRow]]:
     """Return every row with the line that it is, or that it breaks down."""
     names = {id(row): name for name, row in lines.items()}
-    found: list[tuple[str, StatementRow]] = []
+    parts: list[tuple[str, StatementRow]] = []
     for row in rows:
-        found.append((names.get(id(row), found[-1][0] if found else ""), row))
-    return found
+        parts.append((names.get(id(row), parts[-1][0] if parts else ""), row))
+    return parts
 
 
 def _take_year(

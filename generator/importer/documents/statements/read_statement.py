@@ -147,7 +147,10 @@ def _is_annual(period: Period | None, titles: Iterable[Sequence[str]]) -> bool:
         return False
     mentions = (find_dates(text) for row in titles for text in row)
     whole = (period.start, period.end)
-    return any(whole in one.spans or (one.years and not one.spans and not one.parts) for one in mentions)
+    return any(
+        whole in mention.spans or (mention.years and not mention.spans and not mention.parts)
+        for mention in mentions
+    )
 
 
 def _statement_kind(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> str:

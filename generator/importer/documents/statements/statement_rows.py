@@ -112,11 +112,11 @@ def statement_rows(
     reading: DocumentReading, rows: Mapping[int, Sequence[str]], sides: list[StatementSide], factor: Decimal
 ) -> list[StatementRow]:
     """Return the rows below a heading; one with a figure that no heading explains is marked OPEN."""
-    found: list[list[StatementRow]] = [[] for _side in sides]
+    by_side: list[list[StatementRow]] = [[] for _side in sides]
     for index, cells in rows.items():
         if again := sides_of(cells):
             sides = again
-            found += [[] for _side in sides]
+            by_side += [[] for _side in sides]
             understand(reading, index, _("heading"))
             continue
         if is_signers(row_text(cells)) or _is_note(cells):
@@ -124,11 +124,11 @@ def statement_rows(
         known = {column for side in sides for column in side.kinds}
         if any(text for column, text in enumerate(cells) if column not in known):
             doubt(reading, index, _("Some cells are not under a known heading"))
-        for side, listed in zip(sides, found[-len(sides) :], strict=True):
+        for side, listed in zip(sides, by_side[-len(sides) :], strict=True):
             listed.extend(filter(None, [_row(reading, index, cells, side, factor)]))
-        if not any(listed and listed[-1].place == index for listed in found):
+        if not any(listed and listed[-1].place == index for listed in by_side):
             understand(reading, index, _("row without figures"))
-    return [row for listed in found for row in listed]
+    return [row for listed in by_side for row in listed]
 
 
 def _is_note(cells: Sequence[str]) -> bool:

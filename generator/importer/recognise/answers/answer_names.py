@@ -44,8 +44,8 @@ class AnswerNames:
 
     def meant(self, topic: str, answer: str) -> tuple[str, str]:
         """Return the topic and the answer from which ``written`` made these."""
-        own = _JOINER.join(_word_named(word, self._topics) for word in topic.split(_JOINER))
-        return own, answer if own == topic else _word_named(answer, self._answers)
+        own_topic = _JOINER.join(_word_named(word, self._topics) for word in topic.split(_JOINER))
+        return own_topic, answer if own_topic == topic else _word_named(answer, self._answers)
 
     def written_reference(self, topic: str, text: str) -> str:
         """Return a wording or an answer on ``topic`` with its reference as the file has it."""

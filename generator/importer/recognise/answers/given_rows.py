@@ -18,7 +18,7 @@ def answers_for(
     filled = {
         grid.name: grid for grid in workbook.grids if any(not c.is_blank for row in grid.rows for c in row)
     }
-    found: dict[tuple[str, str], dict[str, Role]] = {}
+    by_sheet: dict[tuple[str, str], dict[str, Role]] = {}
     findings = []
     for (file, sheet, cell), role in answers.items():
         if file != workbook.file:
@@ -29,8 +29,8 @@ def answers_for(
             name = f"{sheet}:{cell}".lstrip(":")
             findings.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
         else:
-            found.setdefault((file, grid.name), {})[cell] = role
-    return found, findings
+            by_sheet.setdefault((file, grid.name), {})[cell] = role
+    return by_sheet, findings
 
 
 def _sheet_meant(given: str, names: Collection[str]) -> str:

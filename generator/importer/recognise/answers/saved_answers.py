@@ -48,8 +48,8 @@ class ItemAnswers:
 
     def proposal(self, topic: str, wording: str) -> str | None:
         """Return what all villages that know ``wording`` answered, or None; it is never more than a guess."""
-        found = self.store.everywhere(self.item, topic, wording) if self.store else set()
-        return found.pop() if len(found) == 1 else None
+        answers = self.store.everywhere(self.item, topic, wording) if self.store else set()
+        return answers.pop() if len(answers) == 1 else None
 
     def learn(self, topic: str, wording: str, answer: str) -> None:
         """Record an answer; it is saved only if a table of this village and item is saved."""

@@ -134,7 +134,9 @@ class SavedMappings:
         saved, error = stored_mappings(self._config, village.folder)
         after = dict(saved)
         for item, mapping in new:
-            by_headings = {heading_set(one.headings): one for one in after.get(item, ())}
+            by_headings = {
+                heading_set(column_mapping.headings): column_mapping for column_mapping in after.get(item, ())
+            }
             key = heading_set(mapping.headings)
             # The stored ledgers still need the currency and the optional cells of a replaced mapping.
             by_headings[key] = with_shared(mapping, [by_headings.get(key, mapping)])
@@ -147,8 +149,8 @@ class SavedMappings:
     def _replacing(self, mapping: ColumnMapping, item: str) -> ColumnMapping:
         """Return ``mapping`` without the answers that belong in words.csv."""
         versions = self._config.catalogue.versions
-        own = (line for line in self.words if item in (line.item, versions[line.item][-1].also_holds))
-        kept = {(line.column, line.word) for line in own}
+        item_lines = (line for line in self.words if item in (line.item, versions[line.item][-1].also_holds))
+        kept = {(line.column, line.word) for line in item_lines}
         return replace(mapping, values={key: word for key, word in mapping.values.items() if key not in kept})
 
     def words_in(self, draft: ParsedTable) -> tuple[WordLine, ...]:
@@ -159,7 +161,7 @@ class SavedMappings:
             line
             for line in self.words
             if line.item == (item.ledger or item).name
-            and any(one.cells.get(lead or line.column) == line.word for one in draft.records)
+            and any(record.cells.get(lead or line.column) == line.word for record in draft.records)
         )
 
     def word_file(self, village: Village, lines: Sequence[WordLine]) -> dict[Path, bytes]:
@@ -246,9 +248,9 @@ class SavedMappings:
         return public
 
     def _saved_mapping(self, village: Village, item: str) -> ColumnMapping:
-        found = ColumnMapping()
+        mapping = ColumnMapping()
         for folder in (COUNTY, f"{village.township}/{TOWNSHIP}", village.folder):
-            found = merged(found, self._load(folder).get(item, ColumnMapping()))
+            mapping = merged(mapping, self._load(folder).get(item, ColumnMapping()))
         answers_by_topic = self.answers.of(village, item).saved
         fields = self._fields(item)
         columns = {
@@ -260,7 +262,9 @@ class SavedMappings:
             for spelling, word in answers_by_topic.get(f"{_SPELLINGS}{name}", {}).items()
         }
         # Earlier versions saved every constant, also days and amounts.
-        reusable = ColumnMapping(found.columns, found.values, self._reusable_constants(found.constants, item))
+        reusable = ColumnMapping(
+            mapping.columns, mapping.values, self._reusable_constants(mapping.constants, item)
+        )
         return merged(reusable, ColumnMapping(columns, values))
 
     def _reusable_constants(self, constants: Mapping[str, str], item: str) -> dict[str, str]:
@@ -281,8 +285,8 @@ class SavedMappings:
 
     def _load(self, folder: str) -> Mapping[str, ColumnMapping]:
         if folder not in self._loaded:
-            found = load_confirmed(self._config.root, folder, self._config.catalogue.versions)
-            self._loaded[folder] = found
+            confirmed = load_confirmed(self._config.root, folder, self._config.catalogue.versions)
+            self._loaded[folder] = confirmed
         return self._loaded[folder]
 
 

@@ -78,14 +78,14 @@ def _stated_units(draft: BlockDraft) -> list[str]:
 
 def _units_of_rows(draft: BlockDraft) -> dict[int, tuple[int, str]]:
     """Return the column and the unit of each row that has a cell with nothing but a unit."""
-    found: dict[int, tuple[int, str]] = {}
+    by_row: dict[int, tuple[int, str]] = {}
     for label in draft.labels:
         texts = draft.cells.texts(label)
         units = {row: match[1] for row, text in texts.items() if (match := _UNIT_CELL.fullmatch(text))}
-        found |= {row: (label.column, _canonical_unit(unit)) for row, unit in units.items()}
+        by_row |= {row: (label.column, _canonical_unit(unit)) for row, unit in units.items()}
         if units and len(units) == len(texts) and label in draft.unplaced:
             draft.leave(label, _("The unit of each row's area"))
-    return found
+    return by_row
 
 
 def _read_column(

@@ -213,9 +213,9 @@ def _has_unexplained_months(draft: BlockDraft, label: HeadingLabel) -> bool:
         return False
     amounts = draft.cells.figures(amount)
     others = [
-        found
+        figures
         for heading in draft.labels
-        if heading not in (label, amount) and (found := draft.cells.figures(heading))
+        if heading not in (label, amount) and (figures := draft.cells.figures(heading))
     ]
     factors = (*combinations(others, 1), *combinations(others, 2))
     is_due = any(is_product(due, [months, *factor]) for due in (amounts, *others) for factor in factors)

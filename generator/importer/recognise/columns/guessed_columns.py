@@ -154,9 +154,9 @@ def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field
     amount = str(draft.vocabulary.schema.name_of("amount"))
     is_quarterly = draft.is_of_payments and draft.span_word == "季"
     words = label.text.removeprefix("本季度").removeprefix("季度") if is_quarterly else label.text
-    found = vocabulary.likely(words, unmapped)
-    if found or not draft.is_of_payments or counts_things(label) or not _BENEFIT.search(words):
-        return found
+    field = vocabulary.likely(words, unmapped)
+    if field or not draft.is_of_payments or counts_things(label) or not _BENEFIT.search(words):
+        return field
     # One figure for all, beside a count, may be the rate; a sum may hold what was paid before.
     is_flat = len(set(draft.cells.figures(label).values())) == 1
     doubts = (OTHER_TIME.search(x.text) or (is_flat and _COUNT.search(x.text)) for x in draft.labels)
@@ -216,11 +216,11 @@ def _is_paid_out(label: HeadingLabel, column: Field) -> bool:
 def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
     """Return whether one of the item's sums or its product holds with this column, or it has one rate."""
     names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
-    found = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
-    found[column.name] = draft.cells.figures(label)
+    figures = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
+    figures[column.name] = draft.cells.figures(label)
     for rule in sums_of(draft):
         signs = rule.signs
-        terms = [(sign, found[name]) for name, sign in signs.items() if name in found]
+        terms = [(sign, figures[name]) for name, sign in signs.items() if name in figures]
         residuals = (
             sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries
         )
@@ -229,9 +229,9 @@ def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> b
     product = product_of(draft)
     if not product or column.name not in (*product.of, product.is_):
         return False
-    if all(name in found for name in (*product.of, product.is_)):
-        return is_product(found[product.is_], [found[name] for name in product.of])
-    return column.role == "quantity" and is_in_ratio(found.get(product.is_, {}), found[column.name])
+    if all(name in figures for name in (*product.of, product.is_)):
+        return is_product(figures[product.is_], [figures[name] for name in product.of])
+    return column.role == "quantity" and is_in_ratio(figures.get(product.is_, {}), figures[column.name])
 
 
 def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:

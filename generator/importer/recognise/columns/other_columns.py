@@ -31,9 +31,9 @@ def village_column(draft: BlockDraft) -> int | None:
         }
         if not any(named.values()):
             continue
-        has_table_village = any(table_village in found for found in named.values())
-        has_others = any(found and table_village not in found for found in named.values())
-        are_villages = all(found or directory.is_like_village(text) for text, found in named.items())
+        has_table_village = any(table_village in villages for villages in named.values())
+        has_others = any(villages and table_village not in villages for villages in named.values())
+        are_villages = all(villages or directory.is_like_village(text) for text, villages in named.items())
         is_headed = "村" in label.text or "社区" in label.text
         may_route = (
             are_villages and label not in address_labels and (table_village is None or has_table_village)

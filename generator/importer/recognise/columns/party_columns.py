@@ -20,7 +20,7 @@ from generator.read.registers.party_file import joined_names, party_name
 def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: Vocabulary) -> dict[int, int]:
     """Return the party in each such column, the surest first, and note in ``plan`` what becomes of them."""
     taken = {column.index for block in plan.blocks for column in block.columns} | set(grid.hidden_columns)
-    found = sorted(
+    party_places = sorted(
         (party, label.column)
         for label in table.heading.labels
         if label.column not in taken
@@ -28,16 +28,16 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
         and (party := party_headed(vocabulary.answer(label.text) or label.text) or party_headed(label.lower))
         and any(not grid.rows[row][label.column].is_blank for row in table.rows)
     )
-    names = {column_name(column) for _party, column in found}
+    names = {column_name(column) for _party, column in party_places}
     why = _("the payee, handler and approver are not included in the public table")
     plan.skipped = [replace(s, why=why) if s.row is None and s.column in names else s for s in plan.skipped]
     plan.findings = [
-        one
-        for one in plan.findings
-        if one.finding.code not in ("sheet-heading-left", "sheet-heading-unknown")
-        or one.cell.rstrip("0123456789") not in names
+        finding
+        for finding in plan.findings
+        if finding.finding.code not in ("sheet-heading-left", "sheet-heading-unknown")
+        or finding.cell.rstrip("0123456789") not in names
     ]
-    return {column: party for (_rank, party), column in found}
+    return {column: party for (_rank, party), column in party_places}
 
 
 def with_parties(
@@ -73,7 +73,7 @@ def with_parties(
                 has_own_name |= is_ours and bool(names[column][record.row])
                 name = "" if is_ours else names[column][record.row]
                 parties.setdefault(PLACES[party], []).append(name)
-        joined = {at: joined_names(at, own) for at, own in parties.items()}
+        joined = {at: joined_names(at, names) for at, names in parties.items()}
         records.append(replace(record, parties=joined))
         if has_own_name and not joined[PLACES[PAYEE]]:
             rows_left_out.append(record.row)

@@ -287,8 +287,8 @@ def _non_annual_words(draft: BlockDraft) -> str:
     """Return the words by which a cell or a title says that a rent is not that of one year, or ""."""
     rows = (draft.grid.rows[row] for row in (*draft.table.title_rows, *draft.table.rows))
     texts = (normalise_label(cell.text) for cells in rows for cell in cells)
-    found = (_NOT_YEARLY.search(text) for text in texts if not _YEARLY.search(text))
-    return next((match[0] for match in found if match), "")
+    matches = (_NOT_YEARLY.search(text) for text in texts if not _YEARLY.search(text))
+    return next((match[0] for match in matches if match), "")
 
 
 def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:

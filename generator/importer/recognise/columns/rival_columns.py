@@ -243,19 +243,19 @@ def _by_product(
     cells = draft.cells
     fitting = []
     for label in (*matches, *others):
-        found = {
+        figures = {
             name: cells.figures(heading)
             for name in (*product.of, product.is_)
             for heading in draft.labels_of(name)[:1]
         }
-        found[column.name] = cells.figures(label)
-        factors = [found[name] for name in product.of if name in found]
-        if product.is_ not in found or not factors:
+        figures[column.name] = cells.figures(label)
+        factors = [figures[name] for name in product.of if name in figures]
+        if product.is_ not in figures or not factors:
             return None
         if len(factors) == len(product.of):
-            fits = is_product(found[product.is_], factors)
+            fits = is_product(figures[product.is_], factors)
         else:
-            fits = column.role == "quantity" and is_in_ratio(found[product.is_], found[column.name])
+            fits = column.role == "quantity" and is_in_ratio(figures[product.is_], figures[column.name])
         if fits:
             fitting.append(label)
     # A heading that names the field comes before one that does not.
@@ -265,8 +265,8 @@ def _by_product(
 
 def _drop_misleading_rate(draft: BlockDraft) -> None:
     """Ignore the rate column if rate times quantity is the amount due, not the amount paid."""
-    found = [draft.in_role(role) for role in ("amount", "quantity", "standard")]
-    amount, quantity, standard = found
+    role_labels = [draft.in_role(role) for role in ("amount", "quantity", "standard")]
+    amount, quantity, standard = role_labels
     if amount is None or quantity is None or standard is None or not draft.is_of_payments:
         return
     mapped = {column.index for column in draft.columns}

@@ -34,7 +34,9 @@ _OTHER_PAYEES = lazy_regex(
 WIDE_ACCOUNTS = tuple(
     name
     for name, account in CHART.items()
-    if any(one and one.narrower and not one.category for one in (account.income, account.expense))
+    if any(
+        meaning and meaning.narrower and not meaning.category for meaning in (account.income, account.expense)
+    )
 )
 _TRANSFER = "内部转账"
 _FIXED_DEPOSIT = lazy_regex("[转存]入?.{0,4}定期|定期(?:存款)?(?:到期|转|支取)|定期存款$")
@@ -80,7 +82,7 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
     """
     text = normalise_label(summary)
     cadres = next((kind for kind in keywords if "干部" in kind), "")
-    found = [
+    matches = [
         (len(word), text.rfind(word), kind)
         for kind, words in keywords.items()
         for word in words
@@ -88,14 +90,14 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
         if has_ideographs(word) or has_phrase(summary, word)
     ]
     if cadres and (pay := _CADRE_PAY.search(text)):
-        others = [hit for hit in found if hit[2] != cadres and hit[1] >= pay.start()]
-        found += [] if others else [(len(pay[0]), pay.start(), cadres)]
-    if _TRANSFER in keywords and not found and _FIXED_DEPOSIT.search(text):
-        found = [(0, 0, _TRANSFER)]
+        others = [hit for hit in matches if hit[2] != cadres and hit[1] >= pay.start()]
+        matches += [] if others else [(len(pay[0]), pay.start(), cadres)]
+    if _TRANSFER in keywords and not matches and _FIXED_DEPOSIT.search(text):
+        matches = [(0, 0, _TRANSFER)]
     if _OTHER_PAYEES.search(text):
-        found = [hit for hit in found if hit[2] != cadres]
-    found = [hit for hit in found if among is None or hit[2] in among]
-    return max(found, key=lambda hit: hit[:2])[2] if found else ""
+        matches = [hit for hit in matches if hit[2] != cadres]
+    matches = [hit for hit in matches if among is None or hit[2] in among]
+    return max(matches, key=lambda hit: hit[:2])[2] if matches else ""
 
 
 def likely_nature(summary: str, item: DisclosureItem, side: str) -> str:

@@ -359,9 +359,9 @@ class _CategoryChooser:
         # Transfers are paired anew.
         if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):
             return ""
-        said = span.categories if span else (recognise_category(category_text, keywords) or kept,)
-        was_lumped = kept == category_of_the_rest(keywords) and said[0] in self._item.natures
-        if kept not in said and not was_lumped:
+        categories = span.categories if span else (recognise_category(category_text, keywords) or kept,)
+        was_lumped = kept == category_of_the_rest(keywords) and categories[0] in self._item.natures
+        if kept not in categories and not was_lumped:
             return ""
         if kept != self._answers.answer(
             self._topic(_side(record, self._item)), wording_of(record.cells[self._summary_column])

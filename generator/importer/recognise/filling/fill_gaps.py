@@ -99,7 +99,7 @@ def fill_gaps(
         reporter.finding("sheet-amount-reckoned", None, positions.get(name), under=name, column=name)
         for name in compute_amounts(records, item, on_sheet)
     ]
-    if item.is_private and any(one.finding.code in _COLUMN_QUESTIONS for one in plan.findings):
+    if item.is_private and any(finding.finding.code in _COLUMN_QUESTIONS for finding in plan.findings):
         return  # the answer may supply what is missing
     reading.findings += [
         reporter.finding("sheet-column-missing", heading, positions[name], under=name, column=name)
@@ -151,7 +151,7 @@ class _Gaps:
         """Return the columns that are still empty, and that the clerk must supply."""
         item = self.item
         computed = item.schema.name_of("balance") if item.has_check(RunningBalance) else None
-        errors = (one.finding.place for one in self.reading.findings if one.finding.is_error)
+        errors = (finding.finding.place for finding in self.reading.findings if finding.finding.is_error)
         error_cells = {(place.line, place.column) for place in errors}
         # Once it is fixed, an unreadable opening balance may show whose account this is.
         is_opening_unreadable = computed and (self.reading.records[0].row + 1, computed) in error_cells
@@ -246,30 +246,32 @@ class _Gaps:
         if not empty or _count_openings(self.reading.records, self.item) > len(books):
             return  # several accounts in one table: only a column or a label can tell them apart
         titled = tuple(self._titled(self.missing[name]) if name in empty else "" for name in names)
-        found = {}
+        by_book = {}
         for book, records in books.items():
             opening = _opening_amount(records, self.item)
             if opening is None and len(books) == 1:
                 opening = self.around.opening
-            found[book] = omitted_names(book, opening, titled, self.around.closings)
+            by_book[book] = omitted_names(book, opening, titled, self.around.closings)
 
         for name in empty:
             at = names.index(name)
-            if not all(self._is_certain(book, at, own, len(books)) for book, own in found.items()):
+            if not all(
+                self._is_certain(book, at, book_names, len(books)) for book, book_names in by_book.items()
+            ):
                 continue
             by_word: dict[FoundName, list[Record]] = {}
             for book, records in books.items():
-                by_word.setdefault(found[book][at], []).extend(records)
+                by_word.setdefault(by_book[book][at], []).extend(records)
             for word, records in by_word.items():
                 self._fill_found(records, name, word)
 
-    def _is_certain(self, book: Series, at: int, found: Mapping[int, FoundName], book_count: int) -> bool:
+    def _is_certain(self, book: Series, at: int, names: Mapping[int, FoundName], book_count: int) -> bool:
         """Return whether the name at position ``at`` of ``book`` can be filled in without asking."""
-        if at not in found:
+        if at not in names:
             return False
-        if found[at].evidence is not Evidence.EARLIER_BOOKS:
+        if names[at].evidence is not Evidence.EARLIER_BOOKS:
             return True
-        if all(earlier[at] != found[at].name for earlier in self._possible_books()):
+        if all(earlier[at] != names[at].name for earlier in self._possible_books()):
             return False
         # A sheet that fits an earlier book but opens with another balance is probably a book of its own.
         return book_count > 1 or not fitting_books(book, list(self.around.closings))
@@ -298,15 +300,15 @@ class _Gaps:
             self.reporter.finding("sheet-column-filled", None, index, under=name, **facts)
         )
 
-    def _fill_found(self, records: Sequence[Record], name: str, found: FoundName) -> None:
+    def _fill_found(self, records: Sequence[Record], name: str, found_name: FoundName) -> None:
         """Fill in an omitted name of a book, and report that unless the name is the default."""
-        if found.evidence is Evidence.TITLE:
-            self.fill(records, name, found.name, _("Title"))
-        elif found.name != self.missing[name].default:
-            self.fill(records, name, found.name, _("the previous period's balance"))
+        if found_name.evidence is Evidence.TITLE:
+            self.fill(records, name, found_name.name, _("Title"))
+        elif found_name.name != self.missing[name].default:
+            self.fill(records, name, found_name.name, _("the previous period's balance"))
         else:
             for record in records:
-                record.cells[name] = found.name
+                record.cells[name] = found_name.name
 
     def _is_empty(self, name: str) -> bool:
         return not any(record.cells[name] for record in self.reading.records)
@@ -346,7 +348,7 @@ def accounts_in_rows(
     records: Sequence[Record], grid: Grid, blocks: Sequence[TableBlock], words: Mapping[str, str]
 ) -> list[str]:
     """Return the account that each record names in a note or in a column without a role; "" for none."""
-    found = []
+    accounts = []
     for record in records:
         block = blocks[record.block]
         roles = {column.index: column.field.role for column in block.columns if column.field.role}
@@ -361,8 +363,8 @@ def accounts_in_rows(
                 named.add(words[text])
             elif roles.get(index, "lead") == "lead" and _CASH in words and _PAID_IN_CASH.search(text):
                 named.add(_CASH)
-        found.append(named.pop() if len(named) == 1 else "")
-    return found
+        accounts.append(named.pop() if len(named) == 1 else "")
+    return accounts
 
 
 def _is_counter_account_column(grid: Grid, first: int, index: int) -> bool:

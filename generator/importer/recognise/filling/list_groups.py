@@ -38,7 +38,9 @@ def read_groups_in_addresses(draft: BlockDraft) -> None:
             continue
         draft.plan.address_groups = {row: groups.get(row, "") for row in draft.cells.entries}
         letters = column_name(label.column)
-        draft.plan.skipped[:] = [one for one in draft.plan.skipped if one.column != letters]
+        draft.plan.skipped[:] = [
+            skipped_cells for skipped_cells in draft.plan.skipped if skipped_cells.column != letters
+        ]
         draft.leave(label, _("an address, from which only the group is read"))
         return
 

@@ -52,7 +52,10 @@ def settle_row_rates(reading: ItemReading) -> list[CellFinding]:
             _settle_rate(record.cells, per, columns)
         if not record.cells[columns.rate] and any(map(str.isalpha, text)):
             left_out.append(record)
-    return [reading.ask("sheet-rate-left", one, columns.rate, count=len(left_out)) for one in left_out[:1]]
+    return [
+        reading.ask("sheet-rate-left", first_left_out, columns.rate, count=len(left_out))
+        for first_left_out in left_out[:1]
+    ]
 
 
 def _clear_foreign_units(reading: ItemReading, columns: _Columns) -> None:

@@ -41,10 +41,13 @@ def mixed_columns(
     if not findings:
         for row in range(min(len(grid.rows), TITLE_ROWS)):
             for depth in (1, 2):
-                found = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
-                if found:
+                subsidy_labels = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
+                if subsidy_labels:
                     last = row + depth - 1
-                    return [reporter.finding("sheet-subsidies-mixed", last, label.column) for label in found]
+                    return [
+                        reporter.finding("sheet-subsidies-mixed", last, label.column)
+                        for label in subsidy_labels
+                    ]
     return findings
 
 
@@ -56,8 +59,8 @@ def unsplit_accounts(
     reporter: FindingFactory,
 ) -> list[CellFinding]:
     """Return the findings for a ledger that could not be split into accounts, at its headings if possible."""
-    if problem.code == "accounts-mixed" and (found := mixed_columns(grid, headings, vocabulary, reporter)):
-        return found
+    if problem.code == "accounts-mixed" and (mixed := mixed_columns(grid, headings, vocabulary, reporter)):
+        return mixed
     row = problem.line - 1 if problem.line else None
     return [reporter.finding(problem.code, row, under=None, **problem.facts)]
 
@@ -68,7 +71,7 @@ def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str,
     if account is None or vocabulary.schema.name_of("balance") is None:
         return {}
     words = [str(word) for word in vocabulary.schema.field_named(account).constraints.get("enum", ())]
-    found: dict[str, HeadingLabel] = {}
+    by_account: dict[str, HeadingLabel] = {}
     for label in heading.labels:
         column = vocabulary.field_of(label.upper, label.lower)
         if column is not None and column.name == account:
@@ -80,8 +83,8 @@ def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str,
         above = grid.rows[heading.row - 1][label.column].text if heading.row else ""
         named = [word for word in words if word in above + label.text]
         if len(named) == 1:
-            found.setdefault(named[0], label)
-    return found if len(found) > 1 else {}
+            by_account.setdefault(named[0], label)
+    return by_account if len(by_account) > 1 else {}
 
 
 def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> list[HeadingLabel]:
@@ -91,7 +94,7 @@ def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> l
         return []
     columns = {label.column: vocabulary.field_of(label.upper, label.lower) for label in heading.labels}
     roles = {column.role for column in columns.values() if column is not None}
-    found = [
+    subsidy_labels = [
         label
         for label in heading.labels
         if columns[label.column] is None
@@ -102,7 +105,7 @@ def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> l
     ]
     if any(TOTAL.search(label.lower) and not counts_things(label) for label in heading.labels):
         return []  # parts of one sum, if the rows confirm it
-    return found if len(found) > 1 and "person" in roles and "amount" not in roles else []
+    return subsidy_labels if len(subsidy_labels) > 1 and "person" in roles and "amount" not in roles else []
 
 
 def _has_amounts(grid: Grid, heading: Heading, label: HeadingLabel) -> bool:
@@ -120,7 +123,7 @@ def category_sums(
     columns = [vocabulary.field_of(label.upper, label.lower) for label in labels]
     if any(column is not None and column.role in ("date", "voucher") for column in columns):
         return []
-    found: dict[int, int] = {}
+    sum_columns: dict[int, int] = {}
     for number, row in enumerate(grid.rows):
         filled = [cell for cell in row if not cell.is_blank]
         if len(filled) < 2 or all(figure_in(cell) is None for cell in filled):
@@ -130,5 +133,9 @@ def category_sums(
             return []
         for side, pattern in enumerate(_SUMS):
             if any(map(pattern.fullmatch, texts)):
-                found.setdefault(side, number)
-    return [reporter.finding("sheet-category-sums", min(found.values()))] if len(found) == len(_SUMS) else []
+                sum_columns.setdefault(side, number)
+    return (
+        [reporter.finding("sheet-category-sums", min(sum_columns.values()))]
+        if len(sum_columns) == len(_SUMS)
+        else []
+    )

@@ -139,7 +139,7 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
 
 def _by_short_name(text: str, index: CountyIndex) -> list[Village]:
     """Return the villages named without 村 among known words: 竹园高龄津贴, but not 竹园组 or 竹园路."""
-    found = []
+    villages = []
     for village in index.villages:
         short = village.name.removesuffix("村").removesuffix("社区")
         if len(short) > 1 and short != village.name and short in text:
@@ -150,8 +150,8 @@ def _by_short_name(text: str, index: CountyIndex) -> list[Village]:
             is_start = not before[-1:].isalpha() or before.endswith(tuple(words))
             is_end = not after[:1].isalpha() or _FILING.match(after) or GROUP.match(after)
             if is_start and (is_end or any(word[:2] == after[:2] for word in words)):
-                found.append(village)
-    return found
+                villages.append(village)
+    return villages
 
 
 def _without(text: str, names: Iterable[str]) -> str:

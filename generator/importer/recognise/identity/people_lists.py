@@ -35,6 +35,6 @@ def item_of_people(grid: Grid, titles: Sequence[str], index: CountyIndex) -> Dis
     kinds = (vocabulary.personal_kind("", vocabulary.in_chinese(label.lower)) for label in labels)
     if any(kind in _OF_RECIPIENTS for kind in kinds) or any(map(scheme_in_title, titles)):
         return item
-    dates = (one for one in ledger_columns(grid, ledger.schema) if one.kind is ColumnKind.DATES)
-    has_dates = any("birth" not in normalise_label(one.heading).lower() for one in dates)
+    dates = (column for column in ledger_columns(grid, ledger.schema) if column.kind is ColumnKind.DATES)
+    has_dates = any("birth" not in normalise_label(date_column.heading).lower() for date_column in dates)
     return None if has_dates else item

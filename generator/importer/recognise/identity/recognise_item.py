@@ -33,12 +33,17 @@ def recognise_item(
 ) -> tuple[str, str]:
     """Return the item and slug of a sheet; raises UnidentifiedTableError where none or several fit."""
     try:
-        found = item_of(county_index, texts)
-        found = _overlapping(county_index, texts, found[0]) or found
-        if county_index.items[found[0]][-1].is_document or _fitting(county_index, grid, village, found[:1]):
-            return found
+        item_and_scheme = item_of(county_index, texts)
+        item_and_scheme = _overlapping(county_index, texts, item_and_scheme[0]) or item_and_scheme
+        if county_index.items[item_and_scheme[0]][-1].is_document or _fitting(
+            county_index, grid, village, item_and_scheme[:1]
+        ):
+            return item_and_scheme
         # 集体资源发包台账 names resources but is a list of contracts.
-        return _by_headings(county_index, _fitting(county_index, grid, village, county_index.items)) or found
+        return (
+            _by_headings(county_index, _fitting(county_index, grid, village, county_index.items))
+            or item_and_scheme
+        )
     except UnidentifiedTableError as error:
         named = _items_by_form_name(county_index, texts)
         if len(named) == 1 and county_index.items[named[0]][-1].is_document:
@@ -127,9 +132,9 @@ def _items_by_form_name(county_index: CountyIndex, texts: Iterable[str]) -> list
         for title in versions[-1].called:
             called.setdefault(title, set()).add(name)
     for text in texts:
-        found = {name for title in longest_names(text, called) for name in called[title]}
-        if found:
-            return sorted(found)
+        item_names = {name for title in longest_names(text, called) for name in called[title]}
+        if item_names:
+            return sorted(item_names)
     return []
 
 
@@ -137,7 +142,7 @@ def _fitting(
     county_index: CountyIndex, grid: Grid, village: Village | None, names: Iterable[str]
 ) -> list[tuple[int, Heading, str]]:
     """Return score, heading and name of each item whose columns match the sheet's, best first."""
-    found = []
+    fitting = []
     totals = {versions[-1].also_holds for versions in county_index.items.values() if versions[-1].is_private}
     for name in names:
         latest = county_index.items[name][-1]
@@ -148,8 +153,8 @@ def _fitting(
         vocabulary = Vocabulary(latest.schema)
         heading, matches = best_heading(grid, vocabulary, within=TITLE_ROWS)
         if heading is not None and _has_series_column(heading, vocabulary):
-            found.append((matches, heading, name))
-    return sorted(found, key=lambda fit: -fit[0])
+            fitting.append((matches, heading, name))
+    return sorted(fitting, key=lambda fit: -fit[0])
 
 
 def _has_series_column(heading: Heading, vocabulary: Vocabulary) -> bool:
@@ -157,8 +162,8 @@ def _has_series_column(heading: Heading, vocabulary: Vocabulary) -> bool:
     name = vocabulary.schema.name_of("series")
     if name is None or is_serial(vocabulary.schema.field_named(name)):
         return True
-    found = (vocabulary.field_of(label.upper, label.lower) for label in heading.labels)
-    return any(column is not None and column.name == name for column in found)
+    fields = (vocabulary.field_of(label.upper, label.lower) for label in heading.labels)
+    return any(column is not None and column.name == name for column in fields)
 
 
 def _is_mostly_known(county_index: CountyIndex, fit: tuple[int, Heading, str]) -> bool:

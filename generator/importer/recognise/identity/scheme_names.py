@@ -81,7 +81,11 @@ def list_of_other_item(
         return None
     if item.also_holds in index.items and holds_totals(grid, index.items[item.also_holds][-1]):
         return item.also_holds, ""
-    others = [one[-1] for one in index.items.values() if one[-1].schemes and one[-1].name != item.name]
+    others = [
+        versions[-1]
+        for versions in index.items.values()
+        if versions[-1].schemes and versions[-1].name != item.name
+    ]
     values = "、".join(_column_values(grid, item))
     for text in [values] if values else map(normalise_label, texts):
         for other in (other for other in others if other.is_private):

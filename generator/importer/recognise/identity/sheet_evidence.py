@@ -117,10 +117,10 @@ def _without_scheme_lists(texts: Sequence[SheetText], sheet: _Sheet) -> list[She
 def _checked(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> ParsedTable:
     checks = (_other_village, _other_owner, _other_time, _other_scheme)
     firsts = (next(check(draft, texts, sheet), None) for check in checks)
-    found = [*draft.findings, *filter(None, firsts)]
-    codes = {finding.finding.code for finding in found}
-    found += (f for f in _column_conflicts(draft, texts, sheet) if f.finding.code not in codes)
-    spanned = _with_span(replace(draft, findings=tuple(found)), texts, sheet)
+    findings = [*draft.findings, *filter(None, firsts)]
+    codes = {finding.finding.code for finding in findings}
+    findings += (f for f in _column_conflicts(draft, texts, sheet) if f.finding.code not in codes)
+    spanned = _with_span(replace(draft, findings=tuple(findings)), texts, sheet)
     return with_one_month(with_checked_wording(spanned, texts, sheet.grid, sheet.context), sheet.context)
 
 
@@ -169,7 +169,9 @@ def _other_village(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet
     # A sheet of several villages may be named after, or signed by, any of them.
     known = {other.village for other in sheet.drafts}
     has_known_village = is_titled or len(known) > 1 or any(record.village for record in draft.records)
-    reported = {found.finding.place.line for found in draft.findings if found.finding.is_error}
+    reported = {
+        cell_finding.finding.place.line for cell_finding in draft.findings if cell_finding.finding.is_error
+    }
     for text in texts:
         if text.where in (Where.FOLDER, Where.COLUMN) or (has_known_village and text.is_note):
             continue  # folders have their own check, and a note may mention a neighbour
@@ -249,8 +251,12 @@ def _other_time(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -
         if sheet.context.asked.may_overrule_titles(draft.item) and _dates_prove_period(draft, sheet):
             yield sheet.finding("sheet-title-overruled", text)
             continue
-        own = as_quoted(written_time(matching.value)) if matching and matching is not text else period.title
-        yield sheet.finding("sheet-period-conflict", text, one=own, other=as_quoted(written_time(text.value)))
+        stated_time = (
+            as_quoted(written_time(matching.value)) if matching and matching is not text else period.title
+        )
+        yield sheet.finding(
+            "sheet-period-conflict", text, one=stated_time, other=as_quoted(written_time(text.value))
+        )
 
 
 def _dates_prove_period(draft: ParsedTable, sheet: _Sheet) -> bool:
@@ -324,7 +330,12 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
     listed = (name for versions in index.items.values() for name in versions[-1].schemes.values())
     # Names are compared in their normalised form, and quoted as the schema writes them.
     schemes = {normalise_label(name): name for name in listed}
-    general = [word for one in index.items.values() if (own := one[-1].open_schemes) for word in own.general]
+    general = [
+        word
+        for versions in index.items.values()
+        if (open_schemes := versions[-1].open_schemes)
+        for word in open_schemes.general
+    ]
     is_confirmed = False
     for text in texts:
         if text.is_name and is_confirmed:
@@ -338,11 +349,11 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         # Beside the scheme's own name, only what is joined to it is another one.
         segments = re.split("[和及与、+]", rest) if scheme in named else [rest]
         pattern = _SUBJECT if text.where is Where.TITLE else _SCHEME
-        found = (
+        scheme_names = (
             match[0] for segment in segments if scheme not in segment and (match := pattern.search(segment))
         )
         words = (scheme, draft.item.title, *_OF_ANY_LIST, *general)
-        unknown = (name for name in found if len(read_part(name, index).unknown(words)) > 1)
+        unknown = (name for name in scheme_names if len(read_part(name, index).unknown(words)) > 1)
         if other := next((name for name in named if name not in scheme), "") or next(unknown, ""):
             other_name = quoted(schemes.get(other, other))
             yield sheet.finding("sheet-scheme-conflict", text, scheme=own_name, other=other_name)
@@ -359,7 +370,9 @@ def _column_conflicts(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sh
     table = next((table for table in sheet.tables if records and records[0].row in table.rows), None)
     imported_columns = {column for block in draft.columns for column in block.values()}
     imported_columns.update(draft.batches.columns if draft.batches else ())
-    reported = {found.cell.rstrip(digits) for found in draft.findings if found.finding.is_error}
+    reported = {
+        cell_finding.cell.rstrip(digits) for cell_finding in draft.findings if cell_finding.finding.is_error
+    }
     # Only an answer given in this import is about these very rows.
     answered = set(map(normalise_label, sheet.context.context.confirmed(None, draft.item.name).columns))
     has_known_village = village.kind not in ("village", "community") or any(
@@ -378,14 +391,16 @@ def _column_conflicts(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sh
         for value, row in reversed(rows.items()):
             if not has_known_village and (other := _foreign_village_in(value, label, draft, sheet)):
                 code = "sheet-village-conflict"
-                one = village.name
+                singular_name = village.name
             elif is_of_time and not _fits_period(value, label, draft, sheet):
                 code = "sheet-period-conflict"
-                one = draft.period.title
+                singular_name = draft.period.title
                 other = written_time(value) or label
             else:
                 continue
-            yield sheet.context.reporter.finding(code, row, heading.column, one=one, other=as_quoted(other))
+            yield sheet.context.reporter.finding(
+                code, row, heading.column, one=singular_name, other=as_quoted(other)
+            )
             break
 
 
@@ -394,7 +409,9 @@ def _foreign_village_in(value: str, label: str, draft: ParsedTable, sheet: _Shee
     heads_places = _OF_PLACE.search(label)
     if not heads_places and draft.item.schema.name_of("person") is None:
         return ""  # a ledger or a contract may well name a neighbouring village as the other party
-    named = [one for one in sheet.index.villages_called(value) if one.kind in ("village", "community")]
+    named = [
+        village for village in sheet.index.villages_called(value) if village.kind in ("village", "community")
+    ]
     # Unless the heading announces villages, a short name without 村 (village) may be a group or a person.
     if named and draft.village not in named and (heads_places or named[0].name in value):
         return named[0].name

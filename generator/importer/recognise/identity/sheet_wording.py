@@ -187,7 +187,12 @@ def _found(words: Iterable[str], text: str) -> list[Iterator[re.Match[str]]]:
 
 
 def _uncovered(text: str, matches: Iterable[Iterable[re.Match[str]]]) -> list[str]:
-    known = {position for found in matches for match in found for position in range(*match.span())}
+    known = {
+        position
+        for pattern_matches in matches
+        for match in pattern_matches
+        for position in range(*match.span())
+    }
     return re.findall(r"[^\W_]+", "".join(" " if n in known else letter for n, letter in enumerate(text)))
 
 

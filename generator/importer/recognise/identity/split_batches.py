@@ -46,10 +46,10 @@ def by_batch(draft: ParsedTable, titled: BatchWords, sheet: SheetContext) -> Ite
         named = replace(draft, slug=slug, records=tuple(records), has_given_slug=is_given)
         parts += _by_period(named, batches, sheet)
     for number, part in enumerate(parts):
-        own = _as_part(part, is_first=number == 0) if len(parts) > 1 else part
+        batch_draft = _as_part(part, is_first=number == 0) if len(parts) > 1 else part
         if sheet.asked.period is None:
-            own = replace(own, paid_outside=_paid_outside(own, batches))
-        yield with_address(_without_signs(own, sheet), sheet)
+            batch_draft = replace(batch_draft, paid_outside=_paid_outside(batch_draft, batches))
+        yield with_address(_without_signs(batch_draft, sheet), sheet)
 
 
 def _recovered_by_sign(draft: ParsedTable, batches: RowBatches, titled: BatchWords) -> int | None:
@@ -115,7 +115,7 @@ def _by_period(draft: ParsedTable, batches: RowBatches, sheet: SheetContext) -> 
         finding = sheet.reporter.finding("sheet-period-row", spans[None][0].row, batches.time_column)
         return [draft.with_finding(finding)]
     periods = [period_around(span) for span in known]
-    if any(one.overlaps(other) for one, other in combinations(periods, 2)):
+    if any(period.overlaps(other) for period, other in combinations(periods, 2)):
         # A quarter's list may pay somebody who joined late for September alone.
         return [_under(draft, period_around(_covered(known)), known, batches, sheet)]
     return [
@@ -181,7 +181,9 @@ def _stays_whole(draft: ParsedTable, batches: RowBatches, sheet: SheetContext) -
 def _counts_all_months(draft: ParsedTable) -> bool:
     """Return whether most rows pay for as many months as the list's period has."""
     quantity, unit = (draft.item.schema.name_of(role) or "" for role in ("quantity", "measure"))
-    months = [Decimal(one.cells.get(quantity) or 0) for one in draft.records if one.cells.get(unit) == "月"]
+    months = [
+        Decimal(record.cells.get(quantity) or 0) for record in draft.records if record.cells.get(unit) == "月"
+    ]
     return 2 * months.count(Decimal(len(draft.period.months))) > len(draft.records)
 
 

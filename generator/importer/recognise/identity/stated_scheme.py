@@ -57,16 +57,18 @@ def by_scheme(
         parts.setdefault(slugs[value], []).append(record)
     counter = draft.item.schema.rows.counter
     for number, (slug, records) in enumerate(parts.items()):
-        own = [text for text in texts if text not in cells or slugs[text.value] == slug]
+        scheme_texts = [text for text in texts if text not in cells or slugs[text.value] == slug]
         # A gap in the numbers would show who is on another list too.
         numbered = (
-            replace(one, cells=one.cells | {counter: first.cells[counter]}) if counter else one
-            for one, first in zip(records, draft.records, strict=False)
+            replace(scheme_record, cells=scheme_record.cells | {counter: first.cells[counter]})
+            if counter
+            else scheme_record
+            for scheme_record, first in zip(records, draft.records, strict=False)
         )
         part = replace(
             draft, slug="", records=tuple(numbered), claims=(), skipped=() if number else draft.skipped
         )
-        yield _named(part, own, grid, sheet), own
+        yield _named(part, scheme_texts, grid, sheet), scheme_texts
 
 
 def titled_slug(titles: Sequence[str], item: DisclosureItem, sheet: SheetContext) -> str:
@@ -109,7 +111,7 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     # The scheme's name becomes part of a path, which no later privacy scan reads.
     is_personal = _mentions_listed_person(draft, (name, *names))
     is_unfit = bool(name) and (is_personal or sheet.context.hides(name) or not is_slug(slug))
-    is_lost = len(slugs) > 1 or not all(_slug(one, item) for one in names)
+    is_lost = len(slugs) > 1 or not all(_slug(scheme_name, item) for scheme_name in names)
     is_unfit = is_unfit or (slug != placed and item.open_schemes is None)
     if is_unfit or (is_lost and not item.scheme_named(placed)):
         quoted = replace(sheet.reporter, hides_all=is_personal).shown(_(", ").join(sorted(names)) or name)
@@ -267,10 +269,10 @@ def _stored_spelling(slug: str, item: DisclosureItem, stored: Iterable[str]) -> 
 
 def _understood(draft: ParsedTable, stated: Sequence[SheetText]) -> ParsedTable:
     skipped = (
-        replace(one, why=translate_message(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
-        if one.column in _columns(stated)
-        else one
-        for one in draft.skipped
+        replace(skipped_cells, why=translate_message(_IN_TITLE), is_understood=True, kind=SkippedKind.SCHEME)
+        if skipped_cells.column in _columns(stated)
+        else skipped_cells
+        for skipped_cells in draft.skipped
     )
     return replace(_without_column_reminder(draft, stated), skipped=tuple(skipped))
 
@@ -279,7 +281,10 @@ def with_scheme_columns(spans: Iterable[CellSpan], drafts: Sequence[ParsedTable]
     """Yield the dispositions of a sheet's cells; those that gave a draft its scheme are understood."""
     why = translate_message(_IN_TITLE)
     columns = {
-        (one.sheet, one.column) for draft in drafts for one in draft.skipped if one.kind is SkippedKind.SCHEME
+        (skipped_cells.sheet, skipped_cells.column)
+        for draft in drafts
+        for skipped_cells in draft.skipped
+        if skipped_cells.kind is SkippedKind.SCHEME
     }
     for span in spans:
         is_read = (
@@ -294,8 +299,8 @@ def _columns(stated: Sequence[SheetText]) -> set[str]:
 
 def _without_column_reminder(draft: ParsedTable, stated: Sequence[SheetText]) -> ParsedTable:
     findings = (
-        one
-        for one in draft.findings
-        if one.finding.code != "sheet-heading-left" or one.cell.rstrip(digits) not in _columns(stated)
+        finding
+        for finding in draft.findings
+        if finding.finding.code != "sheet-heading-left" or finding.cell.rstrip(digits) not in _columns(stated)
     )
     return replace(draft, findings=tuple(findings))

@@ -50,7 +50,7 @@ def with_whole_year(
 
 def with_one_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
     """Return a roll of monthly sums under one month: in a longer period they would read as all it paid."""
-    if all(one.finding.code != MONTHLY_ROLL for one in draft.findings):
+    if all(finding.finding.code != MONTHLY_ROLL for finding in draft.findings):
         return draft
     day = max(draft.period.start, min(draft.period.end, sheet.context.today))
     return replace(draft, period=Period.holding(day, "month"))

@@ -69,19 +69,19 @@ def with_persons_covered(
     if welfare is None:
         return batches
     of_welfare = Vocabulary(welfare[0].schema, {}, of_persons=True)
-    found = [
+    count_columns = [
         label.column
         for label in labels
         if (column := of_welfare.field_of(label.upper, label.lower))
         and column.unit == _PERSONS
         and vocabulary.answer(label.text) is None
     ]
-    if len(found) != 1:
+    if len(count_columns) != 1:
         return batches
-    texts = column_texts(part.grid, part.table.rows, found[0])
+    texts = column_texts(part.grid, part.table.rows, count_columns[0])
     counts = {row: text.removesuffix(_PERSONS).lstrip("0") for row, text in texts.items()}
     persons = {row: count for row, count in counts.items() if count.isdecimal()}
-    return replace(batches, persons_column=found[0], persons=persons) if persons else batches
+    return replace(batches, persons_column=count_columns[0], persons=persons) if persons else batches
 
 
 def as_welfare_list(
@@ -96,10 +96,12 @@ def as_welfare_list(
         item=item,
         slug=draft.item.batch_of(draft.slug)._replace(scheme=scheme).slug,
         records=tuple(
-            _converted(one, draft.item.schema, item.schema, title, persons.get(one.row, ""))
-            for one in draft.records
+            _converted(record, draft.item.schema, item.schema, title, persons.get(record.row, ""))
+            for record in draft.records
         ),
-        findings=tuple(one for one in draft.findings if one.finding.code != "sheet-scheme-withheld"),
+        findings=tuple(
+            finding for finding in draft.findings if finding.finding.code != "sheet-scheme-withheld"
+        ),
     )
     topic, yes = SHOWING
     answers = sheet.context.answers(draft.village, item.name)
@@ -121,7 +123,10 @@ def _converted(
     unit = by_role.get("measure", "")
     by_role |= {"category": category, "quantity": count}
     units = [
-        word for one in target.fields if one.role == "measure" for word in one.constraints.get("enum", ())
+        word
+        for field in target.fields
+        if field.role == "measure"
+        for word in field.constraints.get("enum", ())
     ]
     if unit not in units or not count:
         # A welfare list's rate is for a whole household, but this row's may be for each person.

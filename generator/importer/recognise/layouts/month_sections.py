@@ -52,7 +52,7 @@ def ask_about_months(reading: ItemReading) -> list[CellFinding]:
     day = item.schema.name_of("date") or ""
     income = item.schema.name_of("income") or ""
     names = series_columns(item)
-    found: list[_Misplaced] = []
+    doubtful: list[_Misplaced] = []
     for number in range(len(reading.plan.blocks)):
         entries = [
             _DatedEntry(
@@ -62,12 +62,12 @@ def ask_about_months(reading: ItemReading) -> list[CellFinding]:
             if r.block == number and r.cells.get(day) and not r.is_opening
         ]
         block_dividers = [divider for divider in reading.rows.dividers if divider.block == number]
-        found += [
+        doubtful += [
             *_against_columns(reading, entries),
             *_against_totals(entries, block_dividers),
         ] or _across_dividers(entries, block_dividers)
     questions: dict[_DatedEntry, CellFinding] = {}
-    for entry, row in found:
+    for entry, row in doubtful:
         if entry.record.row not in reading.answered and entry not in questions:
             source = (
                 _("the month in this row")
@@ -136,7 +136,7 @@ def _across_dividers(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]
     sections: dict[tuple[str, ...], dict[int, list[_DatedEntry]]] = defaultdict(lambda: defaultdict(list))
     for entry in entries:
         sections[entry.account][bisect_left(rows, entry.record.row)].append(entry)
-    return [found for section in sections.values() for found in _shared_months(section, rows)]
+    return [shared for section in sections.values() for shared in _shared_months(section, rows)]
 
 
 def _shared_months(
@@ -144,7 +144,7 @@ def _shared_months(
 ) -> Iterator[_Misplaced]:
     sides = {number: {entry.is_income for entry in entries} for number, entries in sections.items()}
     # Income and expense that are listed apart each run through all months.
-    is_split_by_side = all(len(found) == 1 for found in sides.values())
+    is_split_by_side = all(len(month_sides) == 1 for month_sides in sides.values())
     sections_by_month: dict[tuple[str, bool], set[int]] = defaultdict(set)
     for number, entries in sections.items():
         for entry in entries:

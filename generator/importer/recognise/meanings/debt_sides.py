@@ -94,8 +94,8 @@ def kind_by_side(column: Field, titles: Sequence[str]) -> str:
 
 def _sides_named(titles: Sequence[str]) -> list[str]:
     """Return 债权, 债务 or both, as the titles have them: a list of 债权人 is one of the village's debts."""
-    found = (match for title in titles for match in _SIDE.finditer(title))
-    return sorted({match[1] if not match[2] else _OTHER_SIDE[match[1]] for match in found})
+    matches = (match for title in titles for match in _SIDE.finditer(title))
+    return sorted({match[1] if not match[2] else _OTHER_SIDE[match[1]] for match in matches})
 
 
 def leaves_side_open(kind: str, titles: Sequence[str]) -> bool:

@@ -50,24 +50,24 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
         return False
     texts = draft.cells.texts(label)
     worded = _unpaid_wording(draft, label, texts)
-    found = _unpaid_states(draft, label, texts, worded)
-    differing = {row: stated for row, stated in _other_amounts(draft, texts).items() if row not in found}
-    found = dict(sorted((found | differing).items())) if differing else found
+    states = _unpaid_states(draft, label, texts, worded)
+    differing = {row: stated for row, stated in _other_amounts(draft, texts).items() if row not in states}
+    states = dict(sorted((states | differing).items())) if differing else states
     if draft.in_role("balance") is not None:
         # Money that came back, or a reversal, moved the balance like any other entry.
-        found = {row: state for row, state in found.items() if not _REVERSAL.search(state)}
-    if not found:
+        states = {row: state for row, state in states.items() if not _REVERSAL.search(state)}
+    if not states:
         return False
     money = [other_label for role in ("amount", "income", "expense") if (other_label := draft.in_role(role))]
     rows = [
-        r for r in found if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
+        r for r in states if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
     ]
     # The heading of a status column is not a person's name, so it may be quoted.
     heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
     for row in rows:
         if row in draft.answers.answered:
             continue
-        message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, found[row])}
+        message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, states[row])}
         message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
         row_code = "sheet-paid-differs" if row in differing else code
         if texts.get(row) in worded and not draft.is_just_mapped(label):
@@ -173,19 +173,19 @@ def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str
     figures = draft.cells.figures(amount) if amount else {}
     span = draft.span
     spans_months = span is not None and span[0].month != span[1].month
-    found = {}
+    by_row = {}
     for row in texts.keys() & figures.keys():
         paid = _PAID.search(texts[row])
         monthly = _MONTHLY.search(texts[row]) if spans_months else None
         if paid and Decimal(paid[1]) != figures[row]:
-            found[row] = paid[0]
+            by_row[row] = paid[0]
         elif (whole := _SUM.search(texts[row])) and Decimal(whole[1]) != figures[row]:
-            found[row] = whole[0]
+            by_row[row] = whole[0]
         elif monthly and Decimal(monthly[1] or monthly[2]) == figures[row]:
-            found[row] = monthly[0]
+            by_row[row] = monthly[0]
         elif spans_months and not monthly and (bare := _EACH_MONTH.search(texts[row])):
-            found[row] = bare[0]
-    return found
+            by_row[row] = bare[0]
+    return by_row
 
 
 def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:

@@ -61,7 +61,11 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
         if fields[heading.column].name.startswith("年租")
     ]
     is_register = not draft.is_of_payments and not draft.vocabulary.sides
-    error_lines = {found.finding.place.line for found in draft.plan.findings if found.finding.is_error}
+    error_lines = {
+        cell_finding.finding.place.line
+        for cell_finding in draft.plan.findings
+        if cell_finding.finding.is_error
+    }
     for row, text in draft.cells.texts(label).items():
         if row in draft.answers.answered or not any(
             draft.cells.figures(heading).get(row) for heading in amount_labels
@@ -82,19 +86,21 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
 
 def _unmatched_amount(draft: BlockDraft, row: int, text: str) -> str:
     """Return a remark's last sum of money, unless one of its sums is a figure of the row, or a rate of it."""
-    found = [match for match in _MONEY.finditer(text) if not _INCLUDED.search(text, 0, match.start())]
-    if not found:
+    amount_matches = [
+        match for match in _MONEY.finditer(text) if not _INCLUDED.search(text, 0, match.start())
+    ]
+    if not amount_matches:
         return ""
     figures = [figure for label in draft.labels if (figure := draft.cells.figures(label).get(row))]
     closing = draft.in_role("closing")
     if closing is not None and _REMAINDER.search(closing.text):
-        found = [match for match in found if _REMAINDER.search(text, 0, match.start())]
-    for match in found:
+        amount_matches = [match for match in amount_matches if _REMAINDER.search(text, 0, match.start())]
+    for match in amount_matches:
         amount = Decimal(match[1]) * (money_factor(f"{match[2]}元") or 1)
         is_rate = closing is None and bool(_RATE.search(text))
         if is_rate or any(amount == abs(figure) for figure in figures):
             return ""
-    return found[-1][0] if found else ""
+    return amount_matches[-1][0] if amount_matches else ""
 
 
 def _other_rent(text: str, rents: list[Decimal | None]) -> str:

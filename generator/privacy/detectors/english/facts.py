@@ -45,7 +45,9 @@ def analyse_english(text: str) -> TextAnalysis:
         lowest = bisect_left(firsts, whole.first - _MAX_DISTANCE)
         highest = bisect_left(firsts, whole.stop + _MAX_DISTANCE)
         role = _role_of(words, whole)
-        kinds = [one.kind for one in keywords[lowest:highest] if _is_about(words, whole, role, one)]
+        kinds = [
+            keyword.kind for keyword in keywords[lowest:highest] if _is_about(words, whole, role, keyword)
+        ]
         kind = most_sensitive(kinds)
         if kind or role is _Role.PRIVATE:
             names += [(_span(words, name), kind) for name in group]
@@ -113,7 +115,7 @@ def _role_of(words: Sequence[Word], name: Name) -> _Role:
 
 def _is_label_of_officers(label: Sequence[str]) -> bool:
     """Return whether the words before a colon are like "Reviewers of the relief list"."""
-    return any(is_listed(one, "offices") and two in ("of", "for") for one, two in pairwise(label))
+    return any(is_listed(word, "offices") and two in ("of", "for") for word, two in pairwise(label))
 
 
 def _sentence_before(words: Sequence[Word], index: int) -> Sequence[Word]:

@@ -99,9 +99,9 @@ def _phrase_at(words: Sequence[Word], index: int) -> _Phrase | None:
     candidates = [*phrases.get(text, ()), *phrases.get(text.removesuffix("s"), ())]
     if _is_age(words, index):
         candidates += phrases[_AGE]
-    found = [phrase for phrase in candidates if _matches(phrase, words, index)]
-    if found:
-        return max(found, key=lambda phrase: len(phrase.words))
+    matching = [phrase for phrase in candidates if _matches(phrase, words, index)]
+    if matching:
+        return max(matching, key=lambda phrase: len(phrase.words))
     for ending, kind in _endings().items():
         if text.endswith(ending):
             return _Phrase(kind, (text,))

@@ -108,26 +108,29 @@ class _NameFinder:
         return None
 
     def _is_full_name(self, first: int, second: int) -> bool:
-        one = self._words[first].text
+        first_word = self._words[first].text
         two = self._words[second].text
         if self._is_initial(second):
-            return one in listed("given names") or one in listed("doubtful given names")
-        if one in listed("leading surnames") and _is_pinyin_name(two):
+            return first_word in listed("given names") or first_word in listed("doubtful given names")
+        if first_word in listed("leading surnames") and _is_pinyin_name(two):
             return True
-        if one in listed("given names"):
+        if first_word in listed("given names"):
             return two not in _ordinary_words() or two in listed("places or surnames")
         if two in listed("places or surnames"):
             is_surname = two not in listed("streets") and usage_of(two) is Usage.SURNAME
-            return is_surname and one in listed("doubtful given names")
+            return is_surname and first_word in listed("doubtful given names")
         if two in _ordinary_words():
             return False
-        if one in listed("doubtful given names") or self._is_initial(first):
+        if first_word in listed("doubtful given names") or self._is_initial(first):
             return usage_of(two) is not Usage.ORDINARY
-        if one in _ordinary_words() or len(one) == 1:
+        if first_word in _ordinary_words() or len(first_word) == 1:
             return False
-        if two in listed("leading surnames") and _is_pinyin_name(one):
+        if two in listed("leading surnames") and _is_pinyin_name(first_word):
             return True
-        may_begin = one in listed("leading surnames") or usage_of(one) in (Usage.GIVEN_NAME, Usage.UNKNOWN)
+        may_begin = first_word in listed("leading surnames") or usage_of(first_word) in (
+            Usage.GIVEN_NAME,
+            Usage.UNKNOWN,
+        )
         return may_begin and usage_of(two) is not Usage.ORDINARY
 
     def _is_initial(self, index: int) -> bool:

@@ -103,12 +103,14 @@ class Admission:
             return
         versions = self._layout.versions(placement.item)
         if placement.use is Use.RECORD:
-            own = RecordColumns(versions, self._layout, partial(self._mapped_headings, path, placement.item))
-            lines = file_lines(path, content, own.has_column if versions[-1].is_document else None)
-            columns = list(own.of_people(lines))
+            record_columns = RecordColumns(
+                versions, self._layout, partial(self._mapped_headings, path, placement.item)
+            )
+            lines = file_lines(path, content, record_columns.has_column if versions[-1].is_document else None)
+            columns = list(record_columns.of_people(lines))
             columns += cut_names(lines, versions[-1])
-            is_record = not columns or own.is_of_item(lines)
-            for column in own.named_entries(lines):
+            is_record = not columns or record_columns.is_of_item(lines)
+            for column in record_columns.named_entries(lines):
                 yield Objection(PERSON_LIST, column.line, column.heading, column.names, advice=NAMED_ENTRIES)
         else:
             lines = file_lines(path, content)

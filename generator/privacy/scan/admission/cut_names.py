@@ -34,8 +34,8 @@ def cut_names(lines: Sequence[FileLine], schema: SchemaFile) -> Iterator[PeopleC
 
 def _shown_texts(heading: str, texts: Sequence[str], field: Field, schema: SchemaFile) -> Sequence[str]:
     """Return what may be published of a column's cells."""
-    own = schema.field_called(heading)
-    if own is not None and own.name == field.name:
+    named_field = schema.field_called(heading)
+    if named_field is not None and named_field.name == field.name:
         from generator.read.grids.account_words import public_column
 
         return public_column(heading, texts, field)

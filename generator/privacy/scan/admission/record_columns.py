@@ -126,8 +126,8 @@ def party_headings(lines: Sequence[FileLine], versions: Sequence[SchemaFile]) ->
         for position, heading in enumerate(line.cells):
             if _is_party_heading(heading) and _may_have_person(lines[index + 1 :], heading, position):
                 headings.append(heading)
-    own = {word for schema in versions for word in schema.column_words} if headings else set()
-    return [heading for heading in dict.fromkeys(headings) if heading_word(heading) not in own]
+    schema_words = {word for schema in versions for word in schema.column_words} if headings else set()
+    return [heading for heading in dict.fromkeys(headings) if heading_word(heading) not in schema_words]
 
 
 def _is_party_heading(text: str) -> bool:

@@ -163,8 +163,8 @@ class PortalRenderer:
         return theme_files(self._config.root, self._config.settings, self._page_renderer)
 
     def _public(self) -> tuple[File, ...]:
-        own = self._page_renderer.own_site
-        names = (*own.linked, *own.of_domain, *([NOTES_STYLE] if own.pages else []))
+        mkdocs_file = self._page_renderer.own_site
+        names = (*mkdocs_file.linked, *mkdocs_file.of_domain, *([NOTES_STYLE] if mkdocs_file.pages else []))
         linked = linked_files(self._page_renderer.config.theme, names)
         ours = public_files(self._page_renderer, self._assets, self._config.languages)
         if has_moved_pages(self._config):

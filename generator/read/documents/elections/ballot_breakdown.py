@@ -41,7 +41,7 @@ def find_breakdown(grid: Grid, block: TallyBlock, schema: TableSchema) -> Breakd
             continue
         if not _is_caption(texts[caption]):
             continue
-        numbered = takewhile(lambda one: _is_entry(texts[one[1]], one[0]), enumerate(below))
+        numbered = takewhile(lambda place: _is_entry(texts[place[1]], place[0]), enumerate(below))
         rows = [index for _number, index in numbered]
         computed = sum(int(texts[index][-1]) for index in rows)
         for index in below[len(rows) :][:1]:

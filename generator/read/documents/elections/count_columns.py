@@ -74,22 +74,22 @@ def _counts_by_figures(
     columns: Sequence[StationFigures], stations: Sequence[str]
 ) -> Sequence[StationFigures]:
     """Return unknown columns that number the rows, or that the other columns' sums show to be counts."""
-    unknown = [one for one in columns if one.kind is HeadingKind.UNKNOWN and any(one.counts)]
+    unknown = [figures for figures in columns if figures.kind is HeadingKind.UNKNOWN and any(figures.counts)]
     for column in unknown:
         # A minor candidate may well get one vote and then two, but is not listed first.
         is_numbering = _is_numbering(column.counts, stations) and (len(stations) > 3 or column is columns[0])
         if is_numbering and label_kind(column.heading) is not LabelKind.NAME:
             return [column]
-    people = [one for one in columns if one.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
-    unused = [one for one in columns if one.kind is HeadingKind.UNUSED][:_MOST_UNUSED]
-    wholes = {one.counts for one in columns if one.kind is HeadingKind.WHOLE}
+    people = [figures for figures in columns if figures.kind in (HeadingKind.UNKNOWN, HeadingKind.CANDIDATE)]
+    unused = [figures for figures in columns if figures.kind is HeadingKind.UNUSED][:_MOST_UNUSED]
+    wholes = {figures.counts for figures in columns if figures.kind is HeadingKind.WHOLE}
     if not wholes.isdisjoint(_possible_sums(people, unused)):
         return []
     most_parts = _MOST_PARTS if len(stations) > 1 and len(unknown) <= _MOST_COLUMNS else 1
     for size in range(1, most_parts + 1):
         # Counts usually follow the candidates.
         for group in combinations(reversed(unknown), size):
-            others = [one for one in people if one not in group]
+            others = [figures for figures in people if figures not in group]
             if not {_sum(group), *wholes}.isdisjoint(_possible_sums(others, unused)):
                 return group[::-1]
     return []
@@ -113,4 +113,4 @@ def _possible_sums(
 
 
 def _sum(columns: Sequence[StationFigures]) -> tuple[int, ...]:
-    return tuple(map(sum, zip(*(one.counts for one in columns), strict=True)))
+    return tuple(map(sum, zip(*(column.counts for column in columns), strict=True)))

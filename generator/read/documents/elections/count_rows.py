@@ -219,9 +219,11 @@ def _label_sums(
 def describes_person(row: KeyedRow, schema: TableSchema) -> bool:
     """Return whether a row has a result, a remark or another cell of words besides its name and its race."""
     fields = (
-        one for one in schema.fields if not one.is_numeric and one.role not in ("round", "post", "candidate")
+        field
+        for field in schema.fields
+        if not field.is_numeric and field.role not in ("round", "post", "candidate")
     )
-    return any(not is_nothing(str(row.cells[one.name])) for one in fields if row.cells.get(one.name))
+    return any(not is_nothing(str(row.cells[field.name])) for field in fields if row.cells.get(field.name))
 
 
 def wrong_column_totals(
@@ -292,8 +294,10 @@ def _place_counts(
     schema = parts[main_list(parts)]
     has_rounds = len({entry.round for entry in candidates}) > 1
     has_posts = len({entry.post for entry in candidates}) > 1
-    figures = Counter(voting_round for voting_round, _votes in {(one.round, one.votes) for one in counts})
-    occurrences = Counter(one.round for one in counts)
+    figures = Counter(
+        voting_round for voting_round, _votes in {(entry.round, entry.votes) for entry in counts}
+    )
+    occurrences = Counter(entry.round for entry in counts)
     for count in counts:
         is_repeated = occurrences[count.round] > 1
         names_post = has_posts and bool(cell_of(count.row, "post", schema))

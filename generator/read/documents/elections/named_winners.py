@@ -147,16 +147,16 @@ def _winners_under(post: str, value: object, schema: TableSchema) -> Iterator[Wi
         winners = winners_in(str(value))
         if not winners:
             yield None
-        yield from (Winner(one.post or post, one.name) for one in winners)
+        yield from (Winner(winner.post or post, winner.name) for winner in winners)
     elif any(field_for(key, schema) for key in value):
         by_role = {role_for(key, schema): str(cell) for key, cell in value.items()}
         is_plain = "candidate" in by_role and by_role.keys() <= {"candidate", "post"}
         yield Winner(by_role.get("post", post), by_role["candidate"]) if is_plain else None
     else:
         for key, names in value.items():
-            own = _in_singular(key)
-            is_known = is_post(standard_post(own)) and not post
-            yield from _winners_under(own, names, schema) if is_known else [None]
+            singular = _in_singular(key)
+            is_known = is_post(standard_post(singular)) and not post
+            yield from _winners_under(singular, names, schema) if is_known else [None]
 
 
 def _in_singular(post: str) -> str:
@@ -174,7 +174,7 @@ def complete_notice(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, sche
     for row in rows:
         names = names_in(str(row.cells.get(name, "")))
         if len(names) > 1:
-            single += (row._replace(cells=row.cells | {name: one}) for one in names)
+            single += (row._replace(cells=row.cells | {name: winner}) for winner in names)
         else:
             single.append(row)
     rows[:] = single

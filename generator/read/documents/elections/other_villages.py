@@ -32,7 +32,7 @@ def rows_of_other_villages(
 
     If ``village`` is unknown, the first one in the column is taken to be the tally's own.
     """
-    found = {}
+    by_row = {}
     for key in dict.fromkeys(key for row in rows for key in row):
         if field_for(key, schema) or is_group_heading(key) or is_station_heading(key):
             continue
@@ -41,10 +41,10 @@ def rows_of_other_villages(
         for index, place in places.items():
             first = next(iter(places.values()))
             if village is None and place != first:
-                found[index] = first
+                by_row[index] = first
             elif village and _is_other(place, village, has_several=has_several):
-                found[index] = village.name
-    return found
+                by_row[index] = village.name
+    return by_row
 
 
 def _places(rows: Sequence[Mapping[str, object]], key: str) -> Iterator[tuple[int, str]]:
@@ -63,11 +63,11 @@ def _places(rows: Sequence[Mapping[str, object]], key: str) -> Iterator[tuple[in
 def _is_other(place: str, village: Village, *, has_several: bool) -> bool:
     """Return whether a cell is known not to name ``village``. A lone name may be a translation."""
     names = (village.name, village.slug, *village.former_names)
-    own = [folded(simplified(name)) for name in names]
+    own_names = [folded(simplified(name)) for name in names]
     if names_a_place(place):
         # A township is often named after one of its villages, so its name says nothing about the row.
         bare = _TOWNSHIP.sub("", place)
-        return not any(name in place for name in own) and names_other_village([bare], village)
-    if any(name.removesuffix("村").removesuffix("village") in folded(place) for name in own):
+        return not any(name in place for name in own_names) and names_other_village([bare], village)
+    if any(name.removesuffix("村").removesuffix("village") in folded(place) for name in own_names):
         return False
     return has_several or (place.isascii() and village.name.isascii())

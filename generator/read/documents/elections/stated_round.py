@@ -57,8 +57,8 @@ def _rounds_in(text: str, field: Field) -> Iterator[str]:
     own_names = ((str(word), str(word)) for word in field.constraints.get("enum", ()))
     for written, word in (*own_names, *field.spellings):
         spelling = folded(written)
-        before, found, after = words.partition(spelling)
-        if not found or _ONLY_A_NUMBER.fullmatch(spelling) or _NOT_THIS_VOTE.search(before):
+        before, spelt, after = words.partition(spelling)
+        if not spelt or _ONLY_A_NUMBER.fullmatch(spelling) or _NOT_THIS_VOTE.search(before):
             continue
         # "Round 2" is not part of "final round 2026".
         if not (spelling[-1].isdigit() and after[:1].isdigit()):

@@ -45,7 +45,9 @@ def add_station_columns(rows: Sequence[KeyedRow], head: TableSchema, parts: _Par
     if len(stations) < 2:
         return
     if votes in keys:
-        with_total = [own for own in counts if votes in own and own.keys() & stations]
+        with_total = [
+            row_counts for row_counts in counts if votes in row_counts and row_counts.keys() & stations
+        ]
         stations = _best_fit(stations, unknown, with_total, votes)
         if _are_voters(named, rows, head, parts) or _are_incomplete(stations, with_total, votes):
             return
@@ -55,9 +57,9 @@ def add_station_columns(rows: Sequence[KeyedRow], head: TableSchema, parts: _Par
     else:
         yield from _wrong_last_column(rows, counts, stations)
     yield from _problems(rows, counts, stations, head, parts)
-    for row, own in zip(rows, counts, strict=True):
-        if own.keys() >= set(stations):
-            row.cells.setdefault(votes, str(_sum(own, stations)))
+    for row, row_counts in zip(rows, counts, strict=True):
+        if row_counts.keys() >= set(stations):
+            row.cells.setdefault(votes, str(_sum(row_counts, stations)))
         for key in (*named, *stations):
             row.cells.pop(key, None)
 
@@ -76,13 +78,13 @@ def _without_subtotals(keys: Sequence[str], counts: Sequence[_Counts]) -> list[s
     """Return ``keys`` without any column that adds up the columns before it, as "All stations" does."""
     kept: list[str] = []
     for key in keys:
-        filled = [own for own in counts if key in own]
+        filled = [row_counts for row_counts in counts if key in row_counts]
         widths = set(range(2, len(kept) + 1))
-        for own in filled:
-            sums = accumulate(own.get(earlier, 0) for earlier in reversed(kept))
-            widths &= {width for width, total in enumerate(sums, 1) if total == own[key]}
+        for row_counts in filled:
+            sums = accumulate(row_counts.get(earlier, 0) for earlier in reversed(kept))
+            widths &= {width for width, total in enumerate(sums, 1) if total == row_counts[key]}
         # One equation can hold by chance.
-        if not widths or len({own[key] for own in filled} - {0}) < 2:
+        if not widths or len({row_counts[key] for row_counts in filled} - {0}) < 2:
             kept.append(key)
     return kept
 
@@ -91,7 +93,9 @@ def _best_fit(stations: list[str], unknown: list[str], counts: Sequence[_Counts]
     """Return the stations, and the other columns that the totals include, such as postal votes."""
     sizes = range(_MOST_UNKNOWN + 1)
     choices = ([*stations, *more] for size in sizes for more in combinations(unknown[:_MOST_UNKNOWN], size))
-    return max(choices, key=lambda keys: sum(_sum(own, keys) == own[votes] for own in counts))
+    return max(
+        choices, key=lambda keys: sum(_sum(row_counts, keys) == row_counts[votes] for row_counts in counts)
+    )
 
 
 def _wrong_last_column(
@@ -99,12 +103,16 @@ def _wrong_last_column(
 ) -> Iterator[YamlProblem]:
     """Yield the wrong sums in a last column such as "All stations", which would otherwise be added."""
     *others, last = stations
-    if not ends_with_wrong_total(last, [[own.get(key, 0) for own in counts] for key in stations]):
+    if not ends_with_wrong_total(
+        last, [[row_counts.get(key, 0) for row_counts in counts] for key in stations]
+    ):
         return
-    for row, own in zip(rows, counts, strict=True):
-        computed = _sum(own, others)
-        if own.get(last, computed) != computed:
-            yield YamlProblem("station-sum", row.line, {"stated": str(own[last]), "computed": str(computed)})
+    for row, row_counts in zip(rows, counts, strict=True):
+        computed = _sum(row_counts, others)
+        if row_counts.get(last, computed) != computed:
+            yield YamlProblem(
+                "station-sum", row.line, {"stated": str(row_counts[last]), "computed": str(computed)}
+            )
 
 
 def _are_voters(keys: Sequence[str], rows: Sequence[KeyedRow], head: TableSchema, parts: _Parts) -> bool:
@@ -120,7 +128,7 @@ def _are_voters(keys: Sequence[str], rows: Sequence[KeyedRow], head: TableSchema
 
 def _are_incomplete(stations: Sequence[str], counts: Sequence[_Counts], votes: str) -> bool:
     """Return whether every total exceeds its stations, as when a tally lists only the mobile boxes."""
-    return len(counts) > 1 and all(_sum(own, stations) < own[votes] for own in counts)
+    return len(counts) > 1 and all(_sum(row_counts, stations) < row_counts[votes] for row_counts in counts)
 
 
 def _problems(
@@ -133,16 +141,18 @@ def _problems(
     """Yield the unreadable counts, and the totals of candidates and of stations that are wrong."""
     votes = parts[main_list(parts)].name_of("votes") or ""
     unreadable: set[str] = set()
-    for row, own in zip(rows, counts, strict=True):
+    for row, row_counts in zip(rows, counts, strict=True):
         label = count_label(row, head, parts)
         if label and not is_total_label(label):
             continue
         filled = {key for key in stations if row.cells.get(key) and not is_nothing(str(row.cells[key]))}
-        computed = _sum(own, stations)
-        if filled - own.keys():
-            unreadable |= filled - own.keys()
+        computed = _sum(row_counts, stations)
+        if filled - row_counts.keys():
+            unreadable |= filled - row_counts.keys()
             yield YamlProblem("station-count", row.line)
-        elif filled and not label and own.get(votes, computed) != computed:
-            yield YamlProblem("station-sum", row.line, {"stated": str(own[votes]), "computed": str(computed)})
-    columns = ([own.get(key) for own in counts] for key in stations if key not in unreadable)
+        elif filled and not label and row_counts.get(votes, computed) != computed:
+            yield YamlProblem(
+                "station-sum", row.line, {"stated": str(row_counts[votes]), "computed": str(computed)}
+            )
+    columns = ([row_counts.get(key) for row_counts in counts] for key in stations if key not in unreadable)
     yield from wrong_column_totals(rows, columns, head, parts)

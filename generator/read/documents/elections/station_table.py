@@ -123,7 +123,7 @@ def _sums(
         counts = tuple(station.counts[position] for station in stations)
         entry.cells[schema.name_of("votes") or ""] = str(sum(counts))
         counted.append(StationFigures(headings[columns[position]], _kind(entry, head, parts), counts))
-    areas = [one for one in counted if is_area_heading(one.heading)]
+    areas = [figures for figures in counted if is_area_heading(figures.heading)]
     if doubtful := areas or doubtful_columns(counted, [station.label for station in stations]):
         names = _(", ").join(column.heading for column in doubtful)
         yield YamlProblem("candidate-column", line, {"names": names})
@@ -166,7 +166,7 @@ def _checked_stations(rows: Sequence[_Station]) -> list[_Station]:
     totals: list[_Station] = []
     for row in rows:
         above = _section_above(row, rows, totals)
-        is_sum = sum(any(one.counts) for one in above) > 1 and row.counts == _added(above)
+        is_sum = sum(any(station.counts) for station in above) > 1 and row.counts == _added(above)
         if is_sum or not row.label or is_total_label(row.label):
             totals.append(row)
     stations = [row for row in rows if row not in totals]
@@ -190,7 +190,7 @@ def _checked_stations(rows: Sequence[_Station]) -> list[_Station]:
 
 def _section_above(total: _Station, rows: Sequence[_Station], totals: Sequence[_Station]) -> list[_Station]:
     """Return the stations between a total and the previous one."""
-    start = max((one.line for one in totals if one.line < total.line), default=0)
+    start = max((station.line for station in totals if station.line < total.line), default=0)
     return [row for row in rows if start < row.line < total.line]
 
 

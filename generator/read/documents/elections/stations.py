@@ -87,10 +87,12 @@ def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> 
     total = _total_station(groups, column, schema)
     sums = []
     for group in groups:
-        own = _sum_of([row for row in group if str(row.cells[column]) == total] or group, column, schema)
-        if own is None:
+        total_row = _sum_of(
+            [row for row in group if str(row.cells[column]) == total] or group, column, schema
+        )
+        if total_row is None:
             return
-        sums.append(own)
+        sums.append(total_row)
     if total is None:
         yield from _last_station_doubts(groups, column, schema)
     rows[:] = sums
@@ -152,7 +154,7 @@ def drop_part_counts(rows: list[KeyedRow], schema: TableSchema) -> Iterator[Yaml
     keys = [key for key in max(counts, key=len) if key != votes and role_for(key, schema) in (None, "votes")]
     dropped: set[str] = set()
     for run in (keys[first : last + 1] for first, last in combinations(range(len(keys)), 2)):
-        if all(sum(one.get(key, 0) for key in run) == one.get(votes) for one in counts):
+        if all(sum(count.get(key, 0) for key in run) == count.get(votes) for count in counts):
             dropped.update(run)
     for row, key in product(rows, dropped):
         row.cells.pop(key, None)

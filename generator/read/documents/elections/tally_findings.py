@@ -29,7 +29,9 @@ def tally_findings(
     if not isinstance(rows, list) or not all(isinstance(row, dict) for row in rows):
         return findings
     votes = schema.name_of("votes")
-    unread = [one for one in findings if one.code == "cell-type" and one.place.column == votes]
+    unread = [
+        finding for finding in findings if finding.code == "cell-type" and finding.place.column == votes
+    ]
     if format_of(file) == "csv" and len(unread) > max(1, len(rows) // 2):
         return unread[:1]
     names = {field.name for field in schema.fields}

@@ -172,9 +172,9 @@ class TallyNotes:
         """Yield the (label, value) pairs in a row of notes. Unlabelled text gets the label ""."""
         rest = iter(cells)
         for cell in rest:
-            found = [_LABELLED.fullmatch(part) for part in _NEXT.split(cell.lstrip("# "))]
-            pairs = [(match[1].strip(), match[2]) for match in found if match and self._is_labelled(match)]
-            if len(pairs) == len(found):
+            matches = [_LABELLED.fullmatch(part) for part in _NEXT.split(cell.lstrip("# "))]
+            pairs = [(match[1].strip(), match[2]) for match in matches if match and self._is_labelled(match)]
+            if len(pairs) == len(matches):
                 yield from ((label, words or next(rest, "")) for label, words in pairs)
             elif len(cells) > 1 and not organisations(cell) and (words := next(rest, "")):
                 yield cell, words
@@ -192,7 +192,7 @@ class TallyNotes:
         """
         defaults = self._schema.short.defaults
         is_later = any(self._inherited.get(name, usual) != usual for name, usual in defaults.items())
-        is_of_round = any(field_for(key, one) for one in self._parts.values() if one.short.in_head)
+        is_of_round = any(field_for(key, part) for part in self._parts.values() if part.short.in_head)
         has_several = bool(self._rounds - {self._inherited.get(self._round, "")})
         if has_several and is_of_round and self._opening_round() and not field_for(key, self._schema):
             self._of_opening_round[key] = text

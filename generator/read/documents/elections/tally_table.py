@@ -91,7 +91,7 @@ def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> It
         notes.doubts += (entry for entry in read if isinstance(entry, YamlProblem))
         entries = [entry for entry in read if not isinstance(entry, YamlProblem)]
         if not any(isinstance(entry, KeyedRow) for entry in entries):
-            rows_with_cells = (one.line for one in entries if len(one.cells) > 1)
+            rows_with_cells = (entry.line for entry in entries if len(entry.cells) > 1)
             raise TextProblem("tally-layout", next(rows_with_cells, 1))
         yield from _with_notes_read(entries, notes, head, parts, may_have_title=True)
         return

@@ -106,7 +106,10 @@ def take_winner_column(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterato
         by_name = {folded(str(row.cells[name])): row for row in race if name in row.cells}
         winners: set[str] = set()
         for row, key in product(race, keys):
-            named = {folded(one) for one in str(row.cells.get(key, "")).replace("，", "、").split("、")}
+            named = {
+                folded(listed_name)
+                for listed_name in str(row.cells.get(key, "")).replace("，", "、").split("、")
+            }
             if named <= by_name.keys():
                 row.cells.pop(key, None)
                 winners |= named
@@ -221,14 +224,14 @@ def _named_rows(
     fillers = (*field.fillers, *keys_of(field, head))
     if not words or not all("" in cores(word, fillers) or field_for(word, schema) for word in others):
         return []
-    found: list[KeyedRow] = []
+    named: list[KeyedRow] = []
     post = ""
     # A post may be written before or after its winners. Iterate so that the post comes first.
     for word in words if words[0] in posts else reversed(words):
-        own = [at for at, name in enumerate(names) if name == word]
-        own = [at for at in own if posts[at] == post] or own
-        if len({posts[at] for at in own}) > 1 or (own and post and posts[own[0]] != post):
+        positions = [at for at, name in enumerate(names) if name == word]
+        positions = [at for at in positions if posts[at] == post] or positions
+        if len({posts[at] for at in positions}) > 1 or (positions and post and posts[positions[0]] != post):
             return []
-        found += (rows[at] for at in own[-1:])
-        post = post if own else word
-    return found
+        named += (rows[at] for at in positions[-1:])
+        post = post if positions else word
+    return named

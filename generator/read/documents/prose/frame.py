@@ -70,12 +70,28 @@ def read_masthead(lines: Iterable[tuple[int, Paragraph]]) -> Masthead:
 
     If a clear title follows the reference number, the lines above the number are not taken as the title.
     """
-    head = list(takewhile(lambda one: _is_display(one[1]), lines))[:_MOST_LINES]
-    head = [one for one in head if not _ANNEX.fullmatch(normalise_label(one[1].text))]
-    at = next((n for n, one in enumerate(head) if _FILE_NUMBER.fullmatch(normalise_label(one[1].text))), -1)
-    letterhead = [one for one in head[: max(at, 1)] if normalise_label(one[1].text).endswith("文件")]
+    head = list(takewhile(lambda numbered_line: _is_display(numbered_line[1]), lines))[:_MOST_LINES]
+    head = [
+        numbered_line
+        for numbered_line in head
+        if not _ANNEX.fullmatch(normalise_label(numbered_line[1].text))
+    ]
+    at = next(
+        (
+            n
+            for n, numbered_line in enumerate(head)
+            if _FILE_NUMBER.fullmatch(normalise_label(numbered_line[1].text))
+        ),
+        -1,
+    )
+    letterhead = [
+        numbered_line
+        for numbered_line in head[: max(at, 1)]
+        if normalise_label(numbered_line[1].text).endswith("文件")
+    ]
     above, below = (
-        [one for one in part if one not in letterhead] for part in (head[: at + 1], head[at + 1 :])
+        [numbered_line for numbered_line in part if numbered_line not in letterhead]
+        for part in (head[: at + 1], head[at + 1 :])
     )
     first = _title_in(above[:-1])
     second = _title_in(below)
@@ -118,15 +134,17 @@ def _title_in(lines: Lines) -> Masthead:
         title = lines[: ends[-1] if about < ends[0] else ends[0]]
         is_laid_out = title[-1][1].is_heading
         is_sure = is_laid_out or all(organisations(line.text) for _index, line in title[:-1][:about])
-        title = [one for one in title if one[1].is_heading or not is_laid_out]
+        title = [numbered_line for numbered_line in title if numbered_line[1].is_heading or not is_laid_out]
     else:
-        title = list(takewhile(lambda one: one[1].is_heading, lines))
+        title = list(takewhile(lambda numbered_line: numbered_line[1].is_heading, lines))
         is_sure = len(title) == 1
         # If the first line is only the name of a village, the title continues on the second line.
         length = 2 if lines and lines[0][1].text.endswith(("村", "社区")) else 1
-        title = title or [one for one in lines[:length] if not DAY.fullmatch(one[1].text)]
+        title = title or [line for line in lines[:length] if not DAY.fullmatch(line[1].text)]
     rest = lines[lines.index(title[-1]) + 1 :] if title else ()
-    notes = takewhile(lambda one: _AFTER_TITLE.fullmatch(normalise_label(one[1].text)), rest)
+    notes = takewhile(
+        lambda numbered_line: _AFTER_TITLE.fullmatch(normalise_label(numbered_line[1].text)), rest
+    )
     return Masthead([*title, *notes], is_sure)
 
 
@@ -152,37 +170,37 @@ def read_sign_off(lines: Lines) -> SignOff | None:
     The first sign-off after the start of the body is used, so that an annex below it remains text. Failing
     that, a date near the title or the signers at the very end are used.
     """
-    lines = [one for one in lines if one[1].text]
+    lines = [numbered_line for numbered_line in lines if numbered_line[1].text]
     start = next((n for n, (_index, line) in enumerate(lines) if not _is_display(line)), len(lines))
-    found = None
+    sign_off = None
     for position, (index, line) in enumerate(lines):
         words = DAY.search(line.text)
         if not position or line.cells or words is None or line.text[words.end() :].strip():
             continue
-        own = _signers(line, _DAY_LABEL.sub("", line.text[: words.start()]))
+        line_signers = _signers(line, _DAY_LABEL.sub("", line.text[: words.start()]))
         day = day_in(words[0], None)
-        if own is None or (day is None and position + 1 < len(lines)):
+        if line_signers is None or (day is None and position + 1 < len(lines)):
             continue
         signers = _signers_in(lines[n] for n in range(position - 1, 0, -1))
         # A date without a year is left in the body text, and the clerk is asked for the full date.
-        signers |= {index: own} if day else {}
+        signers |= {index: line_signers} if day else {}
         below = _signers_in(lines[position + 1 : position + _MOST_LINES])
         if is_last := position + len(below) + 1 == len(lines):
             signers |= below
         if is_last or (position > start and any(signers.values())):
             return SignOff(signers, index, day)
         if position < start or (position == start and line.text.startswith(ISSUER)):
-            found = SignOff(signers, index, day)
+            sign_off = SignOff(signers, index, day)
     signers = _signers_in(reversed(lines[1:]))
-    if found:
-        return found._replace(signers=found.signers | signers)
+    if sign_off:
+        return sign_off._replace(signers=sign_off.signers | signers)
     return SignOff(signers, max(signers), None) if signers else None
 
 
 def _signers_in(lines: Iterable[tuple[int, Paragraph]]) -> dict[int, list[str]]:
-    found = {}
+    by_line = {}
     for index, line in lines:
         if line.cells or (names := _signers(line, line.text)) is None:
             break
-        found[index] = names
-    return found
+        by_line[index] = names
+    return by_line

@@ -35,16 +35,18 @@ def opening_values(
         if field is None and number not in preamble:
             return
         if pair and field:
-            below = "".join(one.text for _number, one in lines[position + 1 : position + 2])
+            below = "".join(paragraph.text for _number, paragraph in lines[position + 1 : position + 2])
             if pair[2] or not DAY.match(below):
                 yield Value(field, pair[2], number)
 
 
 def vote_counts(values: Sequence[Value]) -> list[Value]:
     """Return the counts of one vote; none if a label repeats, or if any count is more than a number."""
-    counts = [one for one in values if one.field.is_numeric and one.text]
-    are_numbers = all(canonical_value(one.text, one.field).removeprefix("-").isdecimal() for one in counts)
-    is_one_vote = len({one.field.name for one in counts}) == len(counts)
+    counts = [figure for figure in values if figure.field.is_numeric and figure.text]
+    are_numbers = all(
+        canonical_value(count.text, count.field).removeprefix("-").isdecimal() for count in counts
+    )
+    is_one_vote = len({count.field.name for count in counts}) == len(counts)
     return counts if are_numbers and is_one_vote else []
 
 
@@ -73,7 +75,7 @@ def add_dates(
             document.value[field.name] = text
         if document.value.get(field.name) == text:
             document.lines[field.name,] = line
-    stated = {one.name for key in document.value if (one := field_for(key, head))}
+    stated = {head_field.name for key in document.value if (head_field := field_for(key, head))}
     for field, text, line in opening:
         if field.role == "date" and not text and field.name not in stated:
             document.value[field.name] = ""

@@ -30,19 +30,21 @@ def find_labels(lines: Sequence[Paragraph]) -> Labels:
     """Return the labels of ``lines``, keyed and ordered by position."""
     candidates = {position: label for position, line in enumerate(lines) if (label := _candidate(line))}
     _separate_figures(candidates, lines)
-    candidates = {at: one for at, one in candidates.items() if not _is_wrapped_decimal(one, at, lines)}
+    candidates = {
+        at: candidate for at, candidate in candidates.items() if not _is_wrapped_decimal(candidate, at, lines)
+    }
     styles: dict[str, Labels] = {}
     for position, label in candidates.items():
         styles.setdefault(label.style, {})[position] = label
     named = styles.pop(NAMED, {})
-    found = dict(pair for labels in styles.values() for pair in _without_quantities(labels))
-    found |= dict(pair for labels in styles.values() for pair in _filling_gaps(labels, lines))
+    by_line = dict(pair for labels in styles.values() for pair in _without_quantities(labels))
+    by_line |= dict(pair for labels in styles.values() for pair in _filling_gaps(labels, lines))
     articles = dict(_without_references(named, lines))
     # A single doubtful 第一条 in a text that is numbered 一、二、 refers to the article 一、.
-    is_lone = len(articles) == 1 and found and min(found) < min(articles)
+    is_lone = len(articles) == 1 and by_line and min(by_line) < min(articles)
     if not is_lone or articles[min(articles)].is_set_apart:
-        found |= articles
-    return dict(sorted(found.items()))
+        by_line |= articles
+    return dict(sorted(by_line.items()))
 
 
 def _candidate(line: Paragraph) -> Label | None:
@@ -55,7 +57,11 @@ def _candidate(line: Paragraph) -> Label | None:
 
 def _separate_figures(candidates: Labels, lines: Sequence[Paragraph]) -> None:
     """Read "4.70岁" as article 4 about 70-year-olds where the count expects a 4, and not as point 4.70."""
-    positions = [at for at, one in candidates.items() if one.style in ("1", "1.1") and one.is_set_apart]
+    positions = [
+        at
+        for at, candidate in candidates.items()
+        if candidate.style in ("1", "1.1") and candidate.is_set_apart
+    ]
     last = 0
     for order, position in enumerate(positions, 1):
         label = candidates[position]

@@ -34,12 +34,16 @@ def markdown_lines(lines: Sequence[str]) -> list[tuple[int, Paragraph]]:
         return styled_lines(with_outer_pipes(block), definitions)
 
     _count_equal_items(tokens)
-    found = [(number, line) for number, line in _lines_of(tokens, read) if line.text.strip("-=*_|: ")]
-    if found and found[0][1].is_section and not lines[found[0][0] - 1].lstrip().startswith("##"):
+    text_lines = [(number, line) for number, line in _lines_of(tokens, read) if line.text.strip("-=*_|: ")]
+    if (
+        text_lines
+        and text_lines[0][1].is_section
+        and not lines[text_lines[0][0] - 1].lstrip().startswith("##")
+    ):
         # A top-level heading on the first line is the document's title.
-        number, title = found[0]
-        found[0] = number, replace(title, is_section=False)
-    return found
+        number, title = text_lines[0]
+        text_lines[0] = number, replace(title, is_section=False)
+    return text_lines
 
 
 def without_comments(text: str) -> str:

@@ -56,17 +56,19 @@ def read_outline(lines: _Lines) -> Outline:
         headings |= chapters
         labels = {at: label for at, label in labels.items() if at not in chapters}
         style = _outermost_style(labels, lines)
-    own = {at: label for at, label in labels.items() if label.style == style}
-    headings |= {at for at in labels if at not in own and lines[at].is_section and style == NAMED}
-    headings |= _bare_headings(lines, labels, own, headings)
-    headings |= section_headings(lines, labels, own)
-    headings -= _table_of_contents(lines, headings, min(own, default=0))
+    of_style = {at: label for at, label in labels.items() if label.style == style}
+    headings |= {at for at in labels if at not in of_style and lines[at].is_section and style == NAMED}
+    headings |= _bare_headings(lines, labels, of_style, headings)
+    headings |= section_headings(lines, labels, of_style)
+    headings -= _table_of_contents(lines, headings, min(of_style, default=0))
     try:
         if not labels:
             _require_no_count(lines, headings)
             return _unnumbered(lines, headings)
         articles = (
-            _count_named(own, headings) if style == NAMED else _count(lines, labels, min(own), headings)
+            _count_named(of_style, headings)
+            if style == NAMED
+            else _count(lines, labels, min(of_style), headings)
         )
         _require_texts(lines, articles, headings)
     except _BrokenCountError as error:
@@ -132,16 +134,16 @@ def _outermost_style(labels: Labels, lines: _Lines) -> str:
 
 def _numbered_chapters(style: str, labels: Labels, lines: _Lines) -> set[int]:
     """Return the positions of the labels in ``style`` if they only head other labels, as 一、卫生 may."""
-    own = [at for at, label in labels.items() if label.style == style]
-    if style == NAMED or not own:
+    positions = [at for at, label in labels.items() if label.style == style]
+    if style == NAMED or not positions:
         return set()
-    marked = [at for at in own if lines[at].is_section]
-    own = marked or [at for at in own if lines[at].level <= lines[own[0]].level]
-    sections = [range(start + 1, end) for start, end in pairwise([*own, len(lines)])]
+    marked = [at for at in positions if lines[at].is_section]
+    positions = marked or [at for at in positions if lines[at].level <= lines[positions[0]].level]
+    sections = [range(start + 1, end) for start, end in pairwise([*positions, len(lines)])]
     with_labels = sum(any(at in labels for at in section) for section in sections)
-    are_titles = all(_may_be_heading(labels[at].rest.rstrip("：:")) for at in own)
-    are_chapters = (marked or (are_titles and all(sections))) and 2 * with_labels >= len(own)
-    return set(own) if are_chapters else set()
+    are_titles = all(_may_be_heading(labels[at].rest.rstrip("：:")) for at in positions)
+    are_chapters = (marked or (are_titles and all(sections))) and 2 * with_labels >= len(positions)
+    return set(positions) if are_chapters else set()
 
 
 def _may_be_heading(text: str) -> bool:
@@ -150,7 +152,7 @@ def _may_be_heading(text: str) -> bool:
 
 def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[int]) -> set[int]:
     """Return the positions of the headings without markup: a few words between a sentence and an article."""
-    found = set()
+    headings = set()
     with_colon = set()
     first = min(articles, default=0)
     for at, (line, below) in enumerate(pairwise(lines)):
@@ -174,9 +176,9 @@ def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[
         elif (restarts and at > first) or (
             BARE.fullmatch(text) and follows_end and at - 1 not in marked and not any(map(str.isdigit, text))
         ):
-            found.add(at)
+            headings.add(at)
     # Words before a colon usually introduce points. They are headings if the first article follows some too.
-    return found | with_colon if first - 1 in with_colon and len(with_colon) > 1 else found
+    return headings | with_colon if first - 1 in with_colon and len(with_colon) > 1 else headings
 
 
 def _leads_into_list(at: int, lines: _Lines, labels: Labels) -> bool:

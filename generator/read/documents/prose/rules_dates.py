@@ -63,16 +63,16 @@ def _mentions_vote(text: str) -> bool:
 def latest_amendment(texts: Iterable[str]) -> Amendment | None:
     """Return the latest amendment that the paragraphs ``texts`` state, if any."""
     sentences = (sentence for text in texts for sentence in SENTENCE.split(with_numeric_days(text)))
-    return max((one for sentence in sentences for one in _amendments(sentence)), default=None)
+    return max((amendment for sentence in sentences for amendment in _amendments(sentence)), default=None)
 
 
 def _amendments(sentence: str) -> Iterator[Amendment]:
     # Brackets after the title of a cited law date that law: 《…法》（2018年修正）.
     first, *cited = sentence.replace("(", "（").replace(")", "）").split("》（")
-    own = first + "".join(text.partition("）")[2] for text in cited)
+    history = first + "".join(text.partition("）")[2] for text in cited)
     # A comma directly after a date does not separate the date from its event.
-    own = own.replace("，", ",").replace("日,", "日").replace("月,", "月")
-    for clause in CLAUSE.split(own):
+    history = history.replace("，", ",").replace("日,", "日").replace("月,", "月")
+    for clause in CLAUSE.split(history):
         verbs = list(_AMENDED.finditer(clause))
         years = list(_YEAR_OR_MONTH.finditer(clause))
         if not verbs or not years:
@@ -134,10 +134,14 @@ def stated_dates(texts: Sequence[str], head: TableSchema, amendment: Amendment |
     # A later year in a date line may be an amendment in words that we do not know. The text is then undated.
     years = (year for text in texts if not text.endswith("。") for year in _YEAR_OR_MONTH.finditer(text))
     latest = max(filter(None, (day_in(f"{year[1]}年1月1日", None) for year in years)), default=date.min)
-    if all(day.year + 1 < latest.year for own in days.values() for day in own):
+    if all(day.year + 1 < latest.year for role_days in days.values() for day in role_days):
         return {}
     fields = {field.name for field in head.fields}
-    return {name: own.pop().isoformat() for name, own in days.items() if len(own) == 1 and name in fields}
+    return {
+        name: role_days.pop().isoformat()
+        for name, role_days in days.items()
+        if len(role_days) == 1 and name in fields
+    }
 
 
 def _may_be_later_vote(clause: Clause, adopted: date | None, start: date | None) -> bool:
@@ -164,6 +168,6 @@ def newly_read_dates(
         return ()
     clauses = [clause for text in texts for clause in clauses_of(text)]
     since = amendment.day if amendment else date.min
-    if any(one.field == ADOPTION and one.day and one.day >= since for one in clauses):
+    if any(clause.field == ADOPTION and clause.day and clause.day >= since for clause in clauses):
         return ()
-    return (START,) if any(_mentions_vote(one.text) and not one.field for one in clauses) else ()
+    return (START,) if any(_mentions_vote(clause.text) and not clause.field for clause in clauses) else ()

@@ -65,13 +65,15 @@ def rules_document(
     if not articles:
         return YamlText(None, {}, ())
     document.value[name] = list(article_rows(articles, parts[name]))
-    document.lines.update({(name, index): min(one.texts) for index, one in enumerate(articles)})
+    document.lines.update(
+        {(name, index): min(written_article.texts) for index, written_article in enumerate(articles)}
+    )
     doubts = [*document.doubts, *_unclosed_comments(text)]
     if body.broken_at is not None:
         doubts.append(YamlProblem("numbering-unclear", body.broken_at))
     keyed = keyed_layouts(PREAMBLE, document.value.get(head.name_of("text"), ""), body.layouts[0])
-    for article, own in zip(articles, body.layouts[1:], strict=True):
-        keyed |= keyed_layouts(min(article.texts), article.titled[1], own)
+    for article, layout in zip(articles, body.layouts[1:], strict=True):
+        keyed |= keyed_layouts(min(article.texts), article.titled[1], layout)
     if head.has_exact_keys and (escaped := with_markup_as_text(text)) != text:
         lines = join_wrapped(markdown_lines(escaped.split("\n")), is_markdown=is_markdown)
         released, _newly_read = _read_into(front_matter, lines, head, parts)
@@ -154,30 +156,30 @@ def _read_into(
     Returns the text's body, and the names of the fields that version 0.6 did not read from it.
     """
     record = document.value
-    keys = {one.name: key for key in record if (one := field_for(key, head))}
-    found, rest = _frame(lines, head, {field: record[key] for field, key in keys.items()})
+    keys = {head_field.name: key for key in record if (head_field := field_for(key, head))}
+    head_values, rest = _frame(lines, head, {field: record[key] for field, key in keys.items()})
     body = find_articles(rest)
     dating = dating_texts(body)
-    title = found.get(head.name_of("lead") or "", "")
+    title = head_values.get(head.name_of("lead") or "", "")
     other_keys = list(leaves({key: value for key, value in record.items() if key not in keys.values()}))
     amendment = latest_amendment([title, *other_keys, *dating])
     superseded: list[str] = []
     if amendment:
         superseded += take_dates_before(amendment.day, record, head)
-        superseded += take_dates_before(amendment.day, found, head)
+        superseded += take_dates_before(amendment.day, head_values, head)
     opening = head.name_of("text") or ""
-    earlier = leaves([found.get(opening, []), record.pop(keys.pop(opening, ""), [])])
-    found[opening] = "\n".join((*earlier, *superseded, *body.preamble.values()))
+    earlier = leaves([head_values.get(opening, []), record.pop(keys.pop(opening, ""), [])])
+    head_values[opening] = "\n".join((*earlier, *superseded, *body.preamble.values()))
     _name, title_notes = without_brackets(title)
     texts = [*title_notes, *other_keys, *dating]
     stated = stated_dates(texts, head, amendment)
     newly_read = tuple(
         name
         for name in newly_read_dates(texts, stated, amendment)
-        if name not in found and keys.get(name) not in record
+        if name not in head_values and keys.get(name) not in record
     )
-    found = stated | found
-    record |= {key: cell for key, cell in found.items() if cell and keys.get(key) not in record}
+    head_values = stated | head_values
+    record |= {key: cell for key, cell in head_values.items() if cell and keys.get(key) not in record}
     # Version 0.5 read no further values. They could change or hold back a text that it published.
     if not head.has_exact_keys:
         dates = list(written_dates(lines, set(dating), head))
@@ -195,9 +197,13 @@ def dating_texts(body: RulesBody) -> list[str]:
     Dates in other articles, or in an annex, refer to other matters.
     """
     main = body.articles[:1]
-    main += takewhile(lambda one: not any(map(is_annex, one.headings.values())), body.articles[1:])
+    main += takewhile(
+        lambda written_article: not any(map(is_annex, written_article.headings.values())), body.articles[1:]
+    )
     texts = list(body.preamble.values())
-    for article in takewhile(lambda one: one.label == UNNUMBERED and one.headings, main):
+    for article in takewhile(
+        lambda written_article: written_article.label == UNNUMBERED and written_article.headings, main
+    ):
         texts += filter(is_date_line, (article.headings | article.texts).values())
     for article in reversed(main[-_MOST_CLOSING_PASSAGES:]):
         texts += article.texts.values()
@@ -219,23 +225,23 @@ def _amendment_notes(articles: Sequence[WrittenArticle]) -> Iterator[str]:
 def _frame(lines: Lines, head: TableSchema, written: Mapping[str, Any]) -> tuple[dict[str, str], Lines]:
     """Split ``lines`` into field values (the title, "label: value" lines and the sign-off) and the body."""
     masthead = read_masthead(lines[:3])
-    found: dict[str, str] = {}
+    head_values: dict[str, str] = {}
     body: list[tuple[int, Paragraph]] = []
     for number, line in lines:
         pair = LABELLED.fullmatch(line.text)
         field = field_for(pair[1], head) if pair and pair[2] else None
-        is_free = field and field.name not in (*found, *written) and field.role != "text"
+        is_free = field and field.name not in (*head_values, *written) and field.role != "text"
         if pair and field and is_free and field.type == "date" and (day := day_in(pair[2], None)):
-            found[field.name] = day.isoformat()
+            head_values[field.name] = day.isoformat()
         elif pair and field and is_free and field.type == "string" and not body:
-            found[field.name] = pair[2]
+            head_values[field.name] = pair[2]
         elif (number, line) not in masthead.title:
             body.append((number, line))
     lead = head.name_of("lead") or ""
-    if masthead.text not in str(written.get(lead) or found.setdefault(lead, masthead.text)):
-        found[head.name_of("text") or ""] = masthead.text
+    if masthead.text not in str(written.get(lead) or head_values.setdefault(lead, masthead.text)):
+        head_values[head.name_of("text") or ""] = masthead.text
     signed = read_sign_off(body)
-    if signed and body[-1][0] in signed.signers and ISSUER not in (*found, *written):
-        found[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
-        body = [one for one in body if one[0] not in signed.signers]
-    return found, body
+    if signed and body[-1][0] in signed.signers and ISSUER not in (*head_values, *written):
+        head_values[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
+        body = [numbered_line for numbered_line in body if numbered_line[0] not in signed.signers]
+    return head_values, body

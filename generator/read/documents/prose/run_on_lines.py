@@ -31,11 +31,11 @@ def split_run_on(lines: Lines) -> list[tuple[int, Paragraph]]:
     """Return ``lines``, split before each label that continues the count. Pieces keep their line's number."""
     cuts: dict[int, set[int]] = {}
     for candidates in _candidates_by_style(lines).values():
-        for one in _counted(candidates):
-            offsets = cuts.setdefault(one.position, set())
-            offsets.add(one.offset)
-            if _is_heading(one.before):
-                offsets.add(one.offset - len(one.before))
+        for candidate in _counted(candidates):
+            offsets = cuts.setdefault(candidate.position, set())
+            offsets.add(candidate.offset)
+            if _is_heading(candidate.before):
+                offsets.add(candidate.offset - len(candidate.before))
     pieces = []
     for position, (number, line) in enumerate(lines):
         if position not in cuts:
@@ -56,19 +56,19 @@ def split_run_on(lines: Lines) -> list[tuple[int, Paragraph]]:
 def _candidates_by_style(lines: Lines) -> dict[str, list[_Candidate]]:
     """Return the labels in the styles that articles may have. Points inside a sentence are left alone."""
     labels = find_labels([line for _number, line in lines])
-    found: dict[str, list[_Candidate]] = {}
+    by_style: dict[str, list[_Candidate]] = {}
     for position, (_number, line) in enumerate(lines):
-        own = [_Candidate(position, 0, labels[position])] if position in labels else []
+        of_line = [_Candidate(position, 0, labels[position])] if position in labels else []
         if not line.cells:
-            own += _inside(position, line.text)
-        for one in own:
-            found.setdefault(one.label.style, []).append(one)
+            of_line += _inside(position, line.text)
+        for candidate in of_line:
+            by_style.setdefault(candidate.label.style, []).append(candidate)
     styles = {label.style for label in labels.values()}
     if NAMED in styles:
-        return {NAMED: found[NAMED]}
+        return {NAMED: by_style[NAMED]}
     if not styles and sum(ends_sentence(line.text) for _number, line in lines) == 1:
-        return found
-    return {style: found[style] for style in found if style == NAMED or style in styles}
+        return by_style
+    return {style: by_style[style] for style in by_style if style == NAMED or style in styles}
 
 
 def _inside(position: int, text: str) -> Iterator[_Candidate]:
@@ -97,26 +97,30 @@ def _without_title(text: str) -> str:
 
 def _counted(candidates: list[_Candidate]) -> Iterator[_Candidate]:
     """Yield the labels inside lines that continue the count of their style."""
-    candidates = [one for one in candidates if _is_at_break(one) or _may_fill_gap(one)]
+    candidates = [
+        candidate for candidate in candidates if _is_at_break(candidate) or _may_fill_gap(candidate)
+    ]
     last: tuple[int, ...] = (0,)
-    for order, one in enumerate(candidates, 1):
-        number = one.label.number
+    for order, candidate in enumerate(candidates, 1):
+        number = candidate.label.number
         following = candidates[order].label.number if order < len(candidates) else ()
         is_next = number > last and number[0] <= last[0] + 1 and number != following
-        if not one.offset or CHAPTER.fullmatch(one.before.strip()):
+        if not candidate.offset or CHAPTER.fullmatch(candidate.before.strip()):
             is_counted = True
-        elif not _is_at_break(one) or last == (0,):
+        elif not _is_at_break(candidate) or last == (0,):
             # The last article has no successor to confirm it, so only a very short heading may precede it.
-            is_last = not following and last != (0,) and len(one.before) <= _SHORT_HEADING
+            is_last = not following and last != (0,) and len(candidate.before) <= _SHORT_HEADING
             is_counted = is_next and (is_last or following == (number[0] + 1,))
         else:
-            is_last_article = not following and one.label.style == NAMED and one.label.is_set_apart
-            skips = last < number and (number < following or is_last_article) and not one.before.strip()
+            is_last_article = (
+                not following and candidate.label.style == NAMED and candidate.label.is_set_apart
+            )
+            skips = last < number and (number < following or is_last_article) and not candidate.before.strip()
             is_counted = is_next or skips
         if is_counted:
             last = number
-            if one.offset:
-                yield one
+            if candidate.offset:
+                yield candidate
 
 
 def _is_at_break(candidate: _Candidate) -> bool:

@@ -149,4 +149,7 @@ def entry_labels(texts: Sequence[str]) -> list[Label | None]:
     styles = {style_of(text) for text in texts}
     if len(texts) > 1 and len(styles) == 1 and all(styles):
         return labels
-    return [one if one and one.style == NAMED and one.is_set_apart and one.rest else None for one in labels]
+    return [
+        label if label and label.style == NAMED and label.is_set_apart and label.rest else None
+        for label in labels
+    ]

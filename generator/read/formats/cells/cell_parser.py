@@ -289,8 +289,8 @@ def _read_date(cell: Cell, column: Field, options: ParseOptions, factor: Decimal
 def _read_boolean(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     words = {"是": "true", "有": "true", "√": "true", "true": "true", "yes": "true"}
     words |= {"否": "false", "无": "false", "×": "false", "false": "false", "no": "false"}
-    found = words.get(normalise_label(cell.text).lower())
-    return CellProblem("sheet-yes-no", cell.text) if found is None else found
+    standard = words.get(normalise_label(cell.text).lower())
+    return CellProblem("sheet-yes-no", cell.text) if standard is None else standard
 
 
 def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:

@@ -20,26 +20,26 @@ def fields_meant(text: str, schema: TableSchema) -> list[Field]:
     """Return the fields of which ``text`` is a name; else those with the longest name among fillers."""
     word = folded(text)
     name, _bracket, unit = word.removesuffix(")").rpartition("(")
-    found = [
+    matches = [
         (extra, field)
         for field in schema.fields
         for form in ((name, word) if unit in (folded(field.unit), *COUNTERS.get(field.unit, ())) else (word,))
         for core, extra in cores(form, field.fillers).items()
         if core in _folded(keys_of(field, schema))
     ]
-    fewest = min((extra for extra, _field in found), default=0)
-    return list({field.name: field for extra, field in found if extra == fewest}.values())
+    fewest = min((extra for extra, _field in matches), default=0)
+    return list({field.name: field for extra, field in matches if extra == fewest}.values())
 
 
 @lru_cache(maxsize=4_096)
 def cores(word: str, fillers: tuple[str, ...]) -> dict[str, int]:
     """Return what may remain of a folded word without fillers at its ends, and how much each has lost."""
-    found = {word: 0}
+    by_core = {word: 0}
     if len(word) <= _LONGEST:
         for filler in _folded(fillers):
             for rest in {word.removeprefix(filler), word.removesuffix(filler)} - {word}:
-                found |= {core: len(word) - len(core) for core in cores(rest, fillers)}
-    return found
+                by_core |= {core: len(word) - len(core) for core in cores(rest, fillers)}
+    return by_core
 
 
 @lru_cache(maxsize=1_024)

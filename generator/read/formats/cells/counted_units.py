@@ -43,5 +43,5 @@ def counted_units(heading: str) -> set[str]:
 
 def rate_units(heading: str) -> set[str]:
     """Return the units that a heading's figures are per: 人 and 月 of 标准(元/月、人)."""
-    found = (match[1] or match[2] or match[3].lower() for match in _PER.finditer(normalise_label(heading)))
-    return {_SYNONYMS.get(unit, unit) for unit in found}
+    units = (match[1] or match[2] or match[3].lower() for match in _PER.finditer(normalise_label(heading)))
+    return {_SYNONYMS.get(unit, unit) for unit in units}

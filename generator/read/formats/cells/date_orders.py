@@ -15,12 +15,12 @@ from generator.read.formats.cells.date_parser import UNORDERED_DAY
 _ORDERS = ((2, 0, 1), (2, 1, 0), (0, 1, 2))
 
 
-def date_readings(found: Sequence[re.Match[str]], span: tuple[date, date] | None) -> set[tuple[date, ...]]:
+def date_readings(matches: Sequence[re.Match[str]], span: tuple[date, date] | None) -> set[tuple[date, ...]]:
     """Return the dates that matches of ``UNORDERED_DAY`` mean in each order that fits them all."""
     fitting = set()
     for order in _ORDERS:
         with suppress(ValueError):
-            fitting.add(tuple(day_in_order(match, order, span) for match in found))
+            fitting.add(tuple(day_in_order(match, order, span) for match in matches))
     return fitting
 
 
@@ -33,10 +33,10 @@ def day_in_order(match: re.Match[str], order: Sequence[int], span: tuple[date, d
     may_lack_zero = not year and match[0].endswith((".1", ".2", ".3"))
     if span is None or span[0].year != span[1].year or year not in ("", f"{span[0]:%y}") or may_lack_zero:
         raise ValueError
-    found = date(span[0].year, int(month), int(day))
-    if not span[0] <= found <= span[1]:
+    day_in_year = date(span[0].year, int(month), int(day))
+    if not span[0] <= day_in_year <= span[1]:
         raise ValueError
-    return found
+    return day_in_year
 
 
 def choice_of_dates(text: str) -> str:

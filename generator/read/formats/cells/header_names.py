@@ -130,7 +130,11 @@ class Vocabulary:
     @cached_property
     def _any_key(self) -> re.Pattern[str]:
         """Match what every compound holds. Each cell is tried as a heading, and most hold none."""
-        keys = (key for one in self.schema.fields for key in (*keys_of(one, self.schema), *one.heads))
+        keys = (
+            key
+            for schema_field in self.schema.fields
+            for key in (*keys_of(schema_field, self.schema), *schema_field.heads)
+        )
         return re.compile("|".join(re.escape(folded(key)) for key in keys))
 
     @cached_property
@@ -166,21 +170,21 @@ class Vocabulary:
 
     def field_of(self, upper: str, lower: str) -> Field | None:
         """Return the column that a heading of two rows (``upper`` may be "") means, or None."""
-        found = self.field_called(upper + lower)
-        if found is not None or not upper:
-            return found
+        named_field = self.field_called(upper + lower)
+        if named_field is not None or not upper:
+            return named_field
         # 上年 over 金额 is another amount than the one that is asked for.
-        found = (
+        named_field = (
             self.field_called(lower)
             if lower and not _OTHER_PERIOD_OR_PLAN.search(normalise_label(upper))
             else None
         )
-        if found is not None:
-            return found
+        if named_field is not None:
+            return named_field
         if normalise_label(lower) in _AMOUNT:
             return self.field_called(upper)
-        found = self.field_called(upper) if without_brackets(lower)[0] in _TOTALS else None
-        return found if found is not None and found.is_numeric else None
+        named_field = self.field_called(upper) if without_brackets(lower)[0] in _TOTALS else None
+        return named_field if named_field is not None and named_field.is_numeric else None
 
     def days_of(self, label: str) -> list[Field]:
         """Return the columns of dates that a heading names together: 承包期限 is of 开始日 and 到期日."""
@@ -209,8 +213,8 @@ class Vocabulary:
         rest = [part for part in parts if not _DEBIT.fullmatch(part)]
         if not self.sides or len(parts) != 2 or len(rest) != 1:
             return None
-        found = self._names.get(rest[0]) or self._ledger_field(rest[0])
-        return found if found in self.sides.values() else None
+        named_field = self._names.get(rest[0]) or self._ledger_field(rest[0])
+        return named_field if named_field in self.sides.values() else None
 
     def personal_kind(self, upper: str, lower: str) -> str:
         """Return the kind of personal data in a column so headed, or ""."""
@@ -291,17 +295,17 @@ class Vocabulary:
             for note in notes
         ):
             stripped = whole
-        found = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
-        if found is None and stripped.upper() in SERIAL:
+        named_field = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
+        if named_field is None and stripped.upper() in SERIAL:
             return self.serial_field
-        if found or not self._any_key.search(stripped + whole):
-            return found
+        if named_field or not self._any_key.search(stripped + whole):
+            return named_field
         for words in (stripped, whole):
             if len(meant := fields_meant(words, self.schema)) == 1:
                 return meant[0]
-        headed = (one for one in self.schema.fields if stripped.endswith(one.heads))
-        own = (one for one in headed if not personal_heading(whole, of_persons=True))
-        return next((one for one in own if not _OTHER_THING.search(whole)), None)
+        headed = (candidate for candidate in self.schema.fields if stripped.endswith(candidate.heads))
+        harmless = (candidate for candidate in headed if not personal_heading(whole, of_persons=True))
+        return next((candidate for candidate in harmless if not _OTHER_THING.search(whole)), None)
 
     def _ledger_field(self, words: str) -> Field | None:
         """Return the column of a ledger that a heading made of usual words means, or None."""
@@ -322,7 +326,7 @@ class Vocabulary:
         words = without_brackets(label)[0]
         # 月租金 is no 年租金; 本年租金 is.
         spans = {word for word in "年季月日" if word in words.removeprefix("本年").removeprefix("本季")}
-        found = [
+        matches = [
             (len(name), column)
             for name, column in self._names.items()
             if column.name in free
@@ -331,8 +335,8 @@ class Vocabulary:
             and not name.isascii()
             and spans <= set(column.name)
         ]
-        longest = max((length for length, _column in found), default=0)
-        best_matches = {column.name: column for length, column in found if length == longest}
+        longest = max((length for length, _column in matches), default=0)
+        best_matches = {column.name: column for length, column in matches if length == longest}
         return next(iter(best_matches.values())) if len(best_matches) == 1 else None
 
 

@@ -86,8 +86,8 @@ def _whole(text: str) -> int | None:
         return 0 if text else None
     total = 0
     for character, multiplier in (("亿", 10**8), ("万", 10**4), ("", 1)):
-        part, found, rest = written.partition(character) if character else (written, "", "")
-        if character and not found:
+        part, separator, rest = written.partition(character) if character else (written, "", "")
+        if character and not separator:
             continue
         # The last section may be empty (壹万元); a section before 万 or 亿 may not (万元).
         section = _section(part)

@@ -209,11 +209,11 @@ def _is_wider(span: tuple[date, date], kind: str) -> bool:
 def longest_names(text: str, names: Iterable[str]) -> list[str]:
     """Return the names that occur in ``text``, except those that occur only inside a longer name."""
     words = normalise_label(text)
-    found = [
+    matching = [
         name for name in sorted(set(names), key=len, reverse=True) if name and normalise_label(name) in words
     ]
     longest: list[str] = []
-    for name in found:
+    for name in matching:
         rest = words
         for longer in longest:
             if normalise_label(name) in normalise_label(longer):

@@ -73,8 +73,8 @@ def split_measure(text: str) -> tuple[str, str]:
     """Return a quantity's number and its non-monetary unit, or "": 80 and 平方米 of 80㎡."""
     text = normalise_label(text)
     written = (unit for unit in (*_UNIT_ALIASES, *MEASURES) if text.endswith(unit))
-    found = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")
-    return text.removesuffix(found), _UNIT_ALIASES.get(found, found)
+    measure = next((unit for unit in written if text.removesuffix(unit)[-1:].isdigit()), "")
+    return text.removesuffix(measure), _UNIT_ALIASES.get(measure, measure)
 
 
 def split_rate(text: str) -> tuple[str, str]:
@@ -117,10 +117,10 @@ def split_scale(text: str, *, or_sum: bool = False) -> tuple[str, str]:
 
     Allowance (1,000 yuan) may as well name a sum, and counts only with ``or_sum``.
     """
-    found = _ENDS_IN_SCALE.search(_spaced(text)) if text.lower() != text.upper() else None
-    if found is None or (_MAY_BE_SUM.search(found[0]) and not found["in"] and not or_sum):
+    match = _ENDS_IN_SCALE.search(_spaced(text)) if text.lower() != text.upper() else None
+    if match is None or (_MAY_BE_SUM.search(match[0]) and not match["in"] and not or_sum):
         return text, ""
-    return found.string[: found.start()].rstrip(" ,"), str(found.lastgroup)
+    return match.string[: match.start()].rstrip(" ,"), str(match.lastgroup)
 
 
 def chinese_factors(text: str) -> list[Decimal]:

@@ -70,30 +70,35 @@ class Invoice:
 
 def joined(readings: Sequence[Invoice]) -> Invoice:
     """Return what readings of one invoice agree on; of differing numbers the first stands."""
-    if any(one.total is not None and one.net is not None for one in readings):
+    if any(reading.total is not None and reading.net is not None for reading in readings):
         # Some issuers put the net amount into the code.
-        nets = {one.net for one in readings} - {None}
+        nets = {reading.net for reading in readings} - {None}
         readings = [
-            replace(one, total=None) if one.net is None and one.total in nets else one for one in readings
+            replace(reading, total=None) if reading.net is None and reading.total in nets else reading
+            for reading in readings
         ]
     agreed: dict[str, Any] = {}
-    doubts = {name for one in readings for name in one.doubts}
+    doubts = {name for reading in readings for name in reading.doubts}
     for name in FIELDS:
-        values = {getattr(one, name) for one in readings} - {None, ""}
-        if name in ("buyer", "seller") and values and all(one in max(values, key=len) for one in values):
+        values = {getattr(reading, name) for reading in readings} - {None, ""}
+        if (
+            name in ("buyer", "seller")
+            and values
+            and all(reading in max(values, key=len) for reading in values)
+        ):
             values = {max(values, key=len)}  # a long name is printed on two lines
         if len(values) > 1:
             doubts.add(name)
         elif values and name not in doubts:
             agreed[name] = values.pop()
     agreed["number"] = readings[0].number
-    is_red = any(one.is_red or (one.total or one.net or 0) < 0 for one in readings)
+    is_red = any(reading.is_red or (reading.total or reading.net or 0) < 0 for reading in readings)
     return Invoice(**agreed, doubts=tuple(name for name in FIELDS if name in doubts), is_red=is_red)
 
 
 def by_number(readings: Iterable[Invoice]) -> tuple[Invoice, ...]:
     """Return one invoice for each number."""
     groups: dict[str, list[Invoice]] = {}
-    for one in readings:
-        groups.setdefault(one.number, []).append(one)
+    for reading in readings:
+        groups.setdefault(reading.number, []).append(reading)
     return tuple(map(joined, groups.values()))

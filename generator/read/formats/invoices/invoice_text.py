@@ -50,9 +50,9 @@ def amount_in(text: str) -> Decimal | None:
 
 def day_in(text: str) -> date | None:
     """Return the day with which ``text`` begins, or None."""
-    found = _DAY.match(text.strip())
+    match = _DAY.match(text.strip())
     try:
-        return date(*map(int, found.groups())) if found else None
+        return date(*map(int, match.groups())) if match else None
     except ValueError:
         return None
 
@@ -70,10 +70,10 @@ def invoice_of_code(text: str) -> Invoice | None:
     """Return the invoice whose QR code says ``text``; the older code has only the amount without tax."""
     if fiscal := _FISCAL_CODE.fullmatch(text.strip()):
         return Invoice(f"{fiscal[1]}-{fiscal[2]}", day_in(fiscal[3]), total=amount_in(fiscal[4]))
-    found = _CODE.fullmatch(text.strip())
-    if found is None:
+    match = _CODE.fullmatch(text.strip())
+    if match is None:
         return None
-    number, code, serial, amount, day = found.groups()
+    number, code, serial, amount, day = match.groups()
     if number:
         return Invoice(number, day_in(day), total=amount_in(amount))
     return Invoice(f"{code}-{serial}", day_in(day), net=amount_in(amount))
@@ -116,8 +116,8 @@ def _printed(page: str) -> Sequence[Invoice]:
     packed = page.replace(" ", "").replace("\t", "")
 
     def after(pattern: str) -> str:
-        found = re.search(pattern, packed, re.MULTILINE)
-        return found[1] if found else ""
+        match = re.search(pattern, packed, re.MULTILINE)
+        return match[1] if match else ""
 
     serial = after(r"发票号码:?([0-9]{20}|[0-9]{8})(?![0-9])")
     code = after(r"发票代码:?([0-9]{12}|[0-9]{10})")

@@ -30,19 +30,21 @@ def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
     codes: list[Code] = []
     for grey, degrees, scale, formats in _attempts(picture, math.degrees(slant)):
         wanted = zxingcpp.BarcodeFormats(formats)
-        for found in zxingcpp.read_barcodes(grey, wanted, try_invert=not degrees, return_errors=True):
-            at = found.position
-            is_linear = found.symbology not in _TWO_DIMENSIONAL
+        for barcode in zxingcpp.read_barcodes(grey, wanted, try_invert=not degrees, return_errors=True):
+            at = barcode.position
+            is_linear = barcode.symbology not in _TWO_DIMENSIONAL
             points = (at.top_left, at.top_right, at.bottom_right, at.bottom_left)
             positions = [(point.x, point.y) for point in points]
             # Ruled lines and print often look like a broken barcode, seldom like a QR code's three corners.
-            if not found.valid and not (found.format == _FORMAT.QRCode and _is_square(positions)):
+            if not barcode.valid and not (barcode.format == _FORMAT.QRCode and _is_square(positions)):
                 continue
             widened = _widened(
-                _whole_bars(grey, positions) if is_linear or found.symbology == _FORMAT.PDF417 else positions
+                _whole_bars(grey, positions)
+                if is_linear or barcode.symbology == _FORMAT.PDF417
+                else positions
             )
             corners = tuple(_in_original(key, grey, picture, degrees, scale) for key in widened)
-            code = Code(_text(found) if found.valid else "", corners, is_linear)
+            code = Code(_text(barcode) if barcode.valid else "", corners, is_linear)
             known = [other for other in codes if _is_same_place(other, code)]
             if not known or (code.text and all(other.text != code.text for other in known)):
                 codes = [*(other for other in codes if other.text or other not in known), code]
@@ -52,8 +54,8 @@ def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
 def read_qr_texts(picture: Image.Image) -> list[str]:
     """Return what the QR codes in an RGB picture say, as it is or else sharpened."""
     for grey, *_how in chain([(picture.convert("L"),)], islice(_attempts(picture, 0), 1)):
-        if found := zxingcpp.read_barcodes(grey, zxingcpp.BarcodeFormats(_FORMAT.QRCode)):
-            return [_text(code) for code in found]
+        if barcodes := zxingcpp.read_barcodes(grey, zxingcpp.BarcodeFormats(_FORMAT.QRCode)):
+            return [_text(code) for code in barcodes]
     return []
 
 
@@ -115,14 +117,14 @@ def _is_square(positions: list[tuple[int, int]]) -> bool:
     return min(sides) > max(_MIN_SIDE, max(sides) / 2)
 
 
-def _text(found: zxingcpp.Barcode) -> str:
+def _text(barcode: zxingcpp.Barcode) -> str:
     """Return a code's content; Chinese software writes GBK without saying so."""
     for encoding in ("utf-8", "gb18030"):
         try:
-            return str(found.bytes, encoding)
+            return str(barcode.bytes, encoding)
         except UnicodeDecodeError:
             continue
-    return str(found.text)
+    return str(barcode.text)
 
 
 def _whole_bars(grey: Image.Image, positions: list[tuple[int, int]]) -> list[tuple[int, int]]:

@@ -120,11 +120,11 @@ class TextReader:
                 turn, best = self._best_turn(black, line)
                 if turn and best.sureness >= _LEGIBLE:
                     lines[turn].append(best)
-        found = list(self._spaced_lines(text, black))
-        if not found and sum(len(line.text) == 1 for line in text.lines) >= _MIN_SINGLE_CHARS:
+        text_lines = list(self._spaced_lines(text, black))
+        if not text_lines and sum(len(line.text) == 1 for line in text.lines) >= _MIN_SINGLE_CHARS:
             # A screen may show them light on dark.
-            found = list(self._spaced_lines(text, ImageChops.invert(black)))
-        for turn, line in found:
+            text_lines = list(self._spaced_lines(text, ImageChops.invert(black)))
+        for turn, line in text_lines:
             spaced[turn].append(line)
         return [replace(_view(text, lines[turn], turn), spaced=tuple(spaced[turn])) for turn in range(4)]
 

@@ -126,7 +126,7 @@ def _with_second_lines(
 
 def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
     """Return the lines of one row by column; a line that crosses a border is split there."""
-    found: dict[int, list[ReadCell]] = {}
+    by_row: dict[int, list[ReadCell]] = {}
     for line in sorted(
         lines, key=lambda line: (line.box.top > lines[0].box.bottom, line.box.top, line.box.left)
     ):
@@ -135,8 +135,8 @@ def _cells(lines: Sequence[TextLine], borders: Sequence[float]) -> Cells:
             column = sum(border < (line.centres[start] + line.centres[end - 1]) / 2 for border in borders)
             part = ReadCell(line.text[start:end].strip(), min(line.sure[start:end]), box)
             if part.text:
-                found.setdefault(column, []).append(part)
-    return {column: _joined(parts) for column, parts in found.items()}
+                by_row.setdefault(column, []).append(part)
+    return {column: _joined(parts) for column, parts in by_row.items()}
 
 
 def _split_at_borders(line: TextLine, borders: Sequence[float]) -> list[tuple[int, int]]:

@@ -100,7 +100,7 @@ def _read_or_report(name: str, read: Callable[[], Iterator[Extracted]]) -> Itera
 
 def read_properties(content: bytes) -> Iterator[Extracted]:
     """Yield each property of docProps/core.xml, app.xml or custom.xml under its own name."""
-    found: list[Piece] = []
+    pieces: list[Piece] = []
     path: list[str] = []
     chunks: list[str] = []
     custom = ""
@@ -111,7 +111,7 @@ def read_properties(content: bytes) -> Iterator[Extracted]:
         chunks.clear()
         if name == "property":
             custom = attributes.get("name", "")
-            found.append(Piece(custom, where="property"))
+            pieces.append(Piece(custom, where="property"))
 
     def end(name: str) -> None:
         value = "".join(chunks).strip()
@@ -120,7 +120,7 @@ def read_properties(content: bytes) -> Iterator[Extracted]:
         if value:
             # Lists (the titles of sheets, say) are named after the property that holds them.
             inside = path[1] if len(path) > 1 else name
-            found.append(Piece(value, where=f"property:{custom or inside}"))
+            pieces.append(Piece(value, where=f"property:{custom or inside}"))
 
     parse_xml(content, start, end, chunks.append)
-    yield from found
+    yield from pieces

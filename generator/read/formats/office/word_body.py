@@ -311,8 +311,8 @@ def word_tree(content: bytes | None) -> Element:
 
 def setting_of(element: Element | None, path: str) -> str | None:
     """Return the value of a property: "" where it stands without one, None where it is absent."""
-    found = None if element is None else element.find(path)
-    return None if found is None else found.get("val", "")
+    child = None if element is None else element.find(path)
+    return None if child is None else child.get("val", "")
 
 
 def whole_setting(text: str | None, default: int) -> int:
@@ -328,7 +328,10 @@ class WordStyles:
 
     def setting(self, name: str | None, path: str) -> str | None:
         """Return a property of a style, or of the nearest style that it is based on."""
-        return next((found for s in self._chain(name) if (found := setting_of(s, path)) is not None), None)
+        return next(
+            (setting_value for s in self._chain(name) if (setting_value := setting_of(s, path)) is not None),
+            None,
+        )
 
     def fills(self, name: str | None) -> Iterator[Element]:
         """Yield every shading of a style and of those that it is based on."""
@@ -347,8 +350,10 @@ class WordNumbering:
 
     def __init__(self, tree: Element, styles: WordStyles) -> None:
         self._styles = styles
-        self._definitions = {found.get("abstractNumId"): found for found in tree.findall("abstractNum")}
-        self._lists = {found.get("numId"): found for found in tree.findall("num")}
+        self._definitions = {
+            definition.get("abstractNumId"): definition for definition in tree.findall("abstractNum")
+        }
+        self._lists = {numbering.get("numId"): numbering for numbering in tree.findall("num")}
         # Lists of one definition count on together, unless one of them says where it starts.
         self._counts: dict[str | None, dict[int, int]] = {}
         self._begun: set[tuple[str, int]] = set()
@@ -395,8 +400,8 @@ class WordNumbering:
         return whole_setting(setting_of(self._level(name, level), "start"), 1)
 
     def _override(self, name: str, level: int) -> Element | None:
-        found = self._lists.get(name)
-        return None if found is None else found.find(f"lvlOverride[@ilvl='{level}']")
+        numbering = self._lists.get(name)
+        return None if numbering is None else numbering.find(f"lvlOverride[@ilvl='{level}']")
 
     def _level(self, name: str, level: int) -> Element | None:
         override = self._override(name, level)

@@ -33,38 +33,38 @@ class SheetPart:
 def read_relations(parts: Parts, part: str) -> dict[str, tuple[str, str]]:
     """Return what ``part`` refers to inside the document: kind and path by identifier."""
     folder, name = posixpath.split(part)
-    found: dict[str, tuple[str, str]] = {}
+    relations: dict[str, tuple[str, str]] = {}
 
     def start(tag: str, attributes: dict[str, str]) -> None:
         if tag == "Relationship" and attributes.get("TargetMode") != "External":
             path = posixpath.join("/", folder, attributes.get("Target", "").replace("\\", "/"))
             kind = attributes.get("Type", "").rpartition("/")[2]
-            found[attributes.get("Id", "")] = (kind, posixpath.normpath(path).lstrip("/"))
+            relations[attributes.get("Id", "")] = (kind, posixpath.normpath(path).lstrip("/"))
 
     content = parts.get(posixpath.join(folder, "_rels", f"{name}.rels"))
     if content is not None:
         parse_xml(content, start)
-    return found
+    return relations
 
 
 def read_sheet_list(parts: Parts, workbook: bytes) -> list[SheetPart]:
     """Return the sheets that the main part ``workbook`` lists, hidden ones too."""
     relations = read_relations(parts, MAIN)
-    found: list[SheetPart] = []
+    sheets: list[SheetPart] = []
 
     def start(tag: str, attributes: dict[str, str]) -> None:
         if tag == "sheet":
             identifier = next((value for key, value in attributes.items() if local(key) == "id"), "")
             path = relations.get(identifier, ("", ""))[1]
-            found.append(SheetPart(attributes.get("name", ""), attributes.get("state", ""), path))
+            sheets.append(SheetPart(attributes.get("name", ""), attributes.get("state", ""), path))
 
     parse_xml(workbook, start)
-    return found
+    return sheets
 
 
 def read_notes(content: bytes) -> list[tuple[str, str]]:
     """Return the notes and conversations in a part, and their authors, each with its cell ("" for none)."""
-    found: list[tuple[str, str]] = []
+    notes: list[tuple[str, str]] = []
     texts: list[str] = []
     address = ""
 
@@ -79,7 +79,7 @@ def read_notes(content: bytes) -> list[tuple[str, str]]:
             text = "".join(texts).strip()
             texts.clear()
             if text:
-                found.append((address, text))
+                notes.append((address, text))
 
     parse_xml(content, start, end, texts.append)
-    return found
+    return notes

@@ -75,8 +75,8 @@ def sheet_pieces(sheet: XlsxSheet) -> Iterator[Extracted]:
 
 def row_of_address(cell: str) -> int | None:
     """Return the row number in a cell's address."""
-    found = _ROW_OF.search(cell)
-    return int(found[0]) if found else None
+    match = _ROW_OF.search(cell)
+    return int(match[0]) if match else None
 
 
 def number_text(written: str) -> str:

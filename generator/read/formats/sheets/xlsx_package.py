@@ -63,12 +63,12 @@ def _below_xl(name: str, folder: str) -> str:
 
 def _content_type(parts: Mapping[str, bytes], part: str) -> str:
     """Return the declared content type of a part; an undeclared part may be a workbook."""
-    found: list[str] = []
+    content_types: list[str] = []
 
     def start(_name: str, attributes: dict[str, str]) -> None:
         if attributes.get("PartName", "").replace("\\", "/").lstrip("/") == part:
-            found.append(attributes.get("ContentType", ""))
+            content_types.append(attributes.get("ContentType", ""))
 
     if "[Content_Types].xml" in parts:
         parse_xml(parts["[Content_Types].xml"], start)
-    return found[0] if found else "sheet"
+    return content_types[0] if content_types else "sheet"

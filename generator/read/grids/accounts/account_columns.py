@@ -87,7 +87,9 @@ def split_by_columns(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> l
 
     for role, label in totals.items():
         _check_total(
-            whole, _MoneyColumn(_TOTAL, role, label), [own[role].column for own in accounts.values()]
+            whole,
+            _MoneyColumn(_TOTAL, role, label),
+            [account_labels[role].column for account_labels in accounts.values()],
         )
     proved = frozenset(_transfer_rows(whole, columns))
     return [
@@ -99,8 +101,8 @@ def _split_by_balances(
     whole: AccountSheet, columns: list[_MoneyColumn], vocabulary: Vocabulary
 ) -> list[AccountSheet]:
     """Return one sheet for each balance column, with the amounts that changed that balance."""
-    sides = {one.role: one.label.column for one in columns if one.role in _SIDES}
-    balances = {one.account: one.label.column for one in columns if one.role == "balance"}
+    sides = {column.role: column.label.column for column in columns if column.role in _SIDES}
+    balances = {column.account: column.label.column for column in columns if column.role == "balance"}
     owners = owners_of_amounts(whole, sides, balances)
     if owners is None:
         raise TextProblem("accounts-mixed", whole.table.heading.row + 1, {})
@@ -110,7 +112,9 @@ def _split_by_balances(
     for account in balances:
         foreign = (cell for cell in product(whole.table.rows, sides.values()) if owners.get(cell) != account)
         own_entries = {row for (row, _column), owner in owners.items() if owner == account}
-        own_columns = [one._replace(account=account) if one.role in _SIDES else one for one in columns]
+        own_columns = [
+            column._replace(account=account) if column.role in _SIDES else column for column in columns
+        ]
         sheet = whole._replace(grid=whole.grid.with_cells(dict.fromkeys(foreign, BLANK)))
         sheet = without_rows(sheet, entries - own_entries, vocabulary)
         sheets.append(_sheet_of(sheet, account, own_columns, vocabulary))
@@ -184,10 +188,12 @@ def _sheet_of(
     whole: AccountSheet, account: str, columns: list[_MoneyColumn], vocabulary: Vocabulary
 ) -> AccountSheet:
     grid, table = whole.grid, whole.table
-    own = {column.label.column: column.label for column in columns if column.account == account}
-    foreign = {column.label.column for column in columns} - own.keys()
+    account_labels = {column.label.column: column.label for column in columns if column.account == account}
+    foreign = {column.label.column for column in columns} - account_labels.keys()
     labels = tuple(
-        own.get(label.column, label) for label in table.heading.labels if label.column not in foreign
+        account_labels.get(label.column, label)
+        for label in table.heading.labels
+        if label.column not in foreign
     )
     heading = replace(table.heading, labels=labels)
     roles = columns_by_role(heading, vocabulary)
@@ -197,7 +203,9 @@ def _sheet_of(
     if opening_row is not None and "lead" in roles:
         changed[opening_row, roles["lead"]] = text_cell(OPENING_LABEL)
     sides = [
-        one.label.column for one in columns if one.role in _SIDES and one.account not in (account, _TOTAL)
+        column.label.column
+        for column in columns
+        if column.role in _SIDES and column.account not in (account, _TOTAL)
     ]
     amounts = {(row, column): grid.rows[row][column].text for row, column in product(table.rows, sides)}
     sheet = AccountSheet(grid.with_cells(changed), replace(table, heading=heading), account, amounts)
@@ -205,9 +213,9 @@ def _sheet_of(
 
 
 def _foreign_rows(
-    whole: AccountSheet, own: Mapping[str, int], columns: list[_MoneyColumn]
+    whole: AccountSheet, account_columns: Mapping[str, int], columns: list[_MoneyColumn]
 ) -> tuple[set[int], int | None]:
-    """Return the rows that say nothing new about the account with the ``own`` columns.
+    """Return the rows that say nothing new about the account with the ``account_columns`` columns.
 
     Clerks often repeat an unchanged balance beside another account's entry. If an account's balance first
     appears in such a row, it is the opening balance, and the row is returned as the second value.
@@ -223,8 +231,10 @@ def _foreign_rows(
         if not filled:
             continue
         moving = {column for column in filled & sides if figure_in(cells[column]) != 0}
-        has_moved = any(own[side] in moving for side in _SIDES)
-        balance = _value_of(cells[own["balance"]]) if own.get("balance") in filled else None
+        has_moved = any(account_columns[side] in moving for side in _SIDES)
+        balance = (
+            _value_of(cells[account_columns["balance"]]) if account_columns.get("balance") in filled else None
+        )
         if not has_moved and (balance is None or (moving and balance == last_balance)):
             foreign.add(row)
             continue

@@ -52,8 +52,8 @@ def split_by_openings(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> 
     columns = columns_by_role(table.heading, vocabulary) if accounts else {}
     if "account" in columns or "lead" not in columns:
         return []
-    found = (_money_row(grid, row, columns, accounts) for row in table.rows)
-    with_figures = (row for row in found if row.figures)
+    money_rows = (_money_row(grid, row, columns, accounts) for row in table.rows)
+    with_figures = (row for row in money_rows if row.figures)
     first = next(with_figures, None)
     if first is None or not first.account:
         return []

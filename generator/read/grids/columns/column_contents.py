@@ -63,9 +63,9 @@ class ColumnCells:
                 if merge.left == index
                 for row in range(merge.top, merge.bottom + 1)
             }
-            found = ((row, self._grid.rows[tops.get(row, row)][index].text) for row in self.entries)
+            row_texts = ((row, self._grid.rows[tops.get(row, row)][index].text) for row in self.entries)
             self._texts[index] = {
-                row: normalise_label(text) for row, text in found if text.strip() and not is_nothing(text)
+                row: normalise_label(text) for row, text in row_texts if text.strip() and not is_nothing(text)
             }
         return self._texts[index]
 
@@ -81,8 +81,8 @@ class ColumnCells:
             factor = money_factor(unit) or Decimal(1)
             texts = self.texts(label)
             read = ((row, figure_in(self._grid.rows[row][label.column], factor)) for row in texts)
-            found = {row: figure for row, figure in read if figure is not None}
-            self._figures[label.column] = found if 2 * len(found) >= len(texts) else {}
+            by_row = {row: figure for row, figure in read if figure is not None}
+            self._figures[label.column] = by_row if 2 * len(by_row) >= len(texts) else {}
         return self._figures[label.column]
 
     def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:

@@ -229,7 +229,7 @@ class BlockDraft:
     def ask_meaning(self, label: HeadingLabel, column: Field, doubt: str, option_hint: str = "") -> None:
         """Ask whether a column's figures are those of the field ``column``, unless that is asked already."""
         code = "sheet-amount-meaning"
-        asked = (one.finding for one in self.plan.findings if one.finding.code == code)
+        asked = (finding.finding for finding in self.plan.findings if finding.finding.code == code)
         if not any(finding.place.column == column.name for finding in asked):
             self.say(code, label, column.name, column=column.name, doubt=doubt, option_hint=option_hint)
 

@@ -161,7 +161,7 @@ def _bearing(name: str, written: Sequence[str], schema: TableSchema) -> str:
         return ""
     texts = list(map(normalise_label, written))
     words = set(texts)
-    figures = {row: found for row, text in enumerate(texts) if (found := figure_in(text_cell(text)))}
+    figures = {row: figure for row, text in enumerate(texts) if (figure := figure_in(text_cell(text)))}
     if holds_money(HeadingLabel(0, "", name), figures, {}):
         return _("Amount")
     if questions_payment(name, set(written), schema):

@@ -43,7 +43,7 @@ class NamedColumns:
         Return the indexes of all columns, because none needs a further unit check.
         """
         for column in list(draft.columns):
-            label = next(one for one in draft.labels if one.column == column.index)
+            label = next(heading for heading in draft.labels if heading.column == column.index)
             if _is_namesake(draft, label, column.field):
                 draft.release(label)
                 draft.unplaced.append(label)
@@ -66,7 +66,7 @@ class NamedColumns:
         leave_parts_of_amount(draft)
         for label in list(draft.unplaced):
             _take_for_absent(draft, label)
-        for label in (one for one in draft.labels if one.column == villages):
+        for label in (heading for heading in draft.labels if heading.column == villages):
             self._compare_village(draft, label)
         if draft.vocabulary.sides:
             take_dates(draft)
@@ -76,7 +76,9 @@ class NamedColumns:
                 take_money(draft)
         # Blank the unmapped columns. A row without a summary is labelled by its first text, which must not be
         # the name of the person who handled the payment.
-        left_out = [one for one in draft.labels if draft.vocabulary.is_left_out(one.upper, one.lower)]
+        left_out = [
+            heading for heading in draft.labels if draft.vocabulary.is_left_out(heading.upper, heading.lower)
+        ]
         draft.plan.cells |= {
             (row, label.column): BLANK
             for label in (*draft.unplaced, *left_out)
@@ -94,12 +96,12 @@ class NamedColumns:
         """Report the first row whose village is not the village that the file belongs to."""
         if (village := self._village) is None:
             return
-        own = [name.removesuffix("村") for name in (village.name, village.slug, *village.former_names)]
+        own_names = [name.removesuffix("村") for name in (village.name, village.slug, *village.former_names)]
         for row, text in draft.cells.texts(label).items():
             place = normalise_label(text)
             if names_a_place(place) and not names_other_village([place], village):
                 continue
-            if not any(name in text.lower() for name in own):
+            if not any(name in text.lower() for name in own_names):
                 draft.report("title-village", row, village=village.name)
                 return
 
@@ -131,7 +133,9 @@ def _repeats_sides(draft: BlockDraft, label: HeadingLabel) -> bool:
     if set(texts.values()) <= _DIRECTIONS and draft.in_role("balance"):
         return True
     sides = {
-        side: draft.cells.figures(one) for side in draft.vocabulary.sides if (one := draft.in_role(side))
+        side: draft.cells.figures(heading_label)
+        for side in draft.vocabulary.sides
+        if (heading_label := draft.in_role(side))
     }
     marks = [(row, mark_of(text)) for row, text in texts.items() if not balance_role(text)]
     return all(sides.get(mark, {}).get(row) for row, mark in marks)
@@ -185,17 +189,17 @@ def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
 def _choose_among(draft: BlockDraft, field: Field) -> None:
     labels = draft.labels_of(field.name)
     mapped = [column for column in draft.columns if column.field is field]
-    own = [label for label in labels if label.text == field.name]
-    if not own and field.role == "lead" and take_turns(draft.grid, draft.cells.entries, mapped):
+    exact = [label for label in labels if label.text == field.name]
+    if not exact and field.role == "lead" and take_turns(draft.grid, draft.cells.entries, mapped):
         return
-    if not own and field.role == "lead" and len({label.text for label in labels}) == len(labels):
-        own = [max(labels, key=lambda label: _summary_rank(draft, label))]
-    if len(own) != 1:
+    if not exact and field.role == "lead" and len({label.text for label in labels}) == len(labels):
+        exact = [max(labels, key=lambda label: _summary_rank(draft, label))]
+    if len(exact) != 1:
         draft.report("header-duplicate", draft.table.heading.row, under=field.name, column=field.name)
     # Keep one column. If a column has the field's exact name, one that matched an alias means something else.
-    for label in (label for label in labels if label != (own or labels)[0]):
+    for label in (label for label in labels if label != (exact or labels)[0]):
         draft.release(label)
-        draft.unplaced += [label] if len(own) == 1 else []
+        draft.unplaced += [label] if len(exact) == 1 else []
 
 
 def _summary_rank(draft: BlockDraft, label: HeadingLabel) -> tuple[int, bool, int]:

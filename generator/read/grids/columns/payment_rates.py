@@ -60,7 +60,7 @@ def separate_counts(draft: BlockDraft) -> None:
     if not draft.is_of_payments or rate is None or len(labels) != 2:
         return
     times = [label for label in labels if units_of_count(label) & TIME_UNITS]
-    if len(times) != 1 or any(draft.vocabulary.is_confirmed(one.upper, one.lower) for one in labels):
+    if len(times) != 1 or any(draft.vocabulary.is_confirmed(label.upper, label.lower) for label in labels):
         return
     if amount := draft.in_role("amount"):
         amounts, rates, first, second = map(draft.cells.figures, (amount, rate, *labels))
@@ -169,7 +169,9 @@ def _choose_quantity(draft: BlockDraft, per: set[str]) -> None:
             draft.unplaced.append(label)
         return
     allowed = per.intersection(_field(draft, "measure").constraints.get("enum", ()))
-    fitting = [one for one in _other_counts(draft) if one.unit in allowed and one.label in draft.unplaced]
+    fitting = [
+        count for count in _other_counts(draft) if count.unit in allowed and count.label in draft.unplaced
+    ]
     if label is None and len(fitting) == 1 and fitting[0].label:
         draft.take(fitting[0].label, _field(draft, "quantity"))
 

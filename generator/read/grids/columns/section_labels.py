@@ -186,7 +186,7 @@ def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
 
 def named_by(words: str, schema: TableSchema, answers: Answers, *, is_ledger: bool) -> tuple[str | None, str]:
     """Return the field (or VILLAGE) and the value that a section heading names, or (None, "") if unclear."""
-    found = []
+    named = []
     for column in schema.fields:
         allowed = column.constraints.get("enum", ())
         if column.role not in (("account", "entity") if is_ledger else ("category", "entity")):
@@ -197,13 +197,13 @@ def named_by(words: str, schema: TableSchema, answers: Answers, *, is_ledger: bo
                 word = listed_word(text, column)
             is_book = column.names_books and (word or column.role == "account")
             if is_book and own_name(text, column) and name_in_titles(column.role, [text]) == text:
-                found.append((column.name, text))
+                named.append((column.name, text))
                 break
             if (word := word or SIDES.get(text, "")) in allowed:
-                found.append((column.name, word))
+                named.append((column.name, word))
                 break
-    if len(found) == 1:
-        return found[0]
+    if len(named) == 1:
+        return named[0]
     directory = answers.directory
     text = _AFFIXES.sub("", words)
     if directory is None or is_ledger or not text.endswith(("村", "社区")):

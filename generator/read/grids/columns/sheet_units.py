@@ -189,7 +189,7 @@ def _beside_ten_thousands(
     def largest(column: MappedColumn) -> Decimal:
         amounts = (read_amount(grid.rows[row][column.index].text) for row in table.rows)
         return max(
-            (abs(found.number) for found in amounts if found and not found.has_unit), default=Decimal(0)
+            (abs(amount.number) for amount in amounts if amount and not amount.has_unit), default=Decimal(0)
         )
 
     limit = _SMALL * max(map(largest, headed))

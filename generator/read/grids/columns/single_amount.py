@@ -41,7 +41,7 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     """
     vocabulary = draft.vocabulary
     side_labels = [label for side in vocabulary.sides.values() for label in draft.labels_of(side.name)]
-    found = [
+    candidates = [
         label
         for label in (*side_labels, *draft.unplaced)
         if (vocabulary.is_amount(label.lower) and (label not in side_labels or not side_in(label.upper)))
@@ -49,8 +49,8 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     ]
     # "Amount" below "debit" is already income or expense. Reconsider a mapped column only if the clerk mapped
     # it.
-    found = [f for f in found if f not in side_labels or vocabulary.is_confirmed(f.upper, f.lower)]
-    if not found and len(side_labels) < 2:
+    candidates = [f for f in candidates if f not in side_labels or vocabulary.is_confirmed(f.upper, f.lower)]
+    if not candidates and len(side_labels) < 2:
         # No heading says "amount", so look for a column whose numbers explain the changes in the balance.
         mapped = [
             label
@@ -59,10 +59,10 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
         ]
         if mapped and draft.answers.confirmed.headings:
             return mapped[0]
-        found = [
+        candidates = [
             label for label in (mapped if side_labels else draft.unplaced) if _balance_changes(draft, label)
         ]
-    return found[0] if len(found) == 1 and set(side_labels) <= set(found) else None
+    return candidates[0] if len(candidates) == 1 and set(side_labels) <= set(candidates) else None
 
 
 def mark_of(text: str) -> str:
@@ -122,11 +122,11 @@ def place_amount(draft: BlockDraft) -> int | None:
     draft.take(amount, sides["income"])
     changes = _balance_changes(draft, amount)
     figures = draft.cells.figures(amount)
-    found = marks_in(draft, amount)
+    marks = marks_in(draft, amount)
     # If every row says "debit" while the balance rises and falls, the mark describes the balance. Ignore it.
     sign_agreements = {change * figures[row] > 0 for row, change in changes.items()}
-    if found and (len(set(found[1].values())) > 1 or len(sign_agreements) < 2 or min(figures.values()) < 0):
-        return _by_marks(draft, found[0], found[1], changes)
+    if marks and (len(set(marks[1].values())) > 1 or len(sign_agreements) < 2 or min(figures.values()) < 0):
+        return _by_marks(draft, marks[0], marks[1], changes)
     if any(caption_side(draft.grid.rows[row]) for row in draft.table.rows):
         return BY_CAPTION
     side = _stated_side(draft, amount, answered)
@@ -154,14 +154,14 @@ def _explains_signs(draft: BlockDraft, amount: HeadingLabel) -> bool:
 def _place_by_neighbours(draft: BlockDraft) -> None:
     """Map two "amount" columns by their left neighbours: income item, amount, expense item, amount."""
     sides = draft.vocabulary.sides
-    found = [
+    sided_labels = [
         (side_in(left.text), label)
         for left, label in pairwise(draft.labels)
         if label in draft.unplaced and draft.vocabulary.is_amount(label.lower)
     ]
-    if sorted(side for side, _label in found) != sorted(sides) or any(map(draft.in_role, sides)):
+    if sorted(side for side, _label in sided_labels) != sorted(sides) or any(map(draft.in_role, sides)):
         return
-    for side, label in found:
+    for side, label in sided_labels:
         draft.take(label, sides[side])
 
 
@@ -324,5 +324,7 @@ def amount_sides(
     if len(amounts) != 1 or side_fields:
         return {}
     headings = "".join(label.text for label in labels)
-    side = next((found for text in (amounts[0].upper, headings, *around) if (found := side_in(text))), "")
+    side = next(
+        (named_side for text in (amounts[0].upper, headings, *around) if (named_side := side_in(text))), ""
+    )
     return {amounts[0].column: side} if side else {}

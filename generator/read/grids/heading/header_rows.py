@@ -209,20 +209,20 @@ def find_headings(grid: Grid, vocabulary: Vocabulary) -> list[Heading]:
     best = best or _unknown_heading(grid, vocabulary)
     if best is None:
         return []
-    found = [_with_numbering_row(grid, best)]
+    headings = [_with_numbering_row(grid, best)]
     if vocabulary.schema.rows.statement and vocabulary.schema.name_of("kind") not in best.texts:
         # A financial statement repeats its header above the expenses, which starts a section and not a new
         # table.
-        return found
-    row = best.row + found[0].depth
+        return headings
+    row = best.row + headings[0].depth
     while row < len(grid.rows):
         repeated = _repeated_heading(grid, row, best, best_score, vocabulary)
         if repeated is not None:
-            found.append(_with_numbering_row(grid, repeated))
-            row += found[-1].depth
+            headings.append(_with_numbering_row(grid, repeated))
+            row += headings[-1].depth
         else:
             row += 1
-    return found
+    return headings
 
 
 def _unknown_heading(grid: Grid, vocabulary: Vocabulary) -> Heading | None:
@@ -350,12 +350,12 @@ def _is_inside_merge(grid: Grid, row: int, column: int) -> bool:
 def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
     if heading is None:
         return 0
-    found = [vocabulary.field_of(label.upper, label.lower) for label in heading.labels]
-    matches = len({field.name for field in found if field is not None})
+    fields = [vocabulary.field_of(label.upper, label.lower) for label in heading.labels]
+    matches = len({field.name for field in fields if field is not None})
     named = [label for label in heading.labels if not is_village(label) and not is_serial_heading(label)]
     # Count 金额 (amount) as a match: a table of only income uses it in place of the schema's income column.
     sides = {column.name for column in vocabulary.sides.values()}
-    if matches >= _MIN_MATCHES and sides and not any(field and field.name in sides for field in found):
+    if matches >= _MIN_MATCHES and sides and not any(field and field.name in sides for field in fields):
         matches += any(
             vocabulary.is_amount(label.lower) or vocabulary.is_signed_amount(label.text)
             for label in heading.labels
@@ -414,13 +414,13 @@ def split_blocks(
     starts = [0]
     first_field = vocabulary.field_of(labels[0].upper, labels[0].lower)
     for index, label in enumerate(labels[1:], start=1):
-        found = vocabulary.field_of(label.upper, label.lower)
+        field = vocabulary.field_of(label.upper, label.lower)
         is_same = normalise_label(label.lower) == normalise_label(labels[0].lower)
         # In "income item, amount, expense item, amount" the headings differ, but the first field repeats.
         is_side = (
-            found is first_field and found is not None and side_in(label.text) != side_in(labels[0].text)
+            field is first_field and field is not None and side_in(label.text) != side_in(labels[0].text)
         )
-        if found is not None and (is_same or (is_side and side_in(label.text))):
+        if field is not None and (is_same or (is_side and side_in(label.text))):
             starts.append(index)
     ends = [*starts[1:], len(labels)]
     blocks = []

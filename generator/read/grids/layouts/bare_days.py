@@ -24,7 +24,9 @@ def ask_for_months(reading: TableReading) -> Iterator[CellFinding]:
     """Yield one error for the whole column. The cells get a temporary date, so that they get no other."""
     if not is_ledger(reading.schema):
         return
-    columns = [one for block in reading.plan.blocks for one in block.columns if one.field.role == "date"]
+    columns = [
+        column for block in reading.plan.blocks for column in block.columns if column.field.role == "date"
+    ]
     rows = reading.filled.rows
     bare = [
         (row, column.index)

@@ -23,8 +23,8 @@ def with_joined_digits(grid: Grid) -> Grid:
     changed: dict[tuple[int, int], Cell] = {}
     spans: list[range] = []
     for number, row in enumerate(grid.rows):
-        if found := list(_spans(row)):
-            spans = found
+        if row_spans := list(_spans(row)):
+            spans = row_spans
             # Replace the digit headings by the unit "(yuan)". The row above names the column, and the unit
             # keeps both rows recognisable as one header.
             changed |= {(number, index): BLANK for span in spans for index in span}

@@ -17,10 +17,10 @@ from generator.read.grids.table_reading import TableReading
 def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
     """Return ``table`` with its English headings and units translated into Chinese."""
     labels = tuple(
-        replace(one, lower=word, original=one.lower)
-        if (word := chinese_heading(one.lower, vocabulary)) != one.lower
-        else one
-        for one in table.heading.labels
+        replace(label, lower=word, original=label.lower)
+        if (word := chinese_heading(label.lower, vocabulary)) != label.lower
+        else label
+        for label in table.heading.labels
     )
     return replace(table, heading=replace(table.heading, labels=labels))
 
@@ -68,12 +68,12 @@ def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tupl
             label = labels.get((record.row, column.index))
             field = column.field
             if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
-                own = written.rows[record.row][column.index].text.strip()
-                record.cells[field.name] = _restored(own, label.text, field, reading.schema)
+                own_text = written.rows[record.row][column.index].text.strip()
+                record.cells[field.name] = _restored(own_text, label.text, field, reading.schema)
 
 
-def _restored(own: str, translation: str, field: Field, schema: TableSchema) -> str:
-    """Return the writer's ``own`` text, unless it names a fixed choice or labels a statement's total."""
+def _restored(own_text: str, translation: str, field: Field, schema: TableSchema) -> str:
+    """Return the writer's ``own_text`` text, unless it names a fixed choice or labels a statement's total."""
     if schema.rows.statement and field.role == "lead" and translation in schema.rows.kept_totals:
         return translation
-    return own if field.takes_any_word else listed_word(own, field) or own
+    return own_text if field.takes_any_word else listed_word(own_text, field) or own_text

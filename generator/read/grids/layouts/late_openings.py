@@ -18,17 +18,21 @@ def late_openings(rows: TableRows, schema: TableSchema, reporter: FindingFactory
     """
     day = schema.name_of("date") or ""
     first_day = min(filter(None, (record.cells[day] for record in rows.records)), default="")
-    for opening in (one for one in rows.records if one.is_opening and one.cells[day] > first_day):
-        earlier = [one for one in rows.records if "" < one.cells[day] < opening.cells[day]]
-        earlier = [one for one in earlier if _is_of_book(one, opening, schema)]
+    for opening in (record for record in rows.records if record.is_opening and record.cells[day] > first_day):
+        earlier = [record for record in rows.records if "" < record.cells[day] < opening.cells[day]]
+        earlier = [record for record in earlier if _is_of_book(record, opening, schema)]
         if opening.cells[day].endswith("-01"):
             # An entry of the month before may be booked late, below the month's opening balance.
-            earlier = [one for one in earlier if one.row < opening.row]
+            earlier = [record for record in earlier if record.row < opening.row]
         if not earlier:
             continue
-        others = [one for one in rows.records if one is not opening and _is_of_book(one, opening, schema)]
+        others = [
+            record
+            for record in rows.records
+            if record is not opening and _is_of_book(record, opening, schema)
+        ]
         if not _has_other_balance(others, rows):
-            first = min(one.cells[day] for one in earlier)
+            first = min(record.cells[day] for record in earlier)
             yield reporter.finding("sheet-opening-late", opening.row, day=opening.cells[day], first=first)
 
 

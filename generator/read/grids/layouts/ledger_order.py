@@ -82,7 +82,7 @@ def _derive_earlier_balances(reading: TableRows, opening: Record, *, schema: Tab
     # An undated opening balance was given the period's first day, which is wrong for a later month.
     if above[-1].cells[day] <= above[0].cells[day]:
         above[-1].cells[day] = ""
-    is_read = not any(one.finding.is_error for one in reading.findings)
+    is_read = not any(finding.finding.is_error for finding in reading.findings)
     if is_read and reading.opening is None and fill_balances(above, schema, None):
         reading.opening = above[0].balance_before
 
@@ -101,7 +101,9 @@ def _parts_months(opening: Record, records: list[Record], day: str) -> bool:
     if records[0] is opening:
         return False
     at = records.index(opening)
-    above, below = ({one.cells[day][:7] for one in part} - {""} for part in (records[:at], records[at + 1 :]))
+    above, below = (
+        {record.cells[day][:7] for record in part} - {""} for part in (records[:at], records[at + 1 :])
+    )
     return bool(above and below) and max(above) < min(below)
 
 

@@ -69,5 +69,9 @@ def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFind
         amounts += (cell for row in reading.table.rows if (cell := written.rows[row][label.column]).text)
     is_settled = reading.answers.confirmed.decimals or reading.options.has_semicolons
     # A single decimal comma is more likely a typo than a notation.
-    if not is_settled and [one for one in amounts if "," in one.text] and count_decimal_commas(amounts) > 1:
+    if (
+        not is_settled
+        and [amount for amount in amounts if "," in amount.text]
+        and count_decimal_commas(amounts) > 1
+    ):
         yield reading.reporter.finding("notation-unconfirmed", heading.row)

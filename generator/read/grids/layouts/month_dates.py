@@ -22,8 +22,8 @@ def month_in(cell: Cell, years: Collection[int]) -> Period | None:
     # A spreadsheet shows 2026.10 as 2026.1.
     if cell.kind is not Kind.TEXT or text.endswith(".1"):
         return None
-    if found := read_month(text):
-        return Period.holding(date.fromisoformat(f"{found}-01"), "month")
+    if stated_month := read_month(text):
+        return Period.holding(date.fromisoformat(f"{stated_month}-01"), "month")
     # The reader of file names skips words that it does not know, so it gets only a month and a year.
     parts = "".join(letter if letter.isalnum() else " " for letter in text).split()
     if len(parts) != 2 or not text.isascii():
@@ -44,7 +44,7 @@ def mark_months(reading: TableReading) -> dict[int, Period]:
     blocks = reading.plan.blocks
     if len(blocks) != 1 or not is_ledger(reading.schema):
         return {}
-    column = next((one for one in blocks[0].columns if one.field.role == "date"), None)
+    column = next((mapped for mapped in blocks[0].columns if mapped.field.role == "date"), None)
     if column is None:
         return {}
     cells = {row: reading.filled.rows[row][column.index] for row in reading.table.rows}

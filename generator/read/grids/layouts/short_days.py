@@ -60,8 +60,10 @@ def _ask_about_order(reading: TableReading) -> Iterator[CellFinding]:
     """Ask for the order of day and month if that would make a ledger's remaining dates readable."""
     if reading.answers.confirmed.dates or not is_ledger(reading.schema):
         return
-    columns = (one for block in reading.plan.blocks for one in block.columns if one.field.role == "date")
-    texts = (reading.filled.rows[row][one.index].text for one in columns for row in reading.table.rows)
+    columns = (
+        column for block in reading.plan.blocks for column in block.columns if column.field.role == "date"
+    )
+    texts = (reading.filled.rows[row][column.index].text for column in columns for row in reading.table.rows)
     if any(possible_orders(texts, None)):
         yield reading.reporter.finding("notation-unconfirmed", reading.table.heading.row)
 
@@ -92,22 +94,22 @@ def _days_in_one_order(reading: TableReading) -> Iterator[tuple[tuple[int, int],
     grid = reading.filled
     for column in (c for block in reading.plan.blocks for c in block.columns if c.field.type == "date"):
         cells = ((row, grid.rows[row][column.index]) for row in reading.table.rows)
-        found = {
+        matches = {
             r: m for r, c in cells if c.kind is Kind.TEXT and (m := UNORDERED_DAY.fullmatch(c.text.strip()))
         }
-        if not found:
+        if not matches:
             continue
         # Only the row's main date must be within the table's period, so only that date may omit its year.
         span = reading.span if column.field.role == "date" else None
         if stated := reading.answers.confirmed.dates:
-            for row, match in found.items():
+            for row, match in matches.items():
                 with suppress(ValueError):
                     yield (row, column.index), day_cell(_day_as_stated(match, stated, span))
             continue
-        fitting = date_readings(list(found.values()), span)
+        fitting = date_readings(list(matches.values()), span)
         if len(fitting) == 1:
             yield from (
-                ((row, column.index), day_cell(day)) for row, day in zip(found, *fitting, strict=True)
+                ((row, column.index), day_cell(day)) for row, day in zip(matches, *fitting, strict=True)
             )
 
 
@@ -183,31 +185,31 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
     if cell.kind not in (Kind.TEXT, Kind.NUMBER) or not text:
         return
     parts = _MONTH_AND_DAY.fullmatch(text)
-    found: list[tuple[int, int, int]] = []
+    candidates: list[tuple[int, int, int]] = []
     with_zero: list[tuple[int, int, int]] = []
     year = span[0].year
     years = range(span[0].year, span[1].year + 1)
     if with_year := _SHORT_YEAR.fullmatch(text):
         first, second, third = (int(with_year[group]) for group in (1, 3, 4))
-        found = [
+        candidates = [
             (first + 2000, second, third),
             (third % 2000 + 2000, first, second),
             (third % 2000 + 2000, second, first),
         ]
     elif parts is not None:
-        found = [(year, int(parts[1]), int(parts[3])) for year in years]
+        candidates = [(year, int(parts[1]), int(parts[3])) for year in years]
         if parts[2] == "." and parts[3] in ("1", "2", "3") and not (has_zeros and cell.kind is Kind.TEXT):
             # A spreadsheet that took 10.20 for a number shows 10.2.
             with_zero = [(year, int(parts[1]), 10 * int(parts[3])) for year in years]
     elif (day_only := _DAY.fullmatch(text)) and Period.holding(span[0], "month").end == span[1]:
-        found = [(year, span[0].month, int(day_only[1]))]
+        candidates = [(year, span[0].month, int(day_only[1]))]
     elif cell.kind is Kind.TEXT:
         try:
             days = dict.fromkeys(read_day(cell.text, year) for year in years)
         except ValueError:
             return
         yield from ((day, "") for day in days if len(days) == 1 or span[0] <= day <= span[1])
-    for numbers in dict.fromkeys(found + with_zero):
+    for numbers in dict.fromkeys(candidates + with_zero):
         try:
             day = date(*numbers)
         except ValueError:

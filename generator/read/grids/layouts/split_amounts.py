@@ -22,7 +22,9 @@ _PROOFS = (Role.TOTAL, Role.CLOSING, Role.BALANCE)
 
 def split_amounts(reading: TableReading) -> Iterator[CellFinding]:
     """Yield an error for each amount whose last three digits are in the next column."""
-    reported = {one.finding.place.line for one in reading.rows.findings if one.finding.code == "row-cells"}
+    reported = {
+        finding.finding.place.line for finding in reading.rows.findings if finding.finding.code == "row-cells"
+    }
     table = replace(reading.table, rows=[row for row in reading.table.rows if row + 1 not in reported])
     unproved = _unproved_entries(reading) if ledger_sides(reading.schema) else set()
     for block in reading.plan.blocks:
@@ -57,10 +59,12 @@ def split_between_accounts(
     grid = reading.grid
     if not grid.widths or grid.separator not in COMMAS:
         return
-    own = {one.index for block in reading.plan.blocks for one in block.columns if one.field.unit}
+    amount_columns = {
+        mapped.index for block in reading.plan.blocks for mapped in block.columns if mapped.field.unit
+    }
     unproved = _unproved_entries(reading)
     for (row, column), right in foreign_amounts.items():
-        if column - 1 not in own:
+        if column - 1 not in amount_columns:
             continue
         left = grid.rows[row][column - 1].text.strip()
         # Equal amounts in two accounts are a deposit or a withdrawal.
@@ -111,8 +115,8 @@ def _has_numbers_of_its_own(pairs: _Pairs, suspects: Sequence[int]) -> bool:
 
 def _unproved_entries(reading: TableReading) -> set[int]:
     """Return the rows of a ledger that change its balance, unless a written balance or total checks them."""
-    if any(one.role in _PROOFS for one in reading.rows.claims):
+    if any(claim.role in _PROOFS for claim in reading.rows.claims):
         return set()
-    if any(one.role in _PROOFS for one in reading.rows.skipped):
+    if any(skipped_cells.role in _PROOFS for skipped_cells in reading.rows.skipped):
         return set()
     return {record.row for record in reading.records if record.net_amount and record.balance is None}

@@ -82,7 +82,7 @@ def read_trial_balance(grid: Grid) -> TrialBalance | None:
         return None
     of_period = [label for label in heading.labels if _OPENING.search(label.text)]
     opening = of_period or [label for label in heading.labels if _YEAR_OPENING.search(label.text)]
-    closing = [one for one in heading.labels if _CLOSING.search(one.text) and one not in opening]
+    closing = [label for label in heading.labels if _CLOSING.search(label.text) and label not in opening]
     accounts = [label for label in heading.labels if "科目" in label.text]
     if not _amount_columns(opening) or not _amount_columns(closing):
         return None
@@ -110,7 +110,9 @@ def _continues_heading(grid: Grid, row: int) -> bool:
 
 
 def _amount_columns(labels: Sequence[HeadingLabel]) -> list[HeadingLabel]:
-    return [one for one in labels if not _DIRECTION.search(one.text) and not _NOT_YUAN.search(one.text)]
+    return [
+        label for label in labels if not _DIRECTION.search(label.text) and not _NOT_YUAN.search(label.text)
+    ]
 
 
 class _Sheet:

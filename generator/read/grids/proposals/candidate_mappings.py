@@ -39,13 +39,19 @@ def candidate_mappings(
     vocabulary = Vocabulary(schema, given.columns)
     public = [column for column in columns if not heads_people(column.heading, plain)]
     public = [column for column in public if vocabulary.answer(column.heading) not in PARTY_COLUMNS]
-    answers = {one.heading: name for one in public if (name := vocabulary.answer(one.heading)) is not None}
-    unknown = [one for one in public if one.heading not in answers and not _is_known(one.heading, plain)]
+    answers = {
+        column.heading: name for column in public if (name := vocabulary.answer(column.heading)) is not None
+    }
+    unknown = [
+        column for column in public if column.heading not in answers and not _is_known(column.heading, plain)
+    ]
     named = _named_columns([column for column in public if column not in unknown], vocabulary)
     marked = [column for column in unknown if answers_below(column.heading, given.values, plain)]
     values = side_answers(marked, given, plain)
     free = [column for column in unknown if column not in marked and not _qualifies_amounts(column, plain)]
-    row_signs = {sign for one in unknown if one.kind is ColumnKind.CURRENCIES for sign in one.texts.values()}
+    row_signs = {
+        sign for column in unknown if column.kind is ColumnKind.CURRENCIES for sign in column.texts.values()
+    }
     dates = named["date"] or [column for column in free if column.kind is ColumnKind.DATES]
     possible_texts = _descriptions(free) or _descriptions(_remarks(public, vocabulary))
     texts: Sequence[FilledColumn | None] = named["lead"] or _names_last(possible_texts, schema)
@@ -56,7 +62,11 @@ def candidate_mappings(
     numbers = _in_own_currency(numbers, schema)
     numbers.sort(key=lambda column: not vocabulary.is_amount(column.heading))
     # An empty column stays unanswered, because a later file may have amounts in it.
-    unshown = [one for one in public if one.texts and (one in free or _role(one, plain) in PROPOSED_ROLES)]
+    unshown = [
+        column
+        for column in public
+        if column.texts and (column in free or _role(column, plain) in PROPOSED_ROLES)
+    ]
     left_out = {column.heading: "" for column in unshown}
     headings = tuple(column.heading for column in columns)
     span = (period.start, period.end) if period else None
@@ -160,9 +170,11 @@ def _other_currency(money: Roles, row_signs: set[str], schema: TableSchema, give
 def _in_own_currency(columns: list[FilledColumn], schema: TableSchema) -> list[FilledColumn]:
     """Drop the columns that repeat, in another currency, amounts that are stated in the schema's."""
     unit = Vocabulary(schema).sides["income"].unit
-    foreign = [one for one in columns if not all(means_unit(sign, unit) for sign in one.currencies)]
-    own_rows = {row for one in columns if one.currencies and one not in foreign for row in one.figures}
-    return [one for one in columns if one not in foreign or not own_rows.issuperset(one.figures)]
+    foreign = [column for column in columns if not all(means_unit(sign, unit) for sign in column.currencies)]
+    own_rows = {
+        row for column in columns if column.currencies and column not in foreign for row in column.figures
+    }
+    return [column for column in columns if column not in foreign or not own_rows.issuperset(column.figures)]
 
 
 def _has_negative_payments(money: Roles) -> bool:
@@ -194,8 +206,8 @@ def _named_columns(columns: Sequence[FilledColumn], vocabulary: Vocabulary) -> d
     """Return the columns that the clerk, or else their headings, give each role."""
     named = {}
     for role in PROPOSED_ROLES:
-        found = [column for column in columns if _role(column, vocabulary) == role]
-        named[role] = [column for column in found if vocabulary.answer(column.heading)] or found
+        of_role = [column for column in columns if _role(column, vocabulary) == role]
+        named[role] = [column for column in of_role if vocabulary.answer(column.heading)] or of_role
     return named
 
 

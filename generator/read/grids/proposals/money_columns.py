@@ -24,19 +24,23 @@ def money_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
     if explaining := _best_for_balances(free, known):
         return explaining
     balance = ("balance",) if "balance" in known else ()
-    pairs = [one for one in _assignments(("income", "expense", *balance), free, known) if _are_sides(one)]
+    pairs = [
+        assignment
+        for assignment in _assignments(("income", "expense", *balance), free, known)
+        if _are_sides(assignment)
+    ]
     if {"income", "expense"} <= known.keys():
         return [known]
     parts = parts_of_sums(free)
-    filled_pairs = [one for one in pairs if one["income"].figures and one["expense"].figures]
+    filled_pairs = [pair for pair in pairs if pair["income"].figures and pair["expense"].figures]
     filled_pairs = [pair for pair in filled_pairs if parts.isdisjoint(pair.values())]
     # A column with only negative figures is unlikely to be the money in.
-    filled_pairs.sort(key=lambda one: max(one["income"].figures.values()) <= 0)
+    filled_pairs.sort(key=lambda assignment: max(assignment["income"].figures.values()) <= 0)
     singles = [
-        one
+        assignment
         for side in ("amount", "expense", "income")
-        for one in _assignments((side, *balance), free, known)
-        if one[side].figures
+        for assignment in _assignments((side, *balance), free, known)
+        if assignment[side].figures
     ]
     return filled_pairs or singles
 

@@ -64,7 +64,7 @@ def is_one_stray_column(questions: Sequence[Finding], proposals: Sequence[Propos
     """Return whether a table is known but for one misspelt or extra column, which its own error explains."""
     if len(questions) != 1:
         return False
-    is_left_out = not any(name for one in proposals for name in one.mapping.columns.values())
+    is_left_out = not any(name for proposal in proposals for name in proposal.mapping.columns.values())
     code = questions[0].code
     return code == "key-unknown" or (code in ("header-unknown", "sheet-heading-unknown") and is_left_out)
 
@@ -93,7 +93,7 @@ def propose_mappings(
             continue
         if any(mapping.columns.get(heading) in sides for heading in directed):
             continue
-        if found := _working(grid, mapped_schema(schema, [mapping]), period, mapping, sides):
+        if working := _working(grid, mapped_schema(schema, [mapping]), period, mapping, sides):
             has_names = schema.name_of("lead") in map(mapping.columns.get, names)
             amounts = {text for text, name in mapping.columns.items() if name in (*sides, SINGLE_AMOUNT)}
             proposals += (
@@ -103,14 +103,14 @@ def propose_mappings(
                     counts_references=not amounts.isdisjoint(references),
                     counts_a_part=not amounts.isdisjoint(parts),
                 )
-                for proposal in found
+                for proposal in working
             )
             # Two words that the clerk has not explained may as well be kinds of payment.
             if not mapping.values or mapping.values == answered:
                 directed |= {heading for heading, name in mapping.columns.items() if name == SINGLE_AMOUNT}
         if len(proposals) >= _MOST_PROPOSED:
             break
-    return sorted(proposals, key=lambda one: one.rank)
+    return sorted(proposals, key=lambda proposal: proposal.rank)
 
 
 def _titled_currency(grid: Grid) -> str:
@@ -129,7 +129,7 @@ def _working(
     if DEBIT in mapping.columns or SINGLE_AMOUNT not in mapping.columns.values():
         return []
     meanings = (replace(mapping, columns={**mapping.columns, DEBIT: side}) for side in sides)
-    return [proposal for one in meanings for proposal in _working(grid, schema, period, one, sides)]
+    return [proposal for meaning in meanings for proposal in _working(grid, schema, period, meaning, sides)]
 
 
 def _try_mapping(
@@ -145,9 +145,9 @@ def _try_mapping(
     reporter = FindingFactory("", "", is_long_number)
     answers = Answers(confirmed=mapping)
     reading = read_table(grid, tables[0], vocabulary, time, answers, reporter, NamedColumns(None))
-    if any(one.finding.code in MAPPING_QUESTIONS for one in reading.plan.findings):
+    if any(finding.finding.code in MAPPING_QUESTIONS for finding in reading.plan.findings):
         return None
-    if any(one.finding.code == "currency-other" for one in reading.rows.findings):
+    if any(finding.finding.code == "currency-other" for finding in reading.rows.findings):
         return None
     # Only the clerk's choice of a direction also serves later files, which may have no opening balance.
     return reading if reading.records and reading.plan.signed_amount is None else None

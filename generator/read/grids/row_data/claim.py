@@ -39,7 +39,9 @@ class Claim:
 
     def may_refer_to(self, account: Sequence[str]) -> bool:
         """Return whether ``account`` has every name that the figure's row states."""
-        return all(name in ("", own) for name, own in zip(self.series, account, strict=False))
+        return all(
+            name in ("", account_name) for name, account_name in zip(self.series, account, strict=False)
+        )
 
 
 def wrong_counts(claims: Sequence[Claim], rows: int) -> Iterator[CellFinding]:

@@ -33,8 +33,10 @@ class RecordParser:
         self._block = block
         self._number = number
         self._empty_cells = {column.name: "" for column in context.schema.fields}
-        self._added = {one.index: one.field.name for one in block.columns if one.index in context.added}
-        on_sheet = {one.field.name for one in block.columns if one.index not in context.added}
+        self._added = {
+            column.index: column.field.name for column in block.columns if column.index in context.added
+        }
+        on_sheet = {column.field.name for column in block.columns if column.index not in context.added}
         self._constants = {name: value for name, value in context.constants.items() if name not in on_sheet}
         self._has_quantity = context.schema.name_of("quantity") is not None
 

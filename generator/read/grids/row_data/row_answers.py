@@ -77,8 +77,8 @@ class RowAnswers:
         """Return the answer for any cell that ``block`` has in a row."""
         if not self.given:
             return None
-        found = (self.of_cell(row, column) for column in range(block.first, block.last + 1))
-        return next(filter(None, found), None)
+        roles = (self.of_cell(row, column) for column in range(block.first, block.last + 1))
+        return next(filter(None, roles), None)
 
     def apply(self, line: FigureLine, block: TableBlock) -> None:
         """Apply the clerk's answer about a row or its label, and save a new answer for later imports."""

@@ -81,19 +81,19 @@ class LooseFigures:
                 self._collect(row, figures[row], ask_if_unknown=True)
                 self._note_unread(row)
 
-    def read_text(self, found: SheetRow, block: TableBlock) -> None:
+    def read_text(self, sheet_row: SheetRow, block: TableBlock) -> None:
         """Collect the numbers in a note, a footer or a row with a single cell."""
-        if found.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
-            figures = self._figures(found.row, block)
-            self._collect(found.row, figures, ask_if_unknown=found.kind is not RowKind.NOTE)
-            self._note_unread(found.row)
+        if sheet_row.kind in (RowKind.NOTE, RowKind.FOOTER, RowKind.LONE):
+            figures = self._figures(sheet_row.row, block)
+            self._collect(sheet_row.row, figures, ask_if_unknown=sheet_row.kind is not RowKind.NOTE)
+            self._note_unread(sheet_row.row)
 
-    def read_statement(self, found: SheetRow, block: TableBlock) -> bool:
+    def read_statement(self, sheet_row: SheetRow, block: TableBlock) -> bool:
         """Collect the numbers of a summary row like "income 500, expense 300", which ignores the columns.
 
         Return True for such a row, and False if the row should be read by its columns.
         """
-        line = found.line
+        line = sheet_row.line
         assert line is not None
         numeric = (
             column.field.name
@@ -101,10 +101,10 @@ class LooseFigures:
             if column.field.is_numeric and column.index not in self._context.added
         )
         has_column_amounts = bool(line.amounts) or (
-            found.record is not None and any(map(found.record.cells.get, numeric))
+            sheet_row.record is not None and any(map(sheet_row.record.cells.get, numeric))
         )
         if (line.day and (has_column_amounts or not line.worded)) or not (
-            line.worded or line.hint or found.problems
+            line.worded or line.hint or sheet_row.problems
         ):
             return False
         if self.answers.of_row(line.row, block) is Role.ENTRY:

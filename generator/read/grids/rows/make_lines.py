@@ -150,7 +150,9 @@ class LineMaker:
         self._label_field = (
             self._role["person"] if not self._sides and self._role["person"] else self._role["lead"]
         )
-        self._is_label_waived = any(one.is_waived and one.name == self._label_field for one in schema.fields)
+        self._is_label_waived = any(
+            field.is_waived and field.name == self._label_field for field in schema.fields
+        )
         self._details = [
             column.field.name
             for column in columns

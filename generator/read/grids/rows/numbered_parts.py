@@ -68,9 +68,9 @@ def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
 
 def _breakdowns(lines: Sequence[NumberedLine]) -> list[_Breakdown]:
     """Return the rows that are followed by rows numbered or indented as their sub-items."""
-    found: list[_Breakdown] = []
+    breakdowns: list[_Breakdown] = []
     if not lines:
-        return found
+        return breakdowns
     whole = lines[0]
     for line in lines[1:]:
         is_subordinate = bool(line.number) and _is_subnumber(line.number, whole.number)
@@ -78,11 +78,11 @@ def _breakdowns(lines: Sequence[NumberedLine]) -> list[_Breakdown]:
         if not (is_subordinate or _SUBITEM_MARK.match(line.number) or _SUBITEM_MARK.match(line.label)):
             whole = line
             continue
-        if not found or found[-1].whole is not whole:
-            found.append(_Breakdown(whole))
-        found[-1].parts.append(line.line)
-        found[-1].is_subordinate |= is_subordinate
-    return found
+        if not breakdowns or breakdowns[-1].whole is not whole:
+            breakdowns.append(_Breakdown(whole))
+        breakdowns[-1].parts.append(line.line)
+        breakdowns[-1].is_subordinate |= is_subordinate
+    return breakdowns
 
 
 def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
@@ -99,5 +99,5 @@ def _is_indented_below(line: NumberedLine, whole: NumberedLine) -> bool:
 
 def _is_subnumber(number: str, whole: str) -> bool:
     """Return whether ``number`` is a sub-number of ``whole``: 2.1 and 2-1 belong to 2, but 2.0 does not."""
-    found = _SUBNUMBER.match(normalise_label(number))
-    return found is not None and found[1].isdigit() and found[1] == normalise_label(whole)
+    match = _SUBNUMBER.match(normalise_label(number))
+    return match is not None and match[1].isdigit() and match[1] == normalise_label(whole)

@@ -148,10 +148,14 @@ def ask_about_units(
     A note that refers to a particular row is reported too. Notes that were already read as the unit of money,
     or that the clerk has dismissed, are not.
     """
-    notes = {found.row for found in rows if found.line is None} | set(table.title_rows)
-    plain_notes = {found.row for found in rows if found.kind is RowKind.NOTE} - loose.rows
+    notes = {sheet_row.row for sheet_row in rows if sheet_row.line is None} | set(table.title_rows)
+    plain_notes = {sheet_row.row for sheet_row in rows if sheet_row.kind is RowKind.NOTE} - loose.rows
     is_not_ledger = ledger_sides(context.schema) is None
-    labels = {found.line.label for found in rows if is_not_ledger and found.line and found.line.likeness}
+    labels = {
+        sheet_row.line.label
+        for sheet_row in rows
+        if is_not_ledger and sheet_row.line and sheet_row.line.likeness
+    }
     for row in sorted(notes - set(context.unit_rows)):
         for column, cell in enumerate(context.grid.rows[row]):
             words = normalise_label(cell.text)
@@ -180,13 +184,13 @@ def ask_below_notes(
         (row for row in titles if is_later and says_unpaid(context.schema, whole_row_text(grid, row))), None
     )
     has_entries = ends_page = False
-    for found in rows:
-        line = found.line
-        if line is None and found.kind in (RowKind.NOTE, RowKind.CAPTION):
-            text = whole_row_text(grid, found.row)
+    for sheet_row in rows:
+        line = sheet_row.line
+        if line is None and sheet_row.kind in (RowKind.NOTE, RowKind.CAPTION):
+            text = whole_row_text(grid, sheet_row.row)
             sets_rows_apart = says_unpaid(context.schema, text) or bool(POINTS_DOWN.search(text))
-            if has_entries and (sets_rows_apart or (note is None and found.kind is RowKind.NOTE)):
-                note = found.row
+            if has_entries and (sets_rows_apart or (note is None and sheet_row.kind is RowKind.NOTE)):
+                note = sheet_row.row
                 ends_page = not sets_rows_apart
         elif line is not None and line not in structure.roles:
             is_decided = line.worded is Role.ENTRY or line in structure.doubts

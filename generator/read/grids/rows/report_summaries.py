@@ -67,9 +67,9 @@ class Summaries:
         self._facts = facts
         self._totals = structure.totals
 
-    def pass_row(self, found: SheetRow, block: TableBlock, *, is_last: bool) -> None:
+    def pass_row(self, sheet_row: SheetRow, block: TableBlock, *, is_last: bool) -> None:
         """Skip a summary row, report it if it is an incorrect total, and save its balance to check later."""
-        line = found.line
+        line = sheet_row.line
         assert line is not None
         role = self._structure.roles[line]
         cells = self._context.grid.rows[line.row][block.first : block.last + 1]
@@ -78,7 +78,7 @@ class Summaries:
         word = translate_message(shown_total(total_word(cells) or closing_word(cells)) or usual_word)
         is_dropped = role is Role.PART or (role is Role.OTHER and "累计" not in line.label)
         if not is_dropped:
-            self._report_unread(found)
+            self._report_unread(sheet_row)
         balance = line.sole_figure if role is Role.CLOSING else line.balance
         if balance is not None and not is_dropped:
             index = self._balance_column(line, block, balance)
@@ -202,11 +202,11 @@ class Summaries:
             if is_text and number and column.field.role != "voucher" and not (run and number == run.size):
                 self._claim(line.row, column.index, None, number * self._context.options.factor, "", "")
 
-    def _report_unread(self, found: SheetRow) -> None:
+    def _report_unread(self, sheet_row: SheetRow) -> None:
         """Report the amounts in a total row that cannot be parsed. Errors in its other cells are ignored."""
-        assert found.line is not None
+        assert sheet_row.line is not None
         numeric = {*self._facts.names, self._context.schema.name_of("balance")}
-        for problem in found.problems:
+        for problem in sheet_row.problems:
             name = problem.finding.place.column
             position = parse_cell_name(problem.cell)
             if (
@@ -240,8 +240,8 @@ class Summaries:
                 self._claim(line.row, index, Role.TOTAL, run.stated[name], line.label, word, field=name)
             elif not self._structure.doubts and not self._context.has_open_columns:
                 stated, counted = run.stated[name], run.counted[name]
-                said = {"word": word, "stated": f"{stated:f}", "counted": f"{counted:f}", "column": name}
-                finding = self._context.reporter.finding("sheet-total", line.row, index, under=name, **said)
+                facts = {"word": word, "stated": f"{stated:f}", "counted": f"{counted:f}", "column": name}
+                finding = self._context.reporter.finding("sheet-total", line.row, index, under=name, **facts)
                 amounts = ((entry.row, entry.amounts.get(name, Decimal(0))) for entry in run.lines)
                 self._context.reading.findings.append(with_likely_row(finding, stated - counted, amounts))
         return (

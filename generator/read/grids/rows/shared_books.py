@@ -69,8 +69,11 @@ def shared_books(
                 hosts[series] = host
     if earlier is not None and not earlier and len(books) == len(openings) == 1:
         # A first ledger with one opening balance is one book, and not that of the owner in its first row.
-        others = [one for one in names if one not in books and one not in hosts]
-        if others and all(_has_own_name(one, fields) and _says_as_much(one, openings[0]) for one in others):
+        others = [name for name in names if name not in books and name not in hosts]
+        if others and all(
+            _has_own_name(other_book, fields) and _says_as_much(other_book, openings[0])
+            for other_book in others
+        ):
             return _named(hosts | dict.fromkeys(others, openings[0]), fields, (), ())
     hosts = {series: host for series, host in hosts.items() if _says_as_much(series, host)}
     return _named(hosts, fields, opened, earlier or ())
@@ -149,7 +152,7 @@ def _named(
         members.setdefault(host, [host]).append(series)
     renamed: dict[Series, Series] = {}
     for host, group in members.items():
-        stated = host if host in opened else next((one for one in group if one in earlier), None)
+        stated = host if host in opened else next((book for book in group if book in earlier), None)
         common = tuple(map(_common_name, fields, zip(*group, strict=True)))
         book = tuple(name or other for name, other in zip(stated or common, common, strict=True))
         renamed |= {series: book for series in group if series != book}

@@ -179,7 +179,7 @@ def _join_shared_books(
     if earlier is not None:
         # The names that the sheet omits are filled in later.
         is_stated = [any(line.series[at] for line in lines) for at in range(len(fields))]
-        earlier = {tuple(name if is_stated[at] else "" for at, name in enumerate(one)) for one in earlier}
+        earlier = {tuple(name if is_stated[at] else "" for at, name in enumerate(book)) for book in earlier}
     shared = shared_books(book_rows, fields, earlier)
     for row in rows:
         if row.line and row.record and (book := shared.get(row.line.series)):

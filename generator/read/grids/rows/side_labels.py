@@ -60,5 +60,5 @@ def _closes(line: FigureLine, month: Sequence[FigureLine], closing: Decimal) -> 
     # A sheet may write both of its totals in one column.
     if amount in (sum(received), sum(paid)):
         return True
-    own = received if line.flow > 0 else paid
-    return is_about(amount, [sum(own, _ZERO), abs(closing)])
+    same_side = received if line.flow > 0 else paid
+    return is_about(amount, [sum(same_side, _ZERO), abs(closing)])

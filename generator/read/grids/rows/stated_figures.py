@@ -87,8 +87,8 @@ def stated_figures(
             continue
         before = label
         label = normalise_label(cell.text)
-        if (found := _IN_WORDS.search(label)) and (amount := read_sum(found[0])) is not None:
-            words = _LABEL_SUFFIX.sub("", label[: found.start()] or before)
+        if (match := _IN_WORDS.search(label)) and (amount := read_sum(match[0])) is not None:
+            words = _LABEL_SUFFIX.sub("", label[: match.start()] or before)
             role = _role(words, month) if words else Role.TOTAL
             yield StatedFigure(column, words, amount, role, is_cell=False, is_in_words=True)
         yield from _figures_in_text(cell, column, factor=factor, month=month)
@@ -139,8 +139,8 @@ def opening_in(titles: Iterable[str]) -> Decimal | None:
 def amount_in_words(cells: Sequence[Cell]) -> tuple[int, Decimal] | None:
     """Return the column and value of the first amount that is spelled out in words, as on a cheque."""
     for column, cell in enumerate(cells):
-        found = _IN_WORDS.search(normalise_label(cell.text)) if cell.kind is Kind.TEXT else None
-        if found and (amount := read_sum(found[0])) is not None:
+        match = _IN_WORDS.search(normalise_label(cell.text)) if cell.kind is Kind.TEXT else None
+        if match and (amount := read_sum(match[0])) is not None:
             return column, amount
     return None
 
@@ -149,9 +149,9 @@ def stated_households(cells: Sequence[Cell], *, is_total: bool) -> tuple[int, in
     """Return the column and value of a household count in a note or a total row, or None."""
     for column, cell in enumerate(cells):
         text = normalise_label(cell.text) if "户" in cell.text else ""
-        found = _COUNT.search(text)
-        if found and found[2] == "户" and not _QUALIFIED.search(text[: found.start()]):
-            return column, int(found[1])
+        match = _COUNT.search(text)
+        if match and match[2] == "户" and not _QUALIFIED.search(text[: match.start()]):
+            return column, int(match[1])
         if is_total and (alone := _HOUSEHOLDS.fullmatch(text)):
             return column, int(alone[1])
     return None
@@ -162,12 +162,12 @@ def stated_entries(cells: Sequence[Cell]) -> Iterator[tuple[int, str, int]]:
     for column, cell in enumerate(cells):
         text = normalise_label(cell.text) if "笔" in cell.text else ""
         if not (_QUALIFIED.search(text) or "累计" in text):
-            yield from ((column, found[1], int(found[2])) for found in _ENTRIES.finditer(text))
+            yield from ((column, match[1], int(match[2])) for match in _ENTRIES.finditer(text))
 
 
 def _amount(text: str, factor: Decimal) -> Decimal | None:
-    found = read_amount(text.strip())
-    return None if found is None else found.number if found.has_unit else found.number * factor
+    amount = read_amount(text.strip())
+    return None if amount is None else amount.number if amount.has_unit else amount.number * factor
 
 
 def _role(label: str, month: int | None) -> Role | None:

@@ -89,16 +89,19 @@ def _is_end_of_form(context: ReadContext, block: TableBlock, row: int, filled: s
     if not any("下" in cells[index].text or "ollows" in cells[index].text.lower() for index in filled):
         return False
     prefilled = _prefilled_columns(block)
-    own = [cells[index].text for index in sorted(filled - prefilled) if figure_in(cells[index]) != 0]
+    typed_texts = [cells[index].text for index in sorted(filled - prefilled) if figure_in(cells[index]) != 0]
     # The mark may also begin in the first column, or be spread over all of them.
     texts = [cells[index].text for index in sorted(filled) if figure_in(cells[index]) is None]
     has_figure = any(figure_in(cells[index]) for index in filled - prefilled)
-    return not has_figure and (is_end_mark(own) or is_end_mark(texts))
+    return not has_figure and (is_end_mark(typed_texts) or is_end_mark(texts))
 
 
 def _prefilled_columns(block: TableBlock) -> set[int]:
     """Return the columns that a form may fill in advance, in its unused rows too."""
-    prefilled = {*block.serials, *(one.index for one in block.columns if one.field.role in _PREFILLED)}
+    prefilled = {
+        *block.serials,
+        *(column.index for column in block.columns if column.field.role in _PREFILLED),
+    }
     if block.split_date is not None:
         prefilled |= {block.split_date.month, block.split_date.day}
     if block.village_column is not None:
@@ -200,15 +203,15 @@ def _texts_below_total(
         return []
     if complete_rows(context, block, [row for row in kinds if row > totals[-1]]):
         return []
-    found = []
+    text_rows = []
     for row in last:
         cells = context.grid.rows[row]
         amounts = (normalise_label(cells[c.index].text) for c in block.columns if c.field.is_numeric)
         # An unreadable amount must still be reported. A text such as "Posted: 5 December" is not one.
         has_amount = any(text and not _LABEL.match(text) for text in amounts)
         if row > totals[-1] and kinds[row] is RowKind.RECORD and not has_amount:
-            found.append(row)
-    return found
+            text_rows.append(row)
+    return text_rows
 
 
 def _has_value(context: ReadContext, block: TableBlock, row: int) -> bool:

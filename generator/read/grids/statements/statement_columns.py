@@ -33,11 +33,11 @@ def is_free_statement(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> 
     """Return whether a table is one village's financial statement in a layout other than the schema's."""
     schema, labels = vocabulary.schema, table.heading.labels
     places = (
-        ColumnCells(grid, table.rows, 0, grid.width - 1).texts(one) for one in labels if is_village(one)
+        ColumnCells(grid, table.rows, 0, grid.width - 1).texts(label) for label in labels if is_village(label)
     )
     if not schema.rows.statement or any(len(set(names.values())) > 1 for names in places):
         return False
-    roles = {f.role: one.column for one in labels if (f := vocabulary.field_of(one.upper, one.lower))}
+    roles = {f.role: label.column for label in labels if (f := vocabulary.field_of(label.upper, label.lower))}
     if not {"entity", *WORDS} <= roles.keys():
         return True
     # The schema's columns without an amount column are the short form, whose amounts come from the ledger.
@@ -147,8 +147,8 @@ def _report_other_periods(draft: BlockDraft, label: HeadingLabel) -> None:
     if draft.span is None:
         return
     first, last = draft.span
-    periods = {row: one for row, text in texts.items() if (one := _period_in(text, first.year))}
-    outside = [row for row, one in periods.items() if one.end < first or last < one.start]
+    periods = {row: period for row, text in texts.items() if (period := _period_in(text, first.year))}
+    outside = [row for row, period in periods.items() if period.end < first or last < period.start]
     if outside and len(periods) > max(1, len(texts) / 2):
         draft.report("sheet-date-outside", outside[0], label.column, first=str(first), last=str(last))
 
@@ -157,7 +157,10 @@ def _abreast(columns: list[MappedColumn]) -> list[list[MappedColumn]]:
     """Split ``columns`` into side-by-side tables at each label column that is between amount columns."""
     blocks: list[list[MappedColumn]] = [[]]
     for at, column in enumerate(columns):
-        is_between = all(any(one.field.is_numeric for one in side) for side in (blocks[-1], columns[at:]))
+        is_between = all(
+            any(mapped_column.field.is_numeric for mapped_column in side)
+            for side in (blocks[-1], columns[at:])
+        )
         if column.field.role in WORDS and is_between:
             blocks.append([])
         blocks[-1].append(column)

@@ -36,7 +36,7 @@ def read_statement(reading: TableReading, vocabulary: Vocabulary, constants: Map
         kinds, faults = settle_lines([line for line in lines if line.entity == entity], reading.schema)
         rows.records += _records(kinds, reading, constants)
         # Report only the first mismatch, because one misread or misplaced amount may cause all the others.
-        if not any(one.finding.is_error for one in rows.findings):
+        if not any(finding.finding.is_error for finding in rows.findings):
             for line, counted in faults[:1]:
                 code = "statement-row" if counted is None else "sheet-total"
                 facts = {
@@ -80,7 +80,7 @@ def _records(
     last = None
     for (kind, lines), word in zip(kinds.items(), schema.rows.statement, strict=True):
         # A breakdown ("of which") must follow the row that it explains, so put the total first if it has one.
-        for last in sorted(lines, key=lambda one: not (one.is_sum and lines[0].is_part)):
+        for last in sorted(lines, key=lambda line: not (line.is_sum and lines[0].is_part)):
             label = total if last.is_sum else f"{OF_WHICH}：{last.label}" if last.is_part else last.label
             amount = written(last.amount, schema.field_named(names[-1])) or str(last.amount)
             is_summed = lines[-1].is_sum and not last.is_sum

@@ -45,33 +45,33 @@ def settle_lines(
     repeats = {net, closing, opening + income}
     is_closed = bool(kinds[CLOSING])
     faults: list[Fault] = [
-        (one, None) for one in lines if not one.kind and (one.amount not in repeats or not expense)
+        (line, None) for line in lines if not line.kind and (line.amount not in repeats or not expense)
     ]
     faults += _remove_net_results(kinds, net)
-    for kind, own in kinds.items():
-        total = _total(own)
-        stated = [one for one in own if one.is_sum and one.amount == total]
+    for kind, kind_lines in kinds.items():
+        total = _total(kind_lines)
+        stated = [line for line in kind_lines if line.is_sum and line.amount == total]
         if kind in SIDES and not stated:
-            faults += _doubts(own, (net, closing) if own[-1:] == lines[-1:] else ())
+            faults += _doubts(kind_lines, (net, closing) if kind_lines[-1:] == lines[-1:] else ())
         # Some forms make both sides equal: opening balance + income = expense + closing balance.
         may_include_balance = kind == INCOME or (kind == EXPENSE and is_closed)
         accepted = (total, opening + income) if may_include_balance else (total,)
-        for one in _wrong_sums(own, accepted, schema=schema, has_total=bool(stated)):
+        for statement_line in _wrong_sums(kind_lines, accepted, schema=schema, has_total=bool(stated)):
             # Only the first fault is reported, and a figure of unknown kind may explain a wrong sum.
             after_unknown = sum(not line.kind for line, _figure in faults)
-            faults.insert(after_unknown, (one, total))
-        kinds[kind] = [one for one in own if not one.is_sum] + stated[-1:]
+            faults.insert(after_unknown, (statement_line, total))
+        kinds[kind] = [line for line in kind_lines if not line.is_sum] + stated[-1:]
     return kinds, faults
 
 
 def _group_by_kind(lines: Sequence[StatementLine]) -> dict[str, list[StatementLine]]:
     """Group the figures by kind, drop a minus that every expense has, and mark breakdown rows."""
-    kinds = {kind: [one for one in lines if one.kind == kind] for kind in KINDS}
-    if all(one.amount <= 0 for one in kinds[EXPENSE]):
-        for one in kinds[EXPENSE]:
-            one.amount = abs(one.amount)
-    for own in kinds.values():
-        _mark_parts(own)
+    kinds = {kind: [line for line in lines if line.kind == kind] for kind in KINDS}
+    if all(line.amount <= 0 for line in kinds[EXPENSE]):
+        for line in kinds[EXPENSE]:
+            line.amount = abs(line.amount)
+    for kind_lines in kinds.values():
+        _mark_parts(kind_lines)
     return kinds
 
 
@@ -81,12 +81,12 @@ def _remove_net_results(kinds: Mapping[str, list[StatementLine]], net: Decimal) 
     Without an opening balance, an ambiguously labelled figure must equal ``net``. Return those that do not.
     """
     faults: list[Fault] = []
-    ambiguous = [one for one in kinds[CLOSING] if one.is_sum and not _MONEY_HELD.search(one.label)]
-    for one in ambiguous:
-        if one.amount == net:
-            kinds[CLOSING].remove(one)
+    ambiguous = [line for line in kinds[CLOSING] if line.is_sum and not _MONEY_HELD.search(line.label)]
+    for line in ambiguous:
+        if line.amount == net:
+            kinds[CLOSING].remove(line)
         elif not kinds[OPENING]:
-            faults.append((one, net))
+            faults.append((line, net))
     return faults
 
 
@@ -94,39 +94,41 @@ def _wrong_sums(
     lines: Sequence[StatementLine], accepted: Sequence[Decimal], *, schema: TableSchema, has_total: bool
 ) -> Iterator[StatementLine]:
     """Yield each sum that is neither an ``accepted`` amount nor a subtotal of the rows next to it."""
-    for at, one in enumerate(lines):
-        if not one.is_sum or one.amount in accepted:
+    for at, statement_line in enumerate(lines):
+        if not statement_line.is_sum or statement_line.amount in accepted:
             continue
-        may_be_subtotal = one.kind in SIDES and (
-            has_total or "小计" in one.label or kind_named(one.label, schema) is None
+        may_be_subtotal = statement_line.kind in SIDES and (
+            has_total or "小计" in statement_line.label or kind_named(statement_line.label, schema) is None
         )
         above = takewhile(lambda line: not line.is_sum, reversed(lines[:at]))
         below = takewhile(lambda line: not line.is_sum, lines[at + 1 :])
-        if not (may_be_subtotal and one.amount in (_added(above), _added(below))):
-            yield one
+        if not (may_be_subtotal and statement_line.amount in (_added(above), _added(below))):
+            yield statement_line
 
 
 def _added(lines: Iterable[StatementLine]) -> Decimal:
-    return sum((one.amount for one in lines if not one.is_sum and not one.is_part), ZERO)
+    return sum((line.amount for line in lines if not line.is_sum and not line.is_part), ZERO)
 
 
 def _total(lines: Sequence[StatementLine]) -> Decimal:
-    has_entries = any(not one.is_sum and not one.is_part for one in lines)
+    has_entries = any(not line.is_sum and not line.is_part for line in lines)
     return _added(lines) if has_entries or not lines else lines[0].amount
 
 
 def _give_sides(lines: Sequence[StatementLine], schema: TableSchema) -> None:
     """Classify rows outside any section as income or expense: by the total below, by sign or by label."""
-    entries = [one for one in lines if not one.is_sum and one.kind in ("", *SIDES)]
-    is_signed = not any(one.kind for one in entries) and any(one.amount < 0 for one in entries)
+    entries = [line for line in lines if not line.is_sum and line.kind in ("", *SIDES)]
+    is_signed = not any(entry.kind for entry in entries) and any(entry.amount < 0 for entry in entries)
     below: list[StatementLine] = []
-    for at, one in reversed(list(enumerate(lines))):
-        if one.is_sum:
+    for at, statement_line in reversed(list(enumerate(lines))):
+        if statement_line.is_sum:
             below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[at:]))
-        elif not one.kind and len(below) == 1:
-            one.kind = below[0].kind
-        elif not one.kind:
-            one.kind = SIDES[one.amount < 0] if is_signed else side_named(one.label, schema)
+        elif not statement_line.kind and len(below) == 1:
+            statement_line.kind = below[0].kind
+        elif not statement_line.kind:
+            statement_line.kind = (
+                SIDES[statement_line.amount < 0] if is_signed else side_named(statement_line.label, schema)
+            )
 
 
 def _split_by_result(lines: Sequence[StatementLine]) -> None:
@@ -134,40 +136,44 @@ def _split_by_result(lines: Sequence[StatementLine]) -> None:
 
     This sets their ``kind`` in place. Nothing changes if there is no closing balance, or no split fits it.
     """
-    entries = [one for one in lines if not (one.is_sum or one.is_part) and one.kind in ("", *SIDES)]
-    opening, closing = ([one for one in lines if one.kind == kind] for kind in (OPENING, CLOSING))
+    entries = [line for line in lines if not (line.is_sum or line.is_part) and line.kind in ("", *SIDES)]
+    opening, closing = ([line for line in lines if line.kind == kind] for kind in (OPENING, CLOSING))
     income = (_added(entries) + _total(closing) - _total(opening)) / 2
-    cuts = list(accumulate((one.amount for one in entries), initial=ZERO))
+    cuts = list(accumulate((entry.amount for entry in entries), initial=ZERO))
     if closing and income in cuts:
         cut = cuts.index(income)
-        for at, one in enumerate(entries):
-            one.kind = one.kind or SIDES[at >= cut]
+        for at, line in enumerate(entries):
+            line.kind = line.kind or SIDES[at >= cut]
 
 
 def _mark_parts(lines: Sequence[StatementLine]) -> None:
     """Mark the rows that break down the row above. Rows that add up to a total stay ordinary data rows."""
-    for at, one in enumerate(lines):
+    for at, statement_line in enumerate(lines):
         below = list(takewhile(lambda line: not line.is_sum, lines[at + 1 :]))
-        if not below or one.is_part:
+        if not below or statement_line.is_part:
             continue
         ranks = {line.rank for line in lines[: at + 1] if not (line.is_part or line.is_sum)}
         deeper = below[: next((n for n, line in enumerate(below) if line.rank in ranks), len(below))]
         runs = (below[:end] for end in range(1, len(below) + 1)) if below[0].is_part else [deeper]
-        whole = next((run for run in runs if sum(line.amount for line in run) == one.amount), [])
+        whole = next((run for run in runs if sum(line.amount for line in run) == statement_line.amount), [])
         for line in whole:
-            line.is_part = not one.is_sum
-        if one.rank and not one.is_sum and not any(one.rank.startswith(line.rank) for line in deeper):
+            line.is_part = not statement_line.is_sum
+        if (
+            statement_line.rank
+            and not statement_line.is_sum
+            and not any(statement_line.rank.startswith(line.rank) for line in deeper)
+        ):
             for line in deeper:
                 line.is_part = True
 
 
 def _doubts(lines: Sequence[StatementLine], results: Iterable[Decimal]) -> Iterator[Fault]:
     """Yield the rows that may really be a total or a balance, in a section that has no correct total."""
-    entries = [one for one in lines if not one.is_sum and not one.is_part and one.amount]
-    for one in entries:
-        is_last = one is entries[-1] and len(entries) > 1
+    entries = [line for line in lines if not line.is_sum and not line.is_part and line.amount]
+    for entry in entries:
+        is_last = entry is entries[-1] and len(entries) > 1
         # If the last expense leaves exactly 0, it may be the remaining balance and not an expense.
-        is_rest = is_last and one.kind != INCOME and ZERO in results
-        is_sum = is_last and len(entries) > 2 and 2 * one.amount == _added(entries)
-        if is_rest or is_sum or proposed_role(normalise_label(one.label)) in (Role.OPENING, Role.CLOSING):
-            yield one, None
+        is_rest = is_last and entry.kind != INCOME and ZERO in results
+        is_sum = is_last and len(entries) > 2 and 2 * entry.amount == _added(entries)
+        if is_rest or is_sum or proposed_role(normalise_label(entry.label)) in (Role.OPENING, Role.CLOSING):
+            yield entry, None

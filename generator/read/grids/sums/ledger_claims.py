@@ -67,7 +67,8 @@ class LedgerClaims:
         """Return the records, marking each account's last one if a checked claim gives its balance."""
         closing_rows = {id(self._accounts[series][-1]) for series in self._closed_alone}
         return tuple(
-            replace(one, has_stated_closing=True) if id(one) in closing_rows else one for one in self._records
+            replace(record, has_stated_closing=True) if id(record) in closing_rows else record
+            for record in self._records
         )
 
     def _opening_balance(self, series: Series) -> Decimal:

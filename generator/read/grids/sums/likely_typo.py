@@ -41,15 +41,15 @@ def with_likely_row(
     )
     words = _("The difference is {difference}").format(difference=abs(difference))
     for wording, explains in typos:
-        found = [entry for entry in entries if explains(entry[1])]
-        if len(found) == 1:
-            row, amount = found[0]
+        explaining = [entry for entry in entries if explains(entry[1])]
+        if len(explaining) == 1:
+            row, amount = explaining[0]
             likely = translate_message(wording).format(
                 row=row + 1, amount=abs(amount), fits=abs(amount + difference)
             )
             words = _("{first}. {second}").format(first=words, second=likely)
             return replace(finding, finding=replace(finding.finding, hint=words))
-        if found:
+        if explaining:
             break
     hint = _("{first}. {second}").format(first=words, second=finding.finding.hint)
     return replace(finding, finding=replace(finding.finding, hint=hint))

@@ -96,9 +96,9 @@ def value_from_titles(column: Field, texts: Iterable[str], spellings: Spellings)
     """Return the enum value in the first text that names any; "" for none or several."""
     by_spelling = values_by_spelling(column, spellings)
     for text in texts:
-        found = {by_spelling[name] for name in longest_names(text, by_spelling)}
-        if found:
-            return found.pop() if len(found) == 1 else ""
+        named_values = {by_spelling[name] for name in longest_names(text, by_spelling)}
+        if named_values:
+            return named_values.pop() if len(named_values) == 1 else ""
     return ""
 
 

@@ -50,11 +50,11 @@ def standing_clauses(text: RecordText) -> list[str]:
 
 def is_named_in(clause: str, words: MeaningWords) -> bool:
     """Return whether a clause has the words, and does not just mention them, as "under budget" does."""
-    before, said, _after = words.partition(clause)
+    before, matched, _after = words.partition(clause)
     # The whole clause is searched, because a mention such as "as planned" includes the words.
     before_mention, mention, _rest = _MENTION.partition(clause)
     is_mentioned = bool(mention) and len(before_mention) < len(before)
-    return bool(said) and not is_mentioned
+    return bool(matched) and not is_mentioned
 
 
 def note_clauses(note: RecordText, kind: MeaningWords) -> Iterator[str]:

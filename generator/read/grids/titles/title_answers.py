@@ -24,8 +24,8 @@ def is_acceptance(topic: str, answer: str) -> bool:
 
 def accepted_in(lines: Iterable[WordLine], item: str) -> set[str]:
     """Return the wordings that the lines of a words.csv accept for an item."""
-    own = (line for line in lines if line.item == item)
-    return {wording_of(line.word) for line in own if is_acceptance(line.column, line.standard)}
+    item_lines = (line for line in lines if line.item == item)
+    return {wording_of(line.word) for line in item_lines if is_acceptance(line.column, line.standard)}
 
 
 def wording_of(text: str) -> str:

@@ -94,11 +94,11 @@ def _named_period(value: str, kind: str | None, year: int) -> Period | None:
 
 def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:
     """Return, for each date range in ``text``, whether it overlaps ``period`` or includes its last day."""
-    found = find_dates(text)
-    years = found.years or (period.start.year,)
-    named = [f"{year}{part}" for year in years for part in found.parts]
-    spans = [(start, end) for start, end in found.spans if start != end]
-    for name in named or ([] if spans else list(map(str, found.years))):
+    mentions = find_dates(text)
+    years = mentions.years or (period.start.year,)
+    named = [f"{year}{part}" for year in years for part in mentions.parts]
+    spans = [(start, end) for start, end in mentions.spans if start != end]
+    for name in named or ([] if spans else list(map(str, mentions.years))):
         try:
             stated = Period.parse(name)
         except ValueError:

@@ -204,12 +204,12 @@ def _said_of_whole(text: RecordText, words: MeaningWords) -> str:
     "These figures are estimates" and "Draft" count. "The budget is in the office" and "3 rejected" do not.
     """
     for clause in clauses_of(without_times(text.text)):
-        before, said, after = words.partition(clause)
+        before, matched, after = words.partition(clause)
         is_subject = WHOLE_TABLE.is_all_of(before) or WHOLE_TABLE.find_at_start(before)
         is_object = WHOLE_TABLE.is_all_of(after)
-        rest = f"{WHOLE_TABLE.without_start(before)} {said}{after}"
+        rest = f"{WHOLE_TABLE.without_start(before)} {matched}{after}"
         if (is_subject or is_object) and is_named_in(rest, words):
-            return said
+            return matched
     for clause in standing_clauses(text):
         if words.is_all_of(clause):
             return words.find_clause(clause)

@@ -38,31 +38,31 @@ class AnswerLines:
         rows = self._figures.chosen(self._resource, rule.rows)
         _words, name, operation = pieces_of(rule.figure)[0] if rule.figure else ("", None, "")
         groups = [
-            (own, self._figures.figure(own, rule.rows, name, operation) if name else None)
-            for own in rows.grouped(rule.by).values()
+            (group, self._figures.figure(group, rule.rows, name, operation) if name else None)
+            for group in rows.grouped(rule.by).values()
         ]
         if name:
             groups.sort(key=lambda group: -(group[1].value or ZERO) if group[1] else ZERO)
         things = self._resource.item.things
         most = len(groups) if things is not None and things.key == rule.by else _MOST_LINES
         shown = groups if len(groups) <= most + 1 else groups[:most]
-        for own, figure in shown:
-            notes = [*self._figures.phrases(rule.notes, own), self._figures.own_note(own)]
-            label = self._figures.filled(translate_term(rule.label), own, rule.rows) or _("Not given")
-            standing = shared_standing(self._village, self._resource, rule.rows.part, own)
+        for group, figure in shown:
+            notes = [*self._figures.phrases(rule.notes, group), self._figures.own_note(group)]
+            label = self._figures.filled(translate_term(rule.label), group, rule.rows) or _("Not given")
+            standing = shared_standing(self._village, self._resource, rule.rows.part, group)
             # A county's own copy of a schema may declare the same words.
-            qualifiers = list(dict.fromkeys((*self._figures.phrases(rule.qualifiers, own), *standing)))
+            qualifiers = list(dict.fromkeys((*self._figures.phrases(rule.qualifiers, group), *standing)))
             if self._figures.due is not None and name == self._figures.due.amount and not rule.is_outgoing:
-                qualifiers += due_phrases(self._village, self._figures.tables, own)
+                qualifiers += due_phrases(self._village, self._figures.tables, group)
             yield AnswerLine(
                 label=qualified(label, qualifiers),
                 figure=figure.text if figure else "",
                 value=figure.value if figure else None,
                 note=pgettext("clauses", ", ").join(filter(None, notes)),
-                url=self.url(own, rule.by),
+                url=self.url(group, rule.by),
             )
         if rest := groups[len(shown) :]:
-            together = Rows(rows.schema, [row for own, _figure in rest for row in own.rows])
+            together = Rows(rows.schema, [row for group, _figure in rest for row in group.rows])
             is_additive = name == COUNT or operation == "sum"
             figure = (
                 self._figures.figure(together, rule.rows, name, operation) if name and is_additive else None
@@ -89,8 +89,8 @@ class AnswerLines:
         table, index = rows.rows[-1]
         if item.things is not None and item.things.key == column:
             thing = (item.name, table.texts[column][index])
-            found = self._village.things.in_year(thing, self._resource.period.end.year)
-            return self._village.thing_url(found.id) if found else ""
+            in_year = self._village.things.in_year(thing, self._resource.period.end.year)
+            return self._village.thing_url(in_year.id) if in_year else ""
         if len(rows.rows) > 1 or table is not self._figures.rows.table(self._resource, ""):
             return ""
         self._row_keys = self._row_keys or row_references(table)

@@ -16,8 +16,12 @@ def differing_columns(wording: str, rows: Rows) -> list[str]:
     """Return the columns of which ``wording`` tells one value, although ``rows`` have several."""
     if len(rows.rows) < 2:
         return []
-    told = {name for _words, name, form in pieces_of(wording) if not form}
-    return [one.name for one in rows.schema.fields if one.name in told and len(set(rows.cells(one.name))) > 1]
+    quoted_columns = {name for _words, name, form in pieces_of(wording) if not form}
+    return [
+        field.name
+        for field in rows.schema.fields
+        if field.name in quoted_columns and len(set(rows.cells(field.name))) > 1
+    ]
 
 
 def beside_figure(wording: str, figure: str, heading: str) -> str:

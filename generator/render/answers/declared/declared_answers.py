@@ -191,14 +191,16 @@ class DeclaredAnswer:
         """Yield the further sentences, each with its declaration if it has one."""
         rule, first = self._rule, self._rule.sentences[0]
         for further in rule.sentences[1:]:
-            own = self._figures.chosen(self._resource, further.rows)
-            if self._repeats_period(further, own, rows):
+            chosen_rows = self._figures.chosen(self._resource, further.rows)
+            if self._repeats_period(further, chosen_rows, rows):
                 continue
-            if (text := self._sentences.said(further, own)) is None:
+            if (text := self._sentences.said(further, chosen_rows)) is None:
                 continue
-            if 0 < len(own.rows) < len(rows.rows) and (columns := _unsaid_conditions(first.rows, further)):
-                count = self._figures.figure(own, further.rows, COUNT, "") or number(
-                    len(own.rows), translate_message(ROW)
+            if 0 < len(chosen_rows.rows) < len(rows.rows) and (
+                columns := _unsaid_conditions(first.rows, further)
+            ):
+                count = self._figures.figure(chosen_rows, further.rows, COUNT, "") or number(
+                    len(chosen_rows.rows), translate_message(ROW)
                 )
                 text = _with_conditions(text, further.rows, columns, count.text)
             yield text, further
@@ -208,17 +210,17 @@ class DeclaredAnswer:
         if rule.remark:
             yield translate_term(rule.remark), None
 
-    def _repeats_period(self, further: Sentence, own: Rows, rows: Rows) -> bool:
+    def _repeats_period(self, further: Sentence, chosen_rows: Rows, rows: Rows) -> bool:
         """Return whether a sentence on the year only repeats the first, as in a year's first table."""
-        if not further.rows.is_over_year or len(own.rows) != len(rows.rows):
+        if not further.rows.is_over_year or len(chosen_rows.rows) != len(rows.rows):
             return False
         first = self._rule.sentences[0]
         has_one_period = all(
-            one.period == self._resource.period for one in self._figures.standing(further.rows)
+            resource.period == self._resource.period for resource in self._figures.standing(further.rows)
         )
         return has_one_period and _placeholders(further) <= _placeholders(first)
 
-    def _remarks(self, rows: Rows, said: str) -> Iterator[str]:
+    def _remarks(self, rows: Rows, sentence: str) -> Iterator[str]:
         """Yield why the answer is replaced or incomplete, the weightiest reason first."""
         village, resource = self._village, self._resource
         for table in self._figures.tables:
@@ -232,7 +234,7 @@ class DeclaredAnswer:
             yield from remarks_on(village, self._figures.tables)
         yield from self._differences()
         yield from self._figures.remarks
-        yield from standing_remarks(village, resource, self._rule.sentences[0], rows, said)
+        yield from standing_remarks(village, resource, self._rule.sentences[0], rows, sentence)
         yield from other_events(village, resource)
         if self._adds_all_subsidies():
             yield omitted_lists_remark(village, self._figures.tables)
@@ -290,8 +292,13 @@ class DeclaredAnswer:
         _words, name, operation = pieces_of(self._rule.figure)[0]
         entity = rows.schema.name_of("entity")
         if operation == "sum" and entity and "enum" in rows.schema.field_named(entity).constraints:
-            shares = {key: figure_of(own, name or "", operation) for key, own in rows.grouped(entity).items()}
-            yield from shares_of(heading, {key: one.text for key, one in shares.items() if one and one.value})
+            shares = {
+                key: figure_of(entity_rows, name or "", operation)
+                for key, entity_rows in rows.grouped(entity).items()
+            }
+            yield from shares_of(
+                heading, {key: figure.text for key, figure in shares.items() if figure and figure.value}
+            )
 
 
 def shares_of(heading: str, parts: Mapping[str, str]) -> Iterator[str]:

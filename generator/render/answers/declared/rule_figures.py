@@ -85,11 +85,13 @@ class RuleFigures:
         return _("Remark: {note}").format(note=text) if text and not names_somebody(text) else ""
 
     def standing(self, choice: RowChoice) -> list[Resource]:
-        """Return the year's tables in which the value of ``each`` stands; others may call it otherwise."""
+        """Return the year's tables that have this answer's value; other tables may name it differently."""
         tables = self.rows.year(self.resource)
-        each = self.rule.each
+        each_column = self.rule.each
         return [
-            one for one in tables if not each or self.key in self.rows.table(one, choice.part).values[each]
+            table
+            for table in tables
+            if not each_column or self.key in self.rows.table(table, choice.part).values[each_column]
         ]
 
     def filled(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
@@ -145,8 +147,12 @@ class RuleFigures:
     def phrases(self, sentences: Sequence[Sentence], rows: Rows) -> list[str]:
         """Return those of ``sentences`` that can be said of ``rows``."""
         year = self.resource.period.end.year
-        chosen = ((one, rows.chosen(one.rows, year)) for one in sentences)
-        texts = (self.filled(translate_term(one.say), own, one.rows) for one, own in chosen if own.rows)
+        chosen = ((sentence, rows.chosen(sentence.rows, year)) for sentence in sentences)
+        texts = (
+            self.filled(translate_term(sentence.say), chosen_rows, sentence.rows)
+            for sentence, chosen_rows in chosen
+            if chosen_rows.rows
+        )
         return list(filter(None, texts))
 
     def chosen(self, resource: Resource, choice: RowChoice) -> Rows:
@@ -173,7 +179,7 @@ class RuleFigures:
         operation = "" if name == COUNT else "sum"
         if rows.unsure or earlier.unsure:
             return None
-        return change(*(self.figure(one, choice, name, operation) for one in (rows, earlier)))
+        return change(*(self.figure(period_rows, choice, name, operation) for period_rows in (rows, earlier)))
 
     def _period_span(self) -> str:
         resource = self.resource
@@ -183,13 +189,13 @@ class RuleFigures:
         is_recorded = time in ("record", "to_date")
         span = qualified(record_name(resource), lapse_of(village, resource))
         if is_recorded and resource.item.period_kind and is_running(resource.item, self.rule):
-            last_day = max(village.once(table_day, one) for one in self.tables)
+            last_day = max(village.once(table_day, table) for table in self.tables)
             if period.start <= last_day < period.end:
                 span = span.replace(period.title, day(last_day), 1)
         # A batch is one complete payment, even before its month or year has ended.
         may_grow = not is_recorded and not resource.item.pays_in_batches
         # A table of balances may be drawn up on any day of its period, so the last day is never assumed.
-        stated = {stated_day(village, one) for one in self.tables} if time == "end" else {None}
+        stated = {stated_day(village, table) for table in self.tables} if time == "end" else {None}
         if len(stated) == 1 and None not in stated:
             span = _("As of {day}").format(day=day(stated.pop()))
         elif may_grow and village.has_come(period.start) and not village.is_whole(resource):

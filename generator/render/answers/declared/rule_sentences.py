@@ -181,9 +181,9 @@ class RuleSentences:
         singles = [Rows(rows.schema, [row]) for row in rows.rows[:_MOST_TOLD]]
         known = self._resource.period.end if len(singles) == 1 else None
         texts = [
-            of_one_row(text, one, known)
-            for one in singles
-            if (text := self._figures.filled(wording, one, choice))
+            of_one_row(text, single_row, known)
+            for single_row in singles
+            if (text := self._figures.filled(wording, single_row, choice))
         ]
         if not texts:
             return None
@@ -207,33 +207,37 @@ class RuleSentences:
         lines = self._rule.lines
         groups = rows.grouped(columns[0])
         # Rows are called only what the answer's sentences call them anyway.
-        label = lines.label if lines and any(lines.label in one.say for one in self._rule.sentences) else ""
+        label = (
+            lines.label
+            if lines and any(lines.label in sentence.say for sentence in self._rule.sentences)
+            else ""
+        )
         names = []
         if label and len(rows.rows) <= _MOST_TOLD:
             names = [
                 [
                     self._figures.filled(translate_term(label), Rows(rows.schema, [row]), choice)
-                    for row in own.rows
+                    for row in group.rows
                 ]
-                for own in groups.values()
+                for group in groups.values()
             ]
         if len(columns) > 1 or not names or not all(map(all, names)):
             return _("The rows have different values for “{column}”; see the table.").format(column=column)
         blank = _("{note}.").format(note=_("“{column}” is blank").format(column=column))
         texts = (
             dated(
-                self._figures.filled(wording, own, choice) or blank,
+                self._figures.filled(wording, group, choice) or blank,
                 _(", ").join(dict.fromkeys(filter(None, own_names))),
             )
-            for own_names, own in zip(names, groups.values(), strict=True)
+            for own_names, group in zip(names, groups.values(), strict=True)
         )
         return reduce(join_sentences, texts)
 
     def _repeats_period(self, choice: RowChoice) -> bool:
         """Return whether a year's sum would be only this period's, although the year has others."""
-        own = self._figures.standing(choice)
+        standing_tables = self._figures.standing(choice)
         year = self._figures.rows.year(self._resource)
-        return not own or own[0].period == self._resource.period != year[0].period
+        return not standing_tables or standing_tables[0].period == self._resource.period != year[0].period
 
     def _year_remarks(self, *, is_first: bool) -> Iterator[str]:
         counted = self._figures.rows.year(self._resource)
@@ -243,11 +247,11 @@ class RuleSentences:
             yield from year_gaps(self._village, counted, only_held_back(all_tables))
         if not self._rule.each:
             yield from remarks_on(self._village, counted, is_year=True)
-        paths = {one.path for one in counted}
-        for one in all_tables:
-            if is_part(one) and not one.is_held_back and one.path not in paths:
+        paths = {resource.path for resource in counted}
+        for table in all_tables:
+            if is_part(table) and not table.is_held_back and table.path not in paths:
                 yield _("The figures in {title} cannot be added up and are not counted.").format(
-                    title=one.title
+                    title=table.title
                 )
 
 

@@ -26,8 +26,13 @@ def is_of_each_row(rule: AnswerRule, sentence: Sentence, rows: Rows) -> bool:
     if not (latest := _latest_of(sentence)):
         return False
     fields = [field for field in rows.schema.fields if field.name in latest]
-    told = {name for one in rule.sentences if one.rows.part == sentence.rows.part for name in _latest_of(one)}
-    return any(field.type != "date" for field in fields) and rows.schema.name_of("date") not in told
+    quoted_columns = {
+        name
+        for rule_sentence in rule.sentences
+        if rule_sentence.rows.part == sentence.rows.part
+        for name in _latest_of(rule_sentence)
+    }
+    return any(field.type != "date" for field in fields) and rows.schema.name_of("date") not in quoted_columns
 
 
 def of_one_row(text: str, row: Rows, known: date | None) -> str:
@@ -63,13 +68,13 @@ def with_their_rows(rows: Rows, column: str) -> str | None:
     if not lead or not rows.schema.field_named(column).is_numeric or lists_persons(rows.schema):
         return None
     groups = rows.grouped(column)
-    told = []
+    sentences = []
     if not 1 < len(groups) <= _MOST_RATES or len(set(rows.cells(lead))) == 1:
         return None
-    for own in groups.values():
-        rate, names = (figure_of(own, name, "list") for name in (column, lead))
+    for group in groups.values():
+        rate, names = (figure_of(group, name, "list") for name in (column, lead))
         if names is None:
             return None
         text = rate.text if rate else _("Not given")
-        told.append(_("{text} ({qualifiers})").format(text=text, qualifiers=names.text))
-    return join_words(told)
+        sentences.append(_("{text} ({qualifiers})").format(text=text, qualifiers=names.text))
+    return join_words(sentences)

@@ -30,20 +30,24 @@ def _is_steady(figures: RuleFigures, column: str, rows: Rows, choice: RowChoice)
     resource = figures.resource
     now = figures.resource.period
     earlier = {
-        one.period: figures.chosen(one, replace(choice, number=""))
-        for one in series_of(village, resource)
-        if timedelta(0) < now.end - one.period.end < _A_YEAR
-        and all(map(figures.rows.is_comparable, files_of(village, one)))
+        resource.period: figures.chosen(resource, replace(choice, number=""))
+        for resource in series_of(village, resource)
+        if timedelta(0) < now.end - resource.period.end < _A_YEAR
+        and all(map(figures.rows.is_comparable, files_of(village, resource)))
     }
     quantity = rows.schema.name_of("quantity")
     rates = set(rows.cells(column))
     paid = 0
-    for period, own in {now: rows, **earlier}.items():
+    for period, period_rows in {now: rows, **earlier}.items():
         length = period.end.month - period.start.month + 1
-        months = list(filter(None, own.cells(quantity))) if quantity else [length]
+        months = list(filter(None, period_rows.cells(quantity))) if quantity else [length]
         # A rate may rise with the new year.
         is_recent = period.end.year == now.end.year or period.following == now
-        if not own.rows or sum(months) < length or (is_recent and rates.isdisjoint(own.cells(column))):
+        if (
+            not period_rows.rows
+            or sum(months) < length
+            or (is_recent and rates.isdisjoint(period_rows.cells(column)))
+        ):
             return False
         paid += max(months)
     return paid >= _MOST_OF_A_YEAR

@@ -72,7 +72,9 @@ def election_statement(village_data: VillageData) -> Answer | None:
     remarks = _remarks(village_data, team, is_certain=team.is_certain or team.chair.is_current)
     own_posts = ("", team.chair.winner.post.name)
     chair = answer._replace(sentence=_stop(headline), details=(), remarks=())
-    return chair.noting(one for one in remarks if not isinstance(one, Doubt) or one.post in own_posts)
+    return chair.noting(
+        remark for remark in remarks if not isinstance(remark, Doubt) or remark.post in own_posts
+    )
 
 
 def _short_form(village_data: VillageData, team: Team) -> tuple[str, str]:
@@ -106,7 +108,7 @@ def _dated_turnout(vote: Election) -> str:
 
 def _all_winners(vote: Election) -> str:
     """Return the names of a vote's winners; "" if they are too many, or are not the whole result."""
-    names = [one.name for one in vote.winners]
+    names = [winner.name for winner in vote.winners]
     is_whole = vote.is_decided and vote.has_all_outcomes and not vote.recalls
     return join_words(names) if is_whole and len(set(names)) == len(names) <= _MOST_NAMED else ""
 
@@ -132,24 +134,24 @@ def _before_name(post: str) -> str:
 
 def outcome_of(vote: Election) -> str:
     """Return how a vote ended, without names: search and group chats would keep that of a recall."""
-    said = [
+    clauses = [
         (
             _("the motion to recall the {post} passed")
-            if one.has_passed
+            if recall.has_passed
             else _("the motion to recall the {post} failed")
-        ).format(post=post_name(one.post.name))
-        for one in vote.recalls
+        ).format(post=post_name(recall.post.name))
+        for recall in vote.recalls
     ]
     if not vote.is_decided:
-        said.append(_("votes published"))
+        clauses.append(_("votes published"))
     elif vote.candidates:
-        said.append(_counted_winners(vote))
+        clauses.append(_counted_winners(vote))
     # A record without a list of candidates may still give the votes or the winners in its notes.
-    return pgettext("clauses", ", ").join(said) or _("see the record for details")
+    return pgettext("clauses", ", ").join(clauses) or _("see the record for details")
 
 
 def _counted_winners(vote: Election) -> str:
-    names = [one.name for one in vote.winners]
+    names = [winner.name for winner in vote.winners]
     if not names:
         return _("nobody elected")
     if len(set(names)) < len(names):
@@ -186,8 +188,8 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
     first, last = team.votes[0].resource, team.votes[-1].resource
     # Names without a post come first, so that they do not seem to share the post before them.
     posts = sorted(team.offices.items(), key=lambda office: bool(office[0]))
-    offices = [_office_text(post, [one.winner.name for one in holders]) for post, holders in posts]
-    others = {one.winner.name for _post, holders in posts[1:] for one in holders}
+    offices = [_office_text(post, [holder.winner.name for holder in holders]) for post, holders in posts]
+    others = {holder.winner.name for _post, holders in posts[1:] for holder in holders}
     wording = _("{occasion}: {offices}.")
     occasion = occasion_of(team)
     rest = []
@@ -215,7 +217,9 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
 def _earlier_winners(team: Team) -> Iterator[str]:
     """Yield when those were elected who may have been replaced since."""
     for vote in team.votes:
-        if names := [one.winner.name for one in team.holders if one.vote is vote and not one.is_current]:
+        if names := [
+            holder.winner.name for holder in team.holders if holder.vote is vote and not holder.is_current
+        ]:
             yield _("{vote}: elected {names}.").format(vote=dated_kind(vote), names=join_words(names))
 
 
@@ -230,16 +234,16 @@ def standing_of(village_data: VillageData, team: Team) -> list[str]:
     if sum(lacking.values()) != team.size - len(team.holders):
         lacking = {"": team.size - len(team.holders)}
     # A candidate without a result may have filled a seat, or may be waiting for another vote.
-    undecided = {one.post.name for one in first.candidates if not one.outcome}
-    known = {one.post.name for one in first.candidates} - undecided - {""}
+    undecided = {candidate.post.name for candidate in first.candidates if not candidate.outcome}
+    known = {candidate.post.name for candidate in first.candidates} - undecided - {""}
     if not undecided:
         known.add("")
-    said = [
+    vacancies = [
         _vacancy(post, count)
         for post, count in lacking.items()
         if count > 0 and post in known and first.candidates
     ]
-    return said + term
+    return vacancies + term
 
 
 def _vacancy(post: str, count: int) -> str:
@@ -260,20 +264,24 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     votes = village_data.once(public_elections, item_name)
     item = village_data.latest_item(item_name)
 
-    def answer(name: str, question: str, about: Team, *said: str) -> Answer:
-        own = (way for rule in item.answers if rule.name == name for way in rule.asked)
-        asked = tuple(dict.fromkeys((question, *ASKED[name], *own)))
+    def answer(name: str, question: str, about: Team, *sentences: str) -> Answer:
+        phrasings = (way for rule in item.answers if rule.name == name for way in rule.asked)
+        asked = tuple(dict.fromkeys((question, *ASKED[name], *phrasings)))
         lead = team_lead if about is team else team_answer(village_data, about)
         lead = lead._replace(name=name, asked=asked)
-        return lead._replace(sentence=_stop(said[0]), details=tuple(map(_stop, said[1:]))) if said else lead
+        return (
+            lead._replace(sentence=_stop(sentences[0]), details=tuple(map(_stop, sentences[1:])))
+            if sentences
+            else lead
+        )
 
-    counted = team._replace(holders=[one for one in team.holders if one.vote.has_votes])
+    counted = team._replace(holders=[holder for holder in team.holders if holder.vote.has_votes])
     if counted.holders:
         yield answer("votes", _("How many votes did the winners get?"), team, *_tallies(counted))
     for post, holders in counted.offices.items():
         question = _("{post}: how many votes?").format(post=post_name(post))
-        own = answer("votes", question, team, *_tallies(team._replace(holders=holders)))
-        yield own._replace(name=f"votes/{post}", asked=(question,))
+        votes_answer = answer("votes", question, team, *_tallies(team._replace(holders=holders)))
+        yield votes_answer._replace(name=f"votes/{post}", asked=(question,))
     whole = village_data.once(_team_after_all, item_name)
     term = [_term(village_data, whole)] if whole.term_end else []
     if term:
@@ -294,13 +302,13 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         last,
         pgettext("clauses", ", ").join(days) if days[1:] else occasion_of(last),
     )
-    for vote in [one for one in votes if one.candidates][-1:]:
-        for name, question, said in _counts(vote):
-            if said:
-                yield answer(name, question, winners_of(vote), _("; ").join(said))
-    for vote in [one for one in votes if one.is_by_election][-1:]:
+    for vote in [election for election in votes if election.candidates][-1:]:
+        for name, question, sentences in _counts(vote):
+            if sentences:
+                yield answer(name, question, winners_of(vote), _("; ").join(sentences))
+    for vote in [election for election in votes if election.is_by_election][-1:]:
         yield answer("by_election", _("Who won the by-election?"), winners_of(vote))
-    for vote in [one for one in votes if one.recalls][-1:]:
+    for vote in [election for election in votes if election.recalls][-1:]:
         yield answer("recall", _("Did the recall pass?"), winners_of(vote))
 
 
@@ -333,9 +341,9 @@ def _won_by_vote(holders: list[Holder]) -> Iterator[str]:
 
 def _counts(vote: Election) -> Iterator[tuple[str, str, list[str]]]:
     """Yield name, question and clauses of the answers on who won no round, turnout and spoilt ballots."""
-    won = {one.name for one in vote.winners}
-    is_complete = all(one.outcome or one.name in won for one in vote.candidates)
-    names = dict.fromkeys(one.name for one in vote.candidates_by_post)
+    won = {winner.name for winner in vote.winners}
+    is_complete = all(candidate.outcome or candidate.name in won for candidate in vote.candidates)
+    names = dict.fromkeys(candidate.name for candidate in vote.candidates_by_post)
     lost = _(", ").join(name for name in names if name not in won)
     sentence = _("{vote}: the voters did not elect {names}").format(vote=dated_kind(vote), names=lost)
     yield "lost", _("Who was not elected?"), [sentence] if lost and is_complete else []
@@ -385,9 +393,11 @@ def _tallies(team: Team) -> Iterator[str]:
 
 def _remarks(village_data: VillageData, team: Team, *, is_certain: bool) -> Iterator[str]:
     first, last = team.votes[0].resource, team.votes[-1].resource
-    for one in village_data.items[last.item.name]:
-        if one.is_held_back and one.period >= first.period:
-            yield _("The record of the vote on {day} is awaiting correction.").format(day=one.period.title)
+    for resource in village_data.items[last.item.name]:
+        if resource.is_held_back and resource.period >= first.period:
+            yield _("The record of the vote on {day} is awaiting correction.").format(
+                day=resource.period.title
+            )
     if team.holders:
         yield from later_votes(village_data, last)
     if not is_certain:
@@ -405,7 +415,7 @@ def _term(village_data: VillageData, team: Team) -> str:
 
 def dated_kind(vote: Election) -> str:
     """Return when a vote was, and of which kind; rounds on several days have no day in common."""
-    is_one_day = vote.is_dated and len({one.day for one in vote.rounds_by_date}) < 2
+    is_one_day = vote.is_dated and len({voting.day for voting in vote.rounds_by_date}) < 2
     when = (
         day(vote.day)
         if is_one_day

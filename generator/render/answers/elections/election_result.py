@@ -97,16 +97,16 @@ def _result(race: Race) -> str:
     winners = list(map(with_votes, race.winners))
     if winners:
         return _("{title}: {names} elected").format(title=_title(race), names=_(", ").join(winners))
-    if all(one.outcome for one in race.candidates):
+    if all(candidate.outcome for candidate in race.candidates):
         return _("{title}: nobody elected").format(title=_title(race))
     return _title(race)
 
 
 def _chart(race: Race) -> BarChart | None:
     bars = [
-        (one.name + (f"（{one.outcome}）" if one.outcome else ""), Decimal(one.votes))
-        for one in race.ranking
-        if one.votes is not None
+        (candidate.name + (f"（{candidate.outcome}）" if candidate.outcome else ""), Decimal(candidate.votes))
+        for candidate in race.ranking
+        if candidate.votes is not None
     ]
     return bar_chart(_title(race), bars, decimals=0)
 
@@ -140,12 +140,12 @@ def _stated(poll: Round, voters: Mapping[str, str]) -> str:
         "valid": ngettext("{count} valid ballot", "{count} valid ballots", poll.counts.get("valid", 0)),
         "invalid": ngettext("{count} spoilt ballot", "{count} spoilt ballots", poll.counts.get("invalid", 0)),
     }
-    said = [
+    clauses = [
         text.format(count=poll.counts[role])
         for role, text in {**voters, **ballots}.items()
         if role in poll.counts
     ]
-    return _("{text}.").format(text=pgettext("clauses", ", ").join(said)) if said else ""
+    return _("{text}.").format(text=pgettext("clauses", ", ").join(clauses)) if clauses else ""
 
 
 def _seats_in_all(election: Election) -> Iterator[str]:

@@ -28,8 +28,10 @@ def _read_if_public(village_data: VillageData, resource: Resource) -> Election |
 
 def public_elections(village_data: VillageData, item_name: str) -> list[Election]:
     """Return the public votes about the committee, oldest first; without any, the newest other vote."""
-    records = (one for one in village_data.items.get(item_name, ()) if one.item.layout == "election")
-    votes = filter(None, (public_election(village_data, one) for one in records))
+    records = (
+        resource for resource in village_data.items.get(item_name, ()) if resource.item.layout == "election"
+    )
+    votes = filter(None, (public_election(village_data, record) for record in records))
     ordered = in_order(votes)
     return list(filter(is_of_committee, ordered)) or ordered[-1:]
 

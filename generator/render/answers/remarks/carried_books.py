@@ -28,7 +28,7 @@ def balance_in(village_data: VillageData, files: Sequence[Resource]) -> VillageB
 
 
 def _balance_in(village_data: VillageData, *files: Resource) -> VillageBalance:
-    summaries = [village_data.summaries[one.path] for one in files if one.path in village_data.summaries]
+    summaries = [village_data.summaries[file.path] for file in files if file.path in village_data.summaries]
     return balance_of(summaries) if summaries else VillageBalance()
 
 
@@ -55,8 +55,11 @@ def absent_book_remarks(village_data: VillageData, files: Sequence[Resource]) ->
 
 
 def _has_withdrawn_file(village_data: VillageData, ledger: Resource) -> bool:
-    withdrawn = (one.subject for one in village_data.corrections.entries if one.is_plain_withdrawal)
-    return any(one.name == ledger.item.name and one.period == ledger.period for one in withdrawn)
+    withdrawn = (entry.subject for entry in village_data.corrections.entries if entry.is_plain_withdrawal)
+    return any(
+        record_path.name == ledger.item.name and record_path.period == ledger.period
+        for record_path in withdrawn
+    )
 
 
 def with_absent_books(answer: Answer, village_data: VillageData, files: Sequence[Resource]) -> Answer:
@@ -91,7 +94,7 @@ def _sentence(period: Period, accounts: Sequence[AccountBalance], balance: Villa
 
 def _name(account: AccountBalance, balance: VillageBalance) -> str:
     """Return a book's name, or "" if no name distinguishes it from the listed books."""
-    present = [one.series for one in balance.listed]
+    present = [account_balance.series for account_balance in balance.listed]
     if account.series in present:
         return ""
     name = shortest_name(account.source.item, account.series, present)

@@ -89,7 +89,9 @@ def remarks_on(
         if names_carried or not caveat.is_carried:
             periods.setdefault(caveat.text, set()).add(caveat.period)
     remarks = list(first)
-    remarks += [_with_periods(text, own) if is_year else text for text, own in periods.items()]
+    remarks += [
+        _with_periods(text, remark_periods) if is_year else text for text, remark_periods in periods.items()
+    ]
     names_absent_books = any(caveat.is_about_balance for caveat in caveats)
     if not names_absent_books and village_data.once(_are_groups_only, *resources):
         remarks.append(_("These records cover only the villagers' groups, not the village itself."))
@@ -113,8 +115,10 @@ def _with_periods(remark: str, periods: set[Period]) -> str:
 
 def _are_groups_only(village_data: VillageData, *resources: Resource) -> bool:
     # A document says whose it is in its span, as does one of several files.
-    tables = [one for one in resources if one.item.period_kind and not one.item.is_document]
-    files = [file for one in one_of_each_period(tables) for file in files_of(village_data, one)]
+    tables = [
+        resource for resource in resources if resource.item.period_kind and not resource.item.is_document
+    ]
+    files = [file for resource in one_of_each_period(tables) for file in files_of(village_data, resource)]
     if set(map(owner_kind, entities_of(files))) != {OwnerKind.GROUP}:
         return False
     return not any(map(_has_unnamed_owner, files))
@@ -133,10 +137,10 @@ def partial_owners(village_data: VillageData, files: Sequence[Resource]) -> list
 
 def _most_important_first(village_data: VillageData, *resources: Resource) -> list[_Caveat]:
     """Return figures that are known to be off, then what the last balance leaves out, and then doubts."""
-    last = max((one.period for one in resources), default=None)
+    last = max((resource.period for resource in resources), default=None)
     return sorted(
         _caveats(village_data, resources),
-        key=lambda one: (one.is_disagreement, one.is_about_balance and one.period == last),
+        key=lambda caveat: (caveat.is_disagreement, caveat.is_about_balance and caveat.period == last),
         reverse=True,
     )
 
@@ -145,7 +149,9 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
     """Return whether no row is known to be missing from the periods of ``resources``."""
     paths = {resource.path for resource in resources}
     has_all = all(
-        file.path in paths for one in one_of_each_period(resources) for file in files_of(village_data, one)
+        file.path in paths
+        for resource in one_of_each_period(resources)
+        for file in files_of(village_data, resource)
     )
     if not has_all or uncounted_remark(village_data, resources):
         return False
@@ -155,14 +161,14 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
 def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequence[Resource]) -> bool:
     """Return whether the tables of two periods are whole, beyond doubt, and of the same entities."""
     return entities_of(now) == entities_of(before) and all(
-        own and is_beyond_doubt(village_data, own) for own in (now, before)
+        tables and is_beyond_doubt(village_data, tables) for tables in (now, before)
     )
 
 
 def is_beyond_doubt(village_data: VillageData, resources: Sequence[Resource]) -> bool:
     """Return whether tables are finished and complete, and have no caveat."""
     return (
-        village_data.unfinished.isdisjoint(one.path for one in resources)
+        village_data.unfinished.isdisjoint(resource.path for resource in resources)
         and is_complete(village_data, resources)
         and not any(_caveats(village_data, resources))
     )
@@ -277,7 +283,9 @@ def conflict_remarks(resource: Resource) -> Iterator[str]:
     """Yield a remark if a table's total or balance differs from that of another item's table."""
     if wrong_sum := conflicting_sum(resource):
         yield Doubt(_("Two tables disagree: {problem}.").format(problem=wrong_sum.translated()[0]))
-    elif wider := next((one for one in resource.findings if one.code == "closing-includes"), None):
+    elif wider := next(
+        (finding for finding in resource.findings if finding.code == "closing-includes"), None
+    ):
         yield wider.translated()[0] + _(". ")
 
 
@@ -291,19 +299,23 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Cave
     present = entities_of(files)
     fewer = []
     last_seen: dict[str, Period] = {}
-    for earlier, own in village_data.once(files_by_period, item.name).items():
-        if period.start - _MEMORY <= earlier.end < period.start and (len(own) > 1 or not is_carried):
+    for earlier, period_files in village_data.once(files_by_period, item.name).items():
+        if period.start - _MEMORY <= earlier.end < period.start and (len(period_files) > 1 or not is_carried):
             had = (
-                {one.owner for one in own} - {"", *item.schema.unnamed_book}
+                {resource.owner for resource in period_files} - {"", *item.schema.unnamed_book}
                 if is_carried
-                else entities_of(own)
+                else entities_of(period_files)
             )
             last_seen |= dict.fromkeys(sorted(had - present), earlier)
-            if len(own) > len(files) and not is_carried and not all(one.owner for one in own):
+            if (
+                len(period_files) > len(files)
+                and not is_carried
+                and not all(resource.owner for resource in period_files)
+            ):
                 wording = _(
                     "{period} had {count} tables and this period has only {fewer}, so it may be incomplete."
                 )
-                fewer = [wording.format(period=earlier.title, count=len(own), fewer=len(files))]
+                fewer = [wording.format(period=earlier.title, count=len(period_files), fewer=len(files))]
     wording = _("This period's table has no rows for “{entity}”, although the table for {period} does.")
-    gone = [wording.format(entity=book_name(one), period=at.title) for one, at in last_seen.items()]
+    gone = [wording.format(entity=book_name(entity), period=at.title) for entity, at in last_seen.items()]
     return [_Caveat(period, text, True) for text in gone or fewer]

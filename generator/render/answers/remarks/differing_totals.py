@@ -23,7 +23,9 @@ class _Difference(NamedTuple):
 def difference_doubts(village_data: VillageData, resource: Resource, name: str = "") -> list[Doubt]:
     """Return the differences that concern a list or a table, or only the table's scheme called ``name``."""
     differences = village_data.once(_differences).get(resource.path, ())
-    return list(dict.fromkeys(one.doubt for one in differences if name in ("", one.batch.name)))
+    return list(
+        dict.fromkeys(difference.doubt for difference in differences if name in ("", difference.batch.name))
+    )
 
 
 def _differences(village_data: VillageData) -> dict[str, list[_Difference]]:

@@ -46,7 +46,7 @@ def _post_of(resource: Resource, warning: Finding) -> str:
     if warning.code not in _OF_A_CANDIDATE or resource.is_held_back:
         return ""
     candidates = read_election(resource, form_of(resource.item)).candidates
-    posts = {one.post.name for one in candidates if one.line == warning.place.line}
+    posts = {candidate.post.name for candidate in candidates if candidate.line == warning.place.line}
     return posts.pop() if len(posts) == 1 else ""
 
 

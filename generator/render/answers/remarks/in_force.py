@@ -42,22 +42,22 @@ def shared_standing(village_data: VillageData, resource: Resource, part: str, ro
     if rule is None or rule.part != part:
         return []
     standings = {standing_of(village_data, rule, *row) for row in rows.rows}
-    return [one.words for one in standings if one and len(standings) == 1]
+    return [standing.words for standing in standings if standing and len(standings) == 1]
 
 
 def standing_remarks(
-    village_data: VillageData, resource: Resource, first: Sentence, rows: Rows, said: str
+    village_data: VillageData, resource: Resource, first: Sentence, rows: Rows, sentence: str
 ) -> Iterator[str]:
-    """Yield remarks on the rows that the answer ``said`` counts, although they do not hold today."""
+    """Yield remarks on the rows that the answer ``sentence`` counts, although they do not hold today."""
     rule = resource.item.in_force
     # A list of things has it behind each name.
     if rule is None or (resource.item.things is not None and len(rows.rows) > 1):
         return
     is_own = rule.part == first.rows.part
     counted = _spoken_of(first, rows).rows if is_own else _whole(resource, rule.part, first)
-    found = [(row, one) for row in counted if (one := standing_of(village_data, rule, *row))]
+    standings = [(row, standing) for row in counted if (standing := standing_of(village_data, rule, *row))]
     is_single = is_own and len(counted) == 1
-    if count := sum(one.has_run_out for _row, one in found):
+    if count := sum(standing.has_run_out for _row, standing in standings):
         wording = (
             _("The {column} has passed; the table does not say what happened next.")
             if is_single
@@ -68,7 +68,7 @@ def standing_remarks(
             )
         )
         yield wording.format(count=count, column=_last_day(rule))
-    others = [(row, one) for row, one in found if not one.has_run_out]
+    others = [(row, standing) for row, standing in standings if not standing.has_run_out]
     if others and not is_single:
         yield ngettext(
             "This includes {count} entry that has not yet started or has already ended.",
@@ -77,7 +77,7 @@ def standing_remarks(
         ).format(count=len(others))
     elif others and (begins := others[0][1].begins):
         yield not_yet_remark(begins)
-    elif others and others[0][1].words not in said:
+    elif others and others[0][1].words not in sentence:
         yield _("The table says “{words}”.").format(words=others[0][1].words)
 
 

@@ -17,11 +17,13 @@ from generator.subjects.rules.succession import precedes
 
 def later_records(village_data: VillageData, resource: Resource) -> Iterator[str]:
     """Yield a remark on a later record: one that is held back, next year's, or overdue."""
-    later = [one for one in reversed(series_of(village_data, resource)) if one.period > resource.period]
+    later = [
+        record for record in reversed(series_of(village_data, resource)) if record.period > resource.period
+    ]
     # Rules may be filed under a later year than the edition that replaced them.
-    later = [one for one in later if not precedes(one, resource)]
+    later = [record for record in later if not precedes(record, resource)]
     # The answer of an edition says which amendments it includes.
-    later = [one for one in later if not is_amendment(one)]
+    later = [record for record in later if not is_amendment(record)]
     for held in only_held_back(later):
         yield _("{title} is awaiting correction, so this shows the earlier position.").format(
             title=held.title
@@ -49,8 +51,15 @@ def _first_overdue(village_data: VillageData, item_name: str) -> Period | None:
     """Return the first period after an item's last record whose time for disclosure has run out."""
     last = village_data.items[item_name][-1].period
     overdue = (
-        one for one in village_data.checked_village.obligations if one.state is ObligationStatus.OVERDUE
+        obligation
+        for obligation in village_data.checked_village.obligations
+        if obligation.state is ObligationStatus.OVERDUE
     )
     return min(
-        (one.period for one in overdue if one.item.name == item_name and one.period > last), default=None
+        (
+            obligation.period
+            for obligation in overdue
+            if obligation.item.name == item_name and obligation.period > last
+        ),
+        default=None,
     )

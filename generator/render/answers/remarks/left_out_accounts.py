@@ -56,7 +56,7 @@ def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) ->
 
 def _lacks_a_balance(village_data: VillageData, files: Sequence[Resource]) -> bool:
     """Return whether a check misses an account whose money is neither carried nor in another account."""
-    if not any(finding.code == "balance-missing" for one in files for finding in one.findings):
+    if not any(finding.code == "balance-missing" for file in files for finding in file.findings):
         return False
     summary = village_data.summaries.get(files[0].path)
     if summary is None or summary.period_balance is None or not files[0].item.is_ledger:
@@ -75,23 +75,27 @@ def _dropped(village_data: VillageData, item_name: str) -> dict[Period, list[_En
     by_period = {}
     before: Period | None = None
     for period, files in village_data.once(files_by_period, item_name).items():
-        if any(one.is_held_back or not _itemised(one) for one in files):
+        if any(file.is_held_back or not _itemised(file) for file in files):
             continue
         now = {
-            (one.book_set, flow.series): (one, index, flow)
-            for one in files
-            for index, flow in enumerate(carried_flows(one))
+            (file.book_set, flow.series): (file, index, flow)
+            for file in files
+            for index, flow in enumerate(carried_flows(file))
         }
         # What was open before a period without figures may have been settled in it.
         unknown = before if before is not None and not before.leads_to(period) else None
-        gone = {key: one for key, one in entries.items() if key not in now and one[0].period != unknown}
+        gone = {
+            key: last_entry
+            for key, last_entry in entries.items()
+            if key not in now and last_entry[0].period != unknown
+        }
         opened = {key: flow.opening for key, (_file, _index, flow) in now.items() if key not in entries}
-        for (old,), _new in continued_books({key: one[2] for key, one in gone.items()}, opened):
+        for (old,), _new in continued_books({key: last_entry[2] for key, last_entry in gone.items()}, opened):
             del gone[old]
         by_period[period] = list(gone.values())
         before = period
         entries = gone | {
-            key: (one, row, flow.closing) for key, (one, row, flow) in now.items() if flow.closing
+            key: (resource, row, flow.closing) for key, (resource, row, flow) in now.items() if flow.closing
         }
     return by_period
 
@@ -111,7 +115,9 @@ def _entry_remarks(entries: Sequence[_Entry]) -> Iterator[str]:
 def _entry_name(resource: Resource, index: int) -> str:
     """Return a row's balance with the words that its schema lists, which name nobody."""
     table = resource.table
-    listed = [one.name for one in table.schema.fields if "enum" in one.constraints and one.role != "measure"]
+    listed = [
+        field.name for field in table.schema.fields if "enum" in field.constraints and field.role != "measure"
+    ]
     figure = figure_of(Rows(table.schema, [(table, index)]), _itemised(resource), "sum")
     words = account_name(tuple(table.column(name)[index] for name in listed[:2]))
     return f"{words} {figure.text}" if figure else words
@@ -180,8 +186,12 @@ def _last_seen(village_data: VillageData, item_name: str) -> dict[Period, _LastS
     An account in a held-back table counts as listed, with no money, because pages name that table instead.
     """
     tables = village_data.items[item_name]
-    summaries = (village_data.summaries[one.path] for one in tables if one.path in village_data.summaries)
-    balances = {one.resource.period: one.period_balance for one in summaries if one.period_balance}
+    summaries = (
+        village_data.summaries[table.path] for table in tables if table.path in village_data.summaries
+    )
+    balances = {
+        summary.resource.period: summary.period_balance for summary in summaries if summary.period_balance
+    }
     held = _accounts_held_back(tables)
     by_period = {}
     # Pages name the accounts in the order in which they first appeared.

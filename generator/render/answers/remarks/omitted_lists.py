@@ -18,8 +18,12 @@ def payment_lists(village_data: VillageData) -> list[Batch]:
     """Return all of a village's lists of recipients, including those that name no scheme."""
     named = [batch for scheme in village_data.schemes for batch in scheme.lists]
     paths = {batch.resource.path for batch in named}
-    lists = (one for one in village_data.checked_village.package.resources if one.item.pays_in_batches)
-    return [*named, *(list_batch(one) for one in lists if one.path not in paths)]
+    lists = (
+        resource
+        for resource in village_data.checked_village.package.resources
+        if resource.item.pays_in_batches
+    )
+    return [*named, *(list_batch(resource) for resource in lists if resource.path not in paths)]
 
 
 def omitted_lists_remark(village_data: VillageData, tables: Sequence[Resource]) -> str:
@@ -34,11 +38,11 @@ def lists_remark(village_data: VillageData, lists: Iterable[Batch], tables: Sequ
     """
     paths = {table.path for table in tables}
     schemes = village_data.schemes
-    tabled = [one for one in schemes if any(batch.resource.path in paths for batch in one.batches)]
+    tabled = [scheme for scheme in schemes if any(batch.resource.path in paths for batch in scheme.batches)]
     separate = set()
-    if all(one.is_known for one in tabled):
-        others = (one for one in schemes if one.is_known and one not in tabled)
-        separate = {batch.resource.path for one in others for batch in one.lists}
+    if all(scheme.is_known for scheme in tabled):
+        others = (scheme for scheme in schemes if scheme.is_known and scheme not in tabled)
+        separate = {batch.resource.path for scheme in others for batch in scheme.lists}
     extra: list[Batch] = []
     unclear: list[Batch] = []
     for batch in lists:

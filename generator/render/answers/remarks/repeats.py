@@ -43,8 +43,8 @@ def restate_each_other(resources: Sequence[Resource]) -> bool:
         lead = schema.name_of("lead")
         names = [field.name for field in schema.fields if field.name == lead or field.name not in keys]
         columns = map(resource.table.column, names)
-        own = {(resource.period, *cells) for cells in zip(*columns, strict=True)}
-        if own & seen:
+        row_keys = {(resource.period, *cells) for cells in zip(*columns, strict=True)}
+        if row_keys & seen:
             return True
-        seen |= own
+        seen |= row_keys
     return False

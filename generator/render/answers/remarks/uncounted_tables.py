@@ -30,7 +30,7 @@ def uncounted_remark(
     skipped = skipped_remark(village_data, counted)
     if not held:
         return skipped
-    titles = list(dict.fromkeys(held_title(village_data, one) for one in held))
+    titles = list(dict.fromkeys(held_title(village_data, resource) for resource in held))
     return join_sentences(awaiting_remark(titles), skipped)
 
 
@@ -45,7 +45,7 @@ def held_back_remark(held: Resource) -> str:
 
 def held_title(village_data: VillageData, held: Resource) -> str:
     """Return a held-back table's title, unless readers would take that for a book that is counted."""
-    if any(one.code == "book-repeated" for one in held.errors) or _names_counted_book(village_data, held):
+    if any(error.code == "book-repeated" for error in held.errors) or _names_counted_book(village_data, held):
         return _("Another table for {period}").format(period=held.period.title)
     return held.title
 
@@ -54,7 +54,7 @@ def _names_counted_book(village_data: VillageData, held: Resource) -> bool:
     if not held.book_label:
         return False
     counted = publishable(files_of(village_data, held))
-    summaries = filter(None, (village_data.summaries.get(one.path) for one in counted))
+    summaries = filter(None, (village_data.summaries.get(resource.path) for resource in counted))
     books = (totals.book for summary in summaries for totals in summary.file.books)
     return any({book.owner.name, book.account.name}.issuperset(held.book_label) for book in books)
 
@@ -65,27 +65,27 @@ def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> st
     if not skipped:
         return ""
     sources = _with_sources(village_data, counted)
-    periods = {one.period for one in sources if any(_shares_days(table, one) for table in skipped)}
+    periods = {source.period for source in sources if any(_shares_days(table, source) for table in skipped)}
     if periods:
         titles = _(", ").join(period.title for period in sorted(periods))
         return _("Another table for {period} is not counted.").format(period=titles)
     # A table of an unknown period is mentioned once, beside the newest figures.
     undated = {table.item for table in skipped if table.period is None}
-    if any(one.item.name in undated and _is_newest(village_data, one) for one in counted):
+    if any(resource.item.name in undated and _is_newest(village_data, resource) for resource in counted):
         return _("A table whose period is unknown is not counted.")
     return ""
 
 
 def _with_sources(village_data: VillageData, counted: Sequence[Resource]) -> list[Resource]:
     """Return ``counted``, and the earlier tables from which their opening balances were computed."""
-    found: dict[str, Resource] = {}
+    by_path: dict[str, Resource] = {}
     pending = list(counted)
     while pending:
         resource = pending.pop()
-        if resource.continues and resource.path not in found:
+        if resource.continues and resource.path not in by_path:
             pending += previous(village_data, resource)
-        found[resource.path] = resource
-    return list(found.values())
+        by_path[resource.path] = resource
+    return list(by_path.values())
 
 
 def _shares_days(table: SkippedTable, resource: Resource) -> bool:
@@ -99,4 +99,4 @@ def _shares_days(table: SkippedTable, resource: Resource) -> bool:
 
 def _is_newest(village_data: VillageData, resource: Resource) -> bool:
     shown = publishable(village_data.items[resource.item.name])
-    return all(one.period.end <= resource.period.end for one in shown)
+    return all(record.period.end <= resource.period.end for record in shown)

@@ -53,7 +53,9 @@ class ShownArticle(NamedTuple):
     @property
     def passages(self) -> list[Passage]:
         """Return the paragraphs and tables as plain text, for counties' templates."""
-        return [Passage(one.text, tuple(row.texts for row in one.rows)) for one in flat_blocks(self.lines)]
+        return [
+            Passage(block.text, tuple(row.texts for row in block.rows)) for block in flat_blocks(self.lines)
+        ]
 
 
 def is_rule_book(table: Table) -> bool:
@@ -76,18 +78,21 @@ def shown_articles(articles: Iterable[Article]) -> tuple[ShownArticle, ...]:
 
 def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
     """Join the rows of a table that are passages of their own. The emptied passages keep their anchors."""
-    if not any(one.runs_on for one in articles):
+    if not any(article.runs_on for article in articles):
         return articles
     lines: list[list[ArticleLine]] = []
     above: list[ArticleLine] = []
-    for one in articles:
-        if one.runs_on and above and is_row(above[-1]) and all(map(is_row, one.lines)):
-            above += one.lines
+    for article in articles:
+        if article.runs_on and above and is_row(above[-1]) and all(map(is_row, article.lines)):
+            above += article.lines
             lines.append([])
         else:
-            above = list(one.lines)
+            above = list(article.lines)
             lines.append(above)
-    return [one._replace(lines=tuple(own)) for one, own in zip(articles, lines, strict=True)]
+    return [
+        article._replace(lines=tuple(article_lines))
+        for article, article_lines in zip(articles, lines, strict=True)
+    ]
 
 
 def _shown(article: Article, cited: str) -> ShownArticle:

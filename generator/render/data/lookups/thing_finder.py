@@ -47,7 +47,9 @@ class ThingMention:
 
     def goes_on_in(self, later: ThingMention) -> bool:
         """Return whether a row of a later table is about the same thing."""
-        return is_same_thing(*(Row(one.resource, one.table, one.index) for one in (self, later)))
+        return is_same_thing(
+            *(Row(mention.resource, mention.table, mention.index) for mention in (self, later))
+        )
 
     def whole_column(self, rule: ThingRule) -> str:
         """Return the column of which ``rule.done`` is a share in this row."""
@@ -101,8 +103,8 @@ class Thing:
 
     def last_before(self, period: Period) -> ThingMention | None:
         """Return the thing's last row before ``period``, if no table of that period has one."""
-        own = [one for one in self.own if one.resource.period.start <= period.end]
-        return own[-1] if own and own[-1].resource.period.start < period.start else None
+        earlier = [mention for mention in self.own if mention.resource.period.start <= period.end]
+        return earlier[-1] if earlier and earlier[-1].resource.period.start < period.start else None
 
 
 class Things:
@@ -110,7 +112,7 @@ class Things:
 
     def __init__(self, resources: Iterable[Resource], tables: Mapping[str, Table]) -> None:
         # A thing's payments are added up and compared with its price in yuan.
-        public = [one for one in without_lists(resources) if not one.item.schema.currency]
+        public = [resource for resource in without_lists(resources) if not resource.item.schema.currency]
         self._public_tables = [(r, tables[r.path]) for r in public if r.path in tables]
         self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
 
@@ -131,9 +133,13 @@ class Things:
         things = self._by_key.get(key, {})
         if len(things) < 2:
             return key
-        begun = [one for one, rows in things.items() if rows[0].resource.period.end.year <= year]
-        names = {one: rows[-1].text("lead") for one, rows in things.items()}
-        named = [one for one, name in names.items() if name and name in text and not are_apart(name, text)]
+        begun = [thing_id for thing_id, rows in things.items() if rows[0].resource.period.end.year <= year]
+        names = {thing_id: rows[-1].text("lead") for thing_id, rows in things.items()}
+        named = [
+            thing_id
+            for thing_id, name in names.items()
+            if name and name in text and not are_apart(name, text)
+        ]
         return named[0] if len(named) == 1 else begun[-1] if begun else next(iter(things))
 
     def in_year(self, key: ThingId, year: int) -> Thing | None:
@@ -143,14 +149,19 @@ class Things:
     @cached_property
     def by_id(self) -> Mapping[ThingId, Thing]:
         """Return each thing by its item and key, in order of the first row with that key."""
-        defining_rows = {one: rows for things in self._by_key.values() for one, rows in things.items()}
+        defining_rows = {
+            thing_id: rows for things in self._by_key.values() for thing_id, rows in things.items()
+        }
         citing_rows: dict[ThingId, list[ThingMention]] = {}
         if defining_rows:
             for resource, table in self._public_tables:
                 cited: dict[ThingId, list[ThingMention]] = {}
                 # What a meeting decided on a thing takes the place of its minutes' mention.
-                for own in (table, *(one for one in resource.parts.values() if one.schema.name_of("link"))):
-                    cited |= self._citing_rows(resource, own)
+                for linked_table in (
+                    table,
+                    *(part for part in resource.parts.values() if part.schema.name_of("link")),
+                ):
+                    cited |= self._citing_rows(resource, linked_table)
                 for thing, entries in cited.items():
                     citing_rows.setdefault(thing, []).extend(entries)
         return {
@@ -184,13 +195,13 @@ class Things:
         entry = thing.last_before(period)
         if entry is None or not thing.rule.now or entry.cell(thing.rule.now[0]) not in _OPEN:
             return None
-        own, term = entry.resource, entry.resource.item.in_force
+        record, term = entry.resource, entry.resource.item.in_force
         # What has run out may be let again, to anybody.
         has_run_out = term is not None and (entry.cell(term.last) or date.max) < period.start
         is_continued = any(
             has_run_out or entry.goes_on_in(later)
-            for later in self._by_name.get((own.item.name, entry.text("lead")), ())
-            if own.period < later.resource.period and later.resource.period.start <= period.end
+            for later in self._by_name.get((record.item.name, entry.text("lead")), ())
+            if record.period < later.resource.period and later.resource.period.start <= period.end
         )
         return None if is_continued else entry
 

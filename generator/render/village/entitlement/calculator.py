@@ -48,7 +48,9 @@ def content_asset(name: str, head: str = "") -> File:
 def calculator_of(village_data: VillageData, *resources: Resource) -> CalculatorView:
     """Return the calculator for the standards in ``resources``."""
     rules = ((resource, resource.item.entitlement) for resource in resources)
-    cards = (card for one, rule in rules if rule for card in standards_cards(village_data, one, rule))
+    cards = (
+        card for resource, rule in rules if rule for card in standards_cards(village_data, resource, rule)
+    )
     return CalculatorView((*cards, *dropped_cards(village_data, resources)), calculator_script().path)
 
 
@@ -89,12 +91,14 @@ def current_standards(village_data: VillageData) -> list[Resource]:
             begun = [resource.period for resource in resources if resource.period.start.year <= year]
             period = max(begun, default=resources[0].period)
             current += [resource for resource in resources if resource.period == period]
-            payers = {payer_of(one) for one in resources if one.period == period}
+            payers = {payer_of(resource) for resource in resources if resource.period == period}
             current += [
-                one
-                for one in resources
-                if one.period < period
-                and (_may_be_unpaid(village_data, one) or _is_last_of_its_payer(one, period, payers))
+                resource
+                for resource in resources
+                if resource.period < period
+                and (
+                    _may_be_unpaid(village_data, resource) or _is_last_of_its_payer(resource, period, payers)
+                )
             ]
     return current
 

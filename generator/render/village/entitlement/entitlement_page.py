@@ -53,7 +53,7 @@ def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
         view=view,
         schemes=[scheme_link(village_data, scheme) for scheme in schemes],
         county=county if rates_url else None,
-        lists=[one for one in village_data.once(latest_lists) if one.is_subsidy],
+        lists=[latest_list for latest_list in village_data.once(latest_lists) if latest_list.is_subsidy],
         has_rates=is_offered,
         mine=my_household(village_data) if is_offered else None,
         asking=page_asking(village_data, _NAME, entry.title),

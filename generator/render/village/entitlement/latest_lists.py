@@ -30,14 +30,16 @@ class LatestList(NamedTuple):
 
 def latest_lists(village_data: VillageData) -> list[LatestList]:
     """Return all lists on display, then the last one of each scheme."""
-    return sorted(_lists(village_data), key=lambda one: one.last is None)
+    return sorted(_lists(village_data), key=lambda latest_list: latest_list.last is None)
 
 
 def _lists(village_data: VillageData) -> Iterator[LatestList]:
-    for item in (one for one in village_data.shown_items() if one.is_private):
-        resources = [one for one in village_data.items.get(item.name, ()) if not one.is_recovery]
-        resources.sort(key=lambda one: (one.period.end, not one.is_further_batch))
-        newest = {_schemes(one): one.period for one in begun(village_data, resources)}
+    for item in (item for item in village_data.shown_items() if item.is_private):
+        resources = [
+            resource for resource in village_data.items.get(item.name, ()) if not resource.is_recovery
+        ]
+        resources.sort(key=lambda resource: (resource.period.end, not resource.is_further_batch))
+        newest = {_schemes(resource): resource.period for resource in begun(village_data, resources)}
         for resource in reversed(resources):
             link = _link(village_data, resource)
             if link.last or resource.period == newest.get(link.schemes):

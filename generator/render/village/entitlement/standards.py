@@ -144,7 +144,9 @@ def standards_cards(
     year = resource.period.start.year
     # The first land is the one offered, so the schemes that villages list (farmland) come first.
     usual = {
-        name for one in village_data.config.catalogue.versions.values() for name in one[-1].schemes.values()
+        name
+        for version in village_data.config.catalogue.versions.values()
+        for name in version[-1].schemes.values()
     }
     lead = table.schema.name_of("lead") or ""
     records.sort(key=lambda record: record.get(lead) not in usual)
@@ -194,16 +196,20 @@ def _paid_from(resource: Resource, rule: EntitlementRule, record: _Record) -> da
 
 def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
     """Yield a card on the schemes and ages that the table before those of ``resources`` has and they lack."""
-    for resource in {one.item.name: one for one in resources}.values():
+    for resource in {resource.item.name: resource for resource in resources}.values():
         rule = resource.item.entitlement
         lead = resource.item.schema.name_of("lead")
-        tables = [village_data.tables.get(one.path) for one in files_of(village_data, resource)]
+        tables = [village_data.tables.get(resource.path) for resource in files_of(village_data, resource)]
         if rule is None or rule.per_share or not lead or None in tables:
             continue
         now = [record for table in tables if table is not None for record in table.records()]
         series = village_data.items[resource.item.name]
-        last = max((one.period for one in series if one.period < resource.period), default=None)
-        for before in (one for one in series if one.period == last and one.path in village_data.tables):
+        last = max((record.period for record in series if record.period < resource.period), default=None)
+        for before in (
+            resource
+            for resource in series
+            if resource.period == last and resource.path in village_data.tables
+        ):
             gone = (_gone(rule, lead, old, now) for old in village_data.tables[before.path].records())
             if names := list(dict.fromkeys(filter(None, gone))):
                 warning = _(
@@ -221,11 +227,11 @@ def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]
     """Return the name of an earlier rate if ``now`` lacks its scheme or its first age; else ""."""
     name = str(old.get(lead) or "")
     age = old.get(rule.age_from)
-    same = [one for one in now if one.get(lead) == old.get(lead)]
+    same = [row for row in now if row.get(lead) == old.get(lead)]
     if not same:
         return name
     if age is None or any(
-        (one.get(rule.age_from) or 0) <= age <= (one.get(rule.age_to) or age) for one in same
+        (row.get(rule.age_from) or 0) <= age <= (row.get(rule.age_to) or age) for row in same
     ):
         return ""
     return _("{name} ({unit})").format(
@@ -300,8 +306,8 @@ def _schemes(
         facts = [_facts(resource, rule, row) for row in rows]
         shared = tuple(fact for fact in facts[0] if all(fact in others for others in facts))
         rates = tuple(
-            rate._replace(facts=tuple(fact for fact in own if fact not in shared))
-            for row, own in zip(rows, facts, strict=True)
+            rate._replace(facts=tuple(fact for fact in row_facts if fact not in shared))
+            for row, row_facts in zip(rows, facts, strict=True)
             for rate in _rates(resource, rule, row, kind)
         )
         outside = _("Only for {ages}").format(ages=_ages(rule, rows)) if kind == AGE else ""
@@ -343,10 +349,10 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
     rate = record[rule.rate]
     unit = resource.item.schema.field_named(rule.rate).unit
     groups = list(group_rates(resource, rule.groups, rate)) if rule.groups else []
-    if all(own == rate for _group, own in groups):
+    if all(group_rate == rate for _group, group_rate in groups):
         groups = [(str(record.get(rule.who) or ""), rate)]
-    for who, own in groups:
-        if own is None:
+    for who, group_rate in groups:
+        if group_rate is None:
             text = _("No rate per share has been published")
             if rule.groups and (average := group_average(resource, rule.groups, who)):
                 figure = in_unit(unrounded(average), unit)
@@ -356,8 +362,8 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
                 ).format(text=text, figure=figure)
             yield RateView(who, text)
             continue
-        value = Decimal(own) * (money_factor(unit) or 1)
-        money = money_text(own, unit)
+        value = Decimal(group_rate) * (money_factor(unit) or 1)
+        money = money_text(group_rate, unit)
         figure = _("{figure} per {unit}").format(unit=per, figure=money) if per else money
         view = RateView(who, figure, paid=_when_paid(rule, record))
         if kind == AGE:

@@ -115,7 +115,7 @@ def _quarterly_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
         )
     ]
     coverage = item_coverage(village_data, name or "")
-    complete = [(one, group) for one, group in quarters if _is_complete(coverage, one, group)]
+    complete = [(period, group) for period, group in quarters if _is_complete(coverage, period, group)]
     for quarter, group in complete[-MAX_PERIODS:]:
         # Villages are compared in yuan.
         factor = money_factor(group[0].unit or YUAN)
@@ -126,8 +126,10 @@ def _quarterly_totals(village_data: VillageData) -> Iterator[HouseholdFigure]:
             continue
         for entity, owners in _by_kind_of_owner(group).items():
             names = {owner.entity for owner in owners}
-            own = [one for one in group if any(totals.entity in names for totals in one.accounts)]
-            if not _is_complete(coverage, quarter, own):
+            of_owner = [
+                summary for summary in group if any(totals.entity in names for totals in summary.accounts)
+            ]
+            if not _is_complete(coverage, quarter, of_owner):
                 continue
             total = added_up(entity, owners)
             for figure, amount in ((INCOME, total.income), (EXPENSE, total.expense)):
@@ -176,12 +178,12 @@ def _scheme_totals(scheme: Scheme) -> dict[Period, Decimal]:
         quarter = Period.holding(period.end, "quarter")
         if (
             period.kind == "month"
-            and months_of(one.period for one in scheme.within(quarter)) == quarter.months
+            and months_of(quarter_batch.period for quarter_batch in scheme.within(quarter)) == quarter.months
         ):
             period = quarter
         total = scheme.total(period)
         # The comparison has no room for a doubt, so it leaves the figure out.
-        is_in_doubt = any(list_warnings(one.resource) for one in scheme.within(period))
+        is_in_doubt = any(list_warnings(period_batch.resource) for period_batch in scheme.within(period))
         if total is not None and total.net >= 0 and not is_in_doubt:
             totals[period] = total.net
     return totals

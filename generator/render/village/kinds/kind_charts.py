@@ -86,7 +86,7 @@ def period_chart(village_data: VillageData, kind: MoneyKind, year: int) -> Perio
     earlier = sum(slot.period.end.year < year for slot in slots)
     tallest = sums.index(most)
     lengths = {slot.period.kind for slot in slots}
-    is_known = len(lengths) == 1 and sums.count(most) == 1 and not any(one.mark for one in columns)
+    is_known = len(lengths) == 1 and sums.count(most) == 1 and not any(column.mark for column in columns)
     highest = slots[tallest].period if is_known else None
     plain_title = _("Month by month") if lengths == {"month"} else _("Period by period")
     years = dict.fromkeys((slots[0].period.end.year, year))
@@ -98,19 +98,19 @@ def period_chart(village_data: VillageData, kind: MoneyKind, year: int) -> Perio
         peak=peak_label(
             kind.tone, money_text(most), tallest * 100 // len(slots), 100 // len(slots), _PEAK_BASELINE
         ),
-        years=tuple(pgettext("date", "{year}").format(year=one) for one in years),
+        years=tuple(pgettext("date", "{year}").format(year=number) for number in years),
         highest=highest,
     )
 
 
 def _slots(village_data: VillageData, last_year: int) -> list[Slot]:
     years = {
-        one.bill.year: one for one in money_kinds(village_data).years[::-1] if one.bill.year <= last_year
+        year.bill.year: year for year in money_kinds(village_data).years[::-1] if year.bill.year <= last_year
     }
-    published = {one.period: one for year in years.values() for one in year.periods}
+    published = {kind_period.period: kind_period for year in years.values() for kind_period in year.periods}
     empty = [period for period in years[last_year].bill.coverage.empty if period.end.year <= last_year]
     slots = []
-    periods = list(periods_of([one.summaries[0] for one in published.values()], empty))
+    periods = list(periods_of([kind_period.summaries[0] for kind_period in published.values()], empty))
     for period, summary in periods:
         months = "-".join(map(str, dict.fromkeys((period.start.month, period.end.month))))
         tick = named_tick(period, len(periods)) or months
@@ -146,7 +146,7 @@ def _peak_title(kind: MoneyKind, period: Period, year: int) -> str:
 def year_remarks(village_data: VillageData, kind: MoneyKind, year: KindYear) -> tuple[str, ...]:
     """Return what a year's sum of ``kind`` leaves out."""
     remarks = village_data.once(_left_out)[year.bill.year]
-    unsorted = sum((amount for one in year.periods for amount in one.unsorted(kind)), ZERO)
+    unsorted = sum((amount for period in year.periods for amount in period.unsorted(kind)), ZERO)
     if not unsorted:
         return remarks
     wording = (
@@ -158,7 +158,9 @@ def year_remarks(village_data: VillageData, kind: MoneyKind, year: KindYear) -> 
 
 
 def _left_out(village_data: VillageData) -> dict[int, tuple[str, ...]]:
-    return {one.bill.year: tuple(left_out(village_data, one.bill)) for one in money_kinds(village_data).years}
+    return {
+        year.bill.year: tuple(left_out(village_data, year.bill)) for year in money_kinds(village_data).years
+    }
 
 
 def year_chart(
@@ -205,7 +207,7 @@ def year_chart(
 
 def _has_sum(kind: MoneyKind, year: KindYear) -> bool:
     """Return whether a year has entries of ``kind``, or its categories prove that it has none."""
-    return kind in year.labels or (kind.is_standard and all(one.is_exact(kind) for one in year.periods))
+    return kind in year.labels or (kind.is_standard and all(period.is_exact(kind) for period in year.periods))
 
 
 def _same_months(
@@ -218,7 +220,11 @@ def _same_months(
     def shared_with(other: KindYear, months: set[int]) -> set[int]:
         numbers = (newest.bill.year, other.bill.year)
         months = months & village_data.once(comparable_months, coverage, *numbers)
-        inexact = (one.period.months for one in (*newest.periods, *other.periods) if not one.is_exact(kind))
+        inexact = (
+            kind_period.period.months
+            for kind_period in (*newest.periods, *other.periods)
+            if not kind_period.is_exact(kind)
+        )
         return coverage.summable_months(months.difference(*inexact), numbers)
 
     months = shared_with(before, newest.months)

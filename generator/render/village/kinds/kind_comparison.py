@@ -53,13 +53,15 @@ def comparable_quarters(village_data: VillageData) -> dict[Period, list[KindPeri
     if not village.households or village.is_closed_on(village_data.checked_village.as_of):
         return {}
     years = money_kinds(village_data).years
-    periods = (one for year in reversed(years) for one in year.periods)
+    periods = (period for year in reversed(years) for period in year.periods)
     quarters = []
-    for quarter, group in groupby(periods, lambda one: Period.holding(one.period.start, "quarter")):
-        own = list(filter(_is_comparable, group))
+    for quarter, group in groupby(
+        periods, lambda kind_period: Period.holding(kind_period.period.start, "quarter")
+    ):
+        comparable = list(filter(_is_comparable, group))
         empty = years[0].bill.coverage.empty_months(quarter.end.year)
-        if months_of(one.period for one in own) == quarter.months - empty:
-            quarters.append((quarter, own))
+        if months_of(kind_period.period for kind_period in comparable) == quarter.months - empty:
+            quarters.append((quarter, comparable))
     return dict(quarters[-MAX_PERIODS:])
 
 
@@ -69,7 +71,7 @@ def _is_comparable(books: KindPeriod) -> bool:
         return False
     # A statement may use a ledger's category in the wider sense of the accounting standard.
     return books.is_sound and all(
-        one.resource.item.is_ledger and not one.unclassified for one in books.summaries
+        summary.resource.item.is_ledger and not summary.unclassified for summary in books.summaries
     )
 
 
@@ -95,11 +97,16 @@ def kind_groups(summaries: Sequence[VillageSummary]) -> dict[MoneyKind, list[Com
     members: dict[_Peers, list[tuple[str, dict[str, Decimal]]]] = {peers: [] for peers in sorted(quarters)}
     for summary, households in _with_households(summaries):
         figures = summary.details.kinds
-        kinds |= {one.slug: MoneyKind(one.side, one.category, one.slug, is_standard=True) for one in figures}
+        kinds |= {
+            figure.slug: MoneyKind(figure.side, figure.category, figure.slug, is_standard=True)
+            for figure in figures
+        }
         peers = (summary.kind, size_class(households))
         quarter = quarters.get(peers, "")
         if quarter in figures[0].sums:
-            amounts = {one.slug: per_household(Decimal(one.sums[quarter]), households) for one in figures}
+            amounts = {
+                figure.slug: per_household(Decimal(figure.sums[quarter]), households) for figure in figures
+            }
             members[peers].append((summary.name, amounts))
 
     def groups(kind: MoneyKind) -> Iterator[ComparisonGroup]:

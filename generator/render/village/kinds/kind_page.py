@@ -162,20 +162,20 @@ def _other_words(kind: MoneyKind, year: KindYear) -> Iterator[str]:
 
 def _refund_note(village_data: VillageData, kind: MoneyKind, year: KindYear) -> Iterator[str]:
     """Yield the year's refunds if they make a period's sum negative, which would otherwise be unexplained."""
-    if all(one.sums.get(kind, ZERO) >= 0 for one in year.periods):
+    if all(period.sums.get(kind, ZERO) >= 0 for period in year.periods):
         return
-    summaries = [summary for one in year.periods for summary in one.summaries]
+    summaries = [summary for period in year.periods for summary in period.summaries]
     entries = _entries_by_kind(village_data, summaries).get(kind, [])
-    if refunded := sum((-one.amount for one in entries if one.amount < 0), ZERO):
+    if refunded := sum((-entry.amount for entry in entries if entry.amount < 0), ZERO):
         yield _("Reversals and refunds of ¥{amount} are deducted.").format(amount=plain_amount(refunded))
 
 
 def _entries_by_kind(village_data: VillageData, summaries: Sequence[LedgerSummary]) -> _Entries:
     """Return the ledgers' entries, the largest first. Only a refund in these ledgers reverses an entry."""
     kinds = money_kinds(village_data)
-    summaries = [one for one in summaries if one.resource.item.is_ledger]
-    ledgers = [one.resource for one in summaries]
-    has_passing = any(one.passing or one.unclassified for one in summaries)
+    summaries = [summary for summary in summaries if summary.resource.item.is_ledger]
+    ledgers = [summary.resource for summary in summaries]
+    has_passing = any(summary.passing or summary.unclassified for summary in summaries)
     entries: _Entries = {}
     for side in SIDES:
         for entry in entries_by_size(village_data, ledgers, side, with_passing=has_passing):
@@ -184,13 +184,22 @@ def _entries_by_kind(village_data: VillageData, summaries: Sequence[LedgerSummar
 
 
 def _year_entries(village_data: VillageData, number: int) -> _Entries:
-    bill = next(one.bill for one in money_kinds(village_data).years if one.bill.year == number)
+    bill = next(year.bill for year in money_kinds(village_data).years if year.bill.year == number)
     return _entries_by_kind(village_data, (bill.ledgers or bill).summaries)
 
 
 def _period_entries(village_data: VillageData, period: Period) -> _Entries:
-    year = next(one for one in money_kinds(village_data).years if one.bill.year == period.end.year)
-    summaries = [summary for one in year.periods if one.period.overlaps(period) for summary in one.summaries]
+    year = next(
+        kinds_year
+        for kinds_year in money_kinds(village_data).years
+        if kinds_year.bill.year == period.end.year
+    )
+    summaries = [
+        summary
+        for kind_period in year.periods
+        if kind_period.period.overlaps(period)
+        for summary in kind_period.summaries
+    ]
     return _entries_by_kind(village_data, summaries)
 
 

@@ -96,7 +96,7 @@ def _is_year_to_date(village_data: VillageData, kind: MoneyKind, year: KindYear)
     months = year.months
     return (
         months.issuperset(range(1, last.period.end.month))
-        and all(one.is_exact(kind) for one in earlier)
+        and all(kind_period.is_exact(kind) for kind_period in earlier)
         and not last.unsorted(kind)
         and not remarks_on(village_data, last.files)
     )
@@ -120,10 +120,10 @@ def _plan_rows(village_data: VillageData) -> dict[tuple[int, str, str], list[Row
     rows: dict[tuple[int, str, str], list[Row]] = {}
     for resource in village_data.items.get(_ITEM, ()):
         files = files_of(village_data, resource)
-        if resource.period.kind != "year" or any(one.path not in village_data.tables for one in files):
+        if resource.period.kind != "year" or any(file.path not in village_data.tables for file in files):
             continue
         # Two files for the same entity may be two versions of its plan, which must not be added up.
-        if sum(len(entities_of([one])) for one in files) > len(entities_of(files)):
+        if sum(len(entities_of([file])) for file in files) > len(entities_of(files)):
             continue
         table = village_data.tables[resource.path]
         for index in range(len(table)):

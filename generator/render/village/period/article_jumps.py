@@ -21,7 +21,7 @@ def articles_of(table: Table) -> tuple[Article, ...]:
 
 def as_tuples(articles: Sequence[ShownArticle]) -> tuple[Article, ...]:
     """Return ``articles`` in the form that templates unpack."""
-    return tuple((one.cited, one.title, one.texts) for one in articles)
+    return tuple((article.cited, article.title, article.texts) for article in articles)
 
 
 def jumps_to(

@@ -134,18 +134,21 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
 def _change_links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
     """Yield links to the documents that change a record, and to the records that it changes."""
     for records, note in ((changes_of, _("After the change")), (changed_by, _("Before the change"))):
-        for one in records(village_data, resource):
+        for record in records(village_data, resource):
             yield ListLink(
-                resource_title(one), f"{note} · {one.period.title}", None, village_data.resource_url(one)
+                resource_title(record),
+                f"{note} · {record.period.title}",
+                None,
+                village_data.resource_url(record),
             )
 
 
 def _later_links(village_data: VillageData, resource: Resource, item: str) -> tuple[ListLink, ...]:
     """Return links to the first later documents of an item, and to its page for the rest."""
-    later = [one for one in later_documents(village_data, resource) if one.item.name == item]
+    later = [record for record in later_documents(village_data, resource) if record.item.name == item]
     links = [
-        ListLink(resource_title(one), day(one.period.start), None, village_data.resource_url(one))
-        for one in later[:_MOST_LATER]
+        ListLink(resource_title(record), day(record.period.start), None, village_data.resource_url(record))
+        for record in later[:_MOST_LATER]
     ]
     if rest := later[_MOST_LATER:]:
         links.append(

@@ -117,7 +117,7 @@ def current_card(village_data: VillageData, item_name: str) -> TeamCard | None:
     votes = [vote for vote in reversed(team.votes) if vote.candidates]
     without_recalls = [replace(vote, recalls=()) for vote in votes]
     return _card(village_data, team)._replace(
-        seatings=tuple(_seating(team, one) for group in team.offices.values() for one in group),
+        seatings=tuple(_seating(team, holder) for group in team.offices.values() for holder in group),
         votes=tuple(_section(village_data, team, vote) for vote in votes if vote.has_votes),
         turnouts=tuple(turnouts_of(village_data.config.law, without_recalls)),
         title=_("The current committee") if _is_serving(village_data, team) else "",
@@ -134,7 +134,7 @@ def _is_serving(village_data: VillageData, team: Team) -> bool:
 
 
 def _posts(vote: Election) -> list[str]:
-    return list(dict.fromkeys(one.post.name for one in vote.candidates_by_post))
+    return list(dict.fromkeys(candidate.post.name for candidate in vote.candidates_by_post))
 
 
 def _anchor(vote: Election, post: str) -> str:
@@ -160,8 +160,10 @@ def _seating(team: Team, holder: Holder) -> Seating:
 
 def _section(village_data: VillageData, team: Team, vote: Election) -> VoteSection:
     law = statutes_for(vote.resource, village_data.config.law)
-    serving = {one.winner.name for one in team.holders}
-    left = [one.winner for one in team.former if one.vote is vote and one.winner.name not in serving]
+    serving = {holder.winner.name for holder in team.holders}
+    left = [
+        holder.winner for holder in team.former if holder.vote is vote and holder.winner.name not in serving
+    ]
     return VoteSection(
         title=dated_kind(vote) if len(team.votes) > 1 else _("How the votes were cast"),
         url=village_data.resource_url(vote.resource),
@@ -210,7 +212,9 @@ def _subtitle(team: Team) -> str:
 
 
 def _card(village_data: VillageData, team: Team) -> TeamCard:
-    holders = [(post_name(post), one.winner.name) for post, group in team.offices.items() for one in group]
+    holders = [
+        (post_name(post), holder.winner.name) for post, group in team.offices.items() for holder in group
+    ]
     return TeamCard(occasion_of(team), holders, standing_of(village_data, team))
 
 
@@ -228,7 +232,7 @@ def _links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
 
 def _offices(law: Statutes, vote: Election, left: Sequence[Candidate] = ()) -> Iterator[Office]:
     for post in _posts(vote) if vote.has_votes else ():
-        names = [one.name for one in left if one.post.name == post]
+        names = [candidate.name for candidate in left if candidate.post.name == post]
         note = _("No longer in office: {names}.").format(names=join_words(names)) if names else ""
         yield (
             post_name(post) or _("Votes"),
@@ -239,17 +243,21 @@ def _offices(law: Statutes, vote: Election, left: Sequence[Candidate] = ()) -> I
 
 
 def _races(law: Statutes, vote: Election, post: str) -> Iterator[RaceChart]:
-    own = [one for one in vote.candidates if one.post.name == post]
-    rounds = [poll for poll in vote.rounds_by_date if any(one.round_name == poll.name for one in own)]
+    for_post = [candidate for candidate in vote.candidates if candidate.post.name == post]
+    rounds = [
+        poll
+        for poll in vote.rounds_by_date
+        if any(candidate.round_name == poll.name for candidate in for_post)
+    ]
     for poll in rounds:
-        candidates = [one for one in own if one.round_name == poll.name]
+        candidates = [candidate for candidate in for_post if candidate.round_name == poll.name]
         title = _("{event}, {when}").format(when=round_day(vote, poll), event=translate_term(poll.name))
         if len(rounds) == 1 and (poll.is_first or len(vote.rounds) == 1):
             title = ""
-        if group_races := Race(poll.name, own[0].post, None, tuple(candidates)).by_group:
+        if group_races := Race(poll.name, for_post[0].post, None, tuple(candidates)).by_group:
             # The round's turnout is not that of one group, so the votes required are unknown.
             for group, race in group_races.items():
-                scale = max(1, *(one.counted for one in race.candidates))
+                scale = max(1, *(candidate.counted for candidate in race.candidates))
                 yield RaceChart(f"{group} {title}".strip(), _bars(race.candidates), scale, 0, "")
             continue
         yield _chart(law, poll, _bars(candidates), _majority_rule(vote, poll))._replace(title=title)
@@ -257,8 +265,8 @@ def _races(law: Statutes, vote: Election, post: str) -> Iterator[RaceChart]:
 
 def _bars(candidates: Sequence[Candidate]) -> list[tuple[str, int, str, bool]]:
     return [
-        (one.name, one.counted, translate_term(one.outcome), one.has_won)
-        for one in sorted(candidates, key=lambda one: -one.counted)
+        (candidate.name, candidate.counted, translate_term(candidate.outcome), candidate.has_won)
+        for candidate in sorted(candidates, key=lambda candidate: -candidate.counted)
     ]
 
 

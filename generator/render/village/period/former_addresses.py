@@ -32,12 +32,16 @@ def _present_record(village_data: VillageData, correction: Correction, former_st
     # A file may have been renamed because its suffix was personal data.
     if slug and not slug.startswith(BOOK_SLUG) and path_hits(slug, offices_of(village_data)):
         return None
-    records = [one for one in village_data.items.get(correction.subject.name, ()) if not one.item.is_private]
+    records = [
+        resource
+        for resource in village_data.items.get(correction.subject.name, ())
+        if not resource.item.is_private
+    ]
     path = present_path(correction.path, correction.position, village_data.corrections.regroupings)
     if path != correction.path:
-        return next((one for one in records if one.path == path), None)
-    files = [one for one in records if one.period == period]
-    own = [one for one in files if one.path == correction.path]
-    if own or not correction.is_rearranged:
-        return next(iter(own), None)
+        return next((record for record in records if record.path == path), None)
+    files = [record for record in records if record.period == period]
+    at_path = [file for file in files if file.path == correction.path]
+    if at_path or not correction.is_rearranged:
+        return next(iter(at_path), None)
     return next(iter(files), None)

@@ -35,16 +35,16 @@ def former_entries(village_data: VillageData, resource: Resource, url: str, keys
     pages = village_data.corrections.references
     if not pages:
         return Markup()
-    own = (resource.item.name, resource.stem)
+    record = (resource.item.name, resource.stem)
     # The address may be that of a file which was renamed, split or joined.
-    page = pages.get((resource.item.name, url.split("/")[-2])) or pages.get(own)
+    page = pages.get((resource.item.name, url.split("/")[-2])) or pages.get(record)
     if page is None:
         return Markup()
     link = relative_link_function(url, village_data.prefix)
     anchored = set(keys)
     notices = []
     for reference, meant in page.given.items():
-        row = page.earlier.get(reference) if _is_on_page(meant, own, reference) else meant
+        row = page.earlier.get(reference) if _is_on_page(meant, record, reference) else meant
         if row is None:
             continue
         if reference in anchored:
@@ -61,9 +61,9 @@ def signpost(village_data: VillageData, resource: Resource, url: str, title: str
 
     The result is empty if a copy of the page of ``resource`` does that, because the rows kept their anchors.
     """
-    own = (resource.item.name, resource.stem)
+    record = (resource.item.name, resource.stem)
     page = village_data.corrections.references.get((resource.item.name, url.split("/")[-2]))
-    if page is None or all(_is_on_page(row, own, reference) for reference, row in page.given.items()):
+    if page is None or all(_is_on_page(row, record, reference) for reference, row in page.given.items()):
         return Markup()
     notices = (_notice(village_data, url, reference, row) for reference, row in page.given.items())
     address = relative_link_function(url, village_data.prefix)(village_data.resource_url(resource))

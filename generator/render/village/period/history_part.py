@@ -51,11 +51,11 @@ def history_part(village_data: VillageData, resource: Resource) -> HistoryPart:
 
 def history_of_files(village_data: VillageData, first: HistoryPart, files: Sequence[Resource]) -> HistoryPart:
     """Return the history of the ``first`` of a period's ``files``, extended to all of them."""
-    followed = (followed_link(village_data, one) for one in files)
+    followed = (followed_link(village_data, file) for file in files)
     return replace(
         first,
-        is_waiting=any(one.waiting for one in files),
+        is_waiting=any(file.waiting for file in files),
         corrected=corrections_of_files(village_data, files),
         followed=next(filter(None, followed), None),
-        predecessors=tuple(link for one in files for link in predecessor_links(village_data, one)),
+        predecessors=tuple(link for file in files for link in predecessor_links(village_data, file)),
     )

@@ -64,7 +64,7 @@ def ledger_notes(
     A book that the period lacks is not the fault of any one file. That warning is replaced by the period's
     remark, unless the page has already ``printed`` the remark.
     """
-    if any(finding.code == _BOOK_MISSING for one in files for finding in one.findings):
+    if any(finding.code == _BOOK_MISSING for file in files for finding in file.findings):
         remarks = not_carried_remarks(village_data, files)
         yield from (remark for remark in remarks if remark not in " ".join(printed))
     for resource in files:
@@ -79,7 +79,7 @@ def sign_offs(village_data: VillageData, files: Sequence[Resource]) -> tuple[str
     if len(set(lines)) == 1:
         return lines[0]
     return tuple(
-        _("{span}: {text}").format(span=file.title, text=" · ".join(own))
-        for file, own in zip(files, lines, strict=True)
-        if own
+        _("{span}: {text}").format(span=file.title, text=" · ".join(file_lines))
+        for file, file_lines in zip(files, lines, strict=True)
+        if file_lines
     )

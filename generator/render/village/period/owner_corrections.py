@@ -32,6 +32,6 @@ def corrections_by_owner(
             changed.update((owner, file.path, version.step) for version in versions)
     counts = {}
     for choice in bill.choices if changed else ():
-        if own := {(path, step) for owner, path, step in changed if owner in choice.owner_names}:
-            counts[choice.anchor] = len(own)
+        if owner_steps := {(path, step) for owner, path, step in changed if owner in choice.owner_names}:
+            counts[choice.anchor] = len(owner_steps)
     return counts

@@ -106,7 +106,7 @@ def ledgers_html(village_data: VillageData, files: Sequence[Resource], bill: Bil
 
     A row's number is unique only in its file, so the rows of the others link to their own pages.
     """
-    tables = [village_data.once(with_remainders, one) for one in files]
+    tables = [village_data.once(with_remainders, file) for file in files]
     unused = [{*hidden_columns(table), *table.silent_columns} for table in tables if len(table)]
     hidden = set.intersection(*unused) if unused else ()
     layout = layout_of(tables[0].schema, tuple(sorted(hidden)), folded=True)
@@ -158,8 +158,8 @@ def _drawn_columns(
     }
     drawn, unfinished = summary_cells(village_data, resource, table, title.name, drawn)
     # A cell without a role is read by no script.
-    plain = [one for one in layout.fields[1:] if not one.role and one.type == "string"]
-    plain.sort(key=lambda one: one.name not in layout.told)
+    plain = [field for field in layout.fields[1:] if not field.role and field.type == "string"]
+    plain.sort(key=lambda field: field.name not in layout.told)
     replies = list(_replies(village_data, resource, keys))
     if plain and replies:
         drawn[plain[-1].name] = _extended(table, plain[-1], drawn, replies)
@@ -268,8 +268,8 @@ def with_folds(
 
 
 def _column_for_folds(layout: TableLayout) -> Field:
-    others = [one for one in layout.fields[1:] if one.name not in layout.told] or layout.fields[-1:]
-    return next((one for one in reversed(others) if not one.role), others[-1])
+    others = [field for field in layout.fields[1:] if field.name not in layout.told] or layout.fields[-1:]
+    return next((field for field in reversed(others) if not field.role), others[-1])
 
 
 def _extended(
@@ -304,9 +304,9 @@ def _meeting_links(village_data: VillageData, resource: Resource, table: Table) 
     html = {
         cell: Markup(" ").join(
             Markup('<a href="{}">{}</a>').format(
-                link(village_data.resource_url(one)), meeting_title(village_data, one)
+                link(village_data.resource_url(record)), meeting_title(village_data, record)
             )
-            for one in meetings_named(village_data, cell, resource.period.end)
+            for record in meetings_named(village_data, cell, resource.period.end)
         )
         for cell in set(cells)
     }

@@ -31,7 +31,9 @@ def held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackN
     """Return the notice of a withheld table; one that was shown is dated by its withdrawal."""
     version = village_data.versions.of(resource.path)
     days = [
-        one.day for one in village_data.corrections.of(resource.path) if one.kind == CorrectionKind.REMOVED
+        correction.day
+        for correction in village_data.corrections.of(resource.path)
+        if correction.kind == CorrectionKind.REMOVED
     ]
     since = max(days, default=version.day if version else None)
     return HeldBackNotice(

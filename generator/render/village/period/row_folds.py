@@ -108,7 +108,7 @@ class _Fold:
 
     def _former_values(self) -> Markup:
         """Return the newest correction of each cell, which shows without opening the fold."""
-        newest = {cell.column: cell for one in self._corrections for cell in one.cells}
+        newest = {cell.column: cell for correction in self._corrections for cell in correction.cells}
         return _FORMER.format(Markup("").join(map(self._cell, newest.values()))) if newest else Markup()
 
     def _is_update(self, version: RowVersion) -> bool:
@@ -121,8 +121,8 @@ class _Fold:
         when, _is_logged = first_public(self._village_data, self._resource.path)
         obligation = self._village_data.obligations.get(self._resource.path)
         roles = [
-            self._roles(one.prepared_by, one.reviewed_by)
-            for one in (obligation.lines if obligation else ())[:1]
+            self._roles(publication.prepared_by, publication.reviewed_by)
+            for publication in (obligation.lines if obligation else ())[:1]
         ]
         event = capitalised(_("published {day}").format(day=day(when)).strip())
         return _STEP.format(self._heading(event), _lines(*roles))
@@ -137,17 +137,17 @@ class _Fold:
         return pgettext("clauses", ", ").join((event, *amounts))
 
     def _step(self, version: RowVersion) -> Markup:
-        made = version.made
+        correction = version.made
         offices = offices_of(self._village_data)
-        event = self._event_wording(version).format(day=day(made.day))
+        event = self._event_wording(version).format(day=day(correction.day))
         is_first = version is self._life.versions[0] and version.kind == "added"
         heading = self._heading(event) if is_first else event
-        reason = row_reason_text(version.reason, made, offices)
-        roles = self._roles(made.role, made.reviewed)
-        commit = made.commit and f"{_('Version')} {made.commit}"
-        told = _lines(reason_line(reason), roles, commit)
+        reason = row_reason_text(version.reason, correction, offices)
+        roles = self._roles(correction.role, correction.reviewed)
+        commit = correction.commit and f"{_('Version')} {correction.commit}"
+        details = _lines(reason_line(reason), roles, commit)
         cells = version.cells if version.kind == "changed" else ()
-        return _STEP.format(heading, Markup("").join(map(self._cell, cells)) + told)
+        return _STEP.format(heading, Markup("").join(map(self._cell, cells)) + details)
 
     def _event_wording(self, version: RowVersion) -> str:
         if version.kind == "added":
@@ -170,16 +170,18 @@ class _Fold:
         lines = self._village_data.checked_village.package.publications
         known = {
             *DESK_ROLES,
-            *(canonical_role(role) for one in lines for role in (one.prepared_by, one.reviewed_by)),
+            *(canonical_role(role) for line in lines for role in (line.prepared_by, line.reviewed_by)),
         }
         known -= {"", UNSTATED, UNREGISTERED}
-        told = []
+        phrases = []
         for text, stated in ((_("Prepared by {role}"), prepared), (_("reviewed by {role}"), reviewed)):
             signers = ACCOUNT.sub("", stated).replace("；", "、").split("、")
             roles = dict.fromkeys(canonical_role(signer.partition("（")[0]) for signer in signers)
-            if shown := [role_text(one) for one in roles if one in known and without_any_name(one) == one]:
-                told.append(text.format(role=_(", ").join(shown)))
-        return redact_text(pgettext("clauses", ", ").join(told), "", offices_of(self._village_data))
+            if shown := [
+                role_text(role) for role in roles if role in known and without_any_name(role) == role
+            ]:
+                phrases.append(text.format(role=_(", ").join(shown)))
+        return redact_text(pgettext("clauses", ", ").join(phrases), "", offices_of(self._village_data))
 
 
 def _lines(*texts: str) -> Markup:

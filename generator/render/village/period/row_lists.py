@@ -34,7 +34,7 @@ def list_rules(item: DisclosureItem) -> list[AnswerRule]:
     rules = [rule for rule in item.answers if _lists_some_rows(rule)]
     conditions = [rule.sentences[0].rows.where for rule in rules]
     columns = {column for where in conditions for column in where}
-    words = [word for where in conditions for own in where.values() for word in own]
+    words = [word for where in conditions for values in where.values() for word in values]
     return rules if rules[1:] and len(columns) == 1 and len(words) == len(set(words)) else []
 
 
@@ -55,9 +55,9 @@ def row_lists(resource: Resource, table: Table) -> list[RowList]:
         # A settled debt is not in the answer's sum, but stays on its side.
         side = all_rows.chosen(RowChoice(where=rule.sentences[0].rows.where), resource.period.end.year)
         lists.append(RowList(translate_term(rule.heading), [index for _table, index in side.rows]))
-    listed = {index for one in lists for index in one.rows}
+    listed = {index for row_list in lists for index in row_list.rows}
     lists.append(RowList(_("Other rows"), [index for index in range(len(table)) if index not in listed]))
-    return [one for one in lists if one.rows]
+    return [row_list for row_list in lists if row_list.rows]
 
 
 def list_totals(village_data: VillageData, resource: Resource) -> tuple[Answer, ...]:
@@ -65,7 +65,9 @@ def list_totals(village_data: VillageData, resource: Resource) -> tuple[Answer, 
     names = [rule.name for rule in list_rules(resource.item)]
     if not names:
         return ()
-    answers = {one.name: one for one in resource_answers(village_data, resource) if one.unit == YUAN}
+    answers = {
+        answer.name: answer for answer in resource_answers(village_data, resource) if answer.unit == YUAN
+    }
     return tuple(answers[name] for name in names) if answers.keys() >= set(names) else ()
 
 

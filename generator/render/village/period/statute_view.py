@@ -81,9 +81,9 @@ class StatuteView(NamedTuple):
     def unformatted(self) -> StatuteView:
         """Return the view as older templates show it: plain, and without changes to the preamble."""
         articles = []
-        for one in self.articles:
-            lines = tuple(ArticleLine(line.text) for line in one.article.lines)
-            articles.append(one._replace(article=one.article._replace(lines=lines)))
+        for article in self.articles:
+            lines = tuple(ArticleLine(line.text) for line in article.article.lines)
+            articles.append(article._replace(article=article.article._replace(lines=lines)))
         return self._replace(articles=tuple(articles), is_formatted=False, preamble_mark="")
 
     @property
@@ -96,22 +96,30 @@ class StatuteView(NamedTuple):
     @property
     def shared(self) -> tuple[str, ...]:
         """Return the lines of the first articles, which go into the picture and the shared text."""
-        first = (one.article for one in self.articles[: self.shared_count])
-        lines = (line for one in first for line in (f"{one.label} {one.title}".strip(), *one.texts))
+        first = (article.article for article in self.articles[: self.shared_count])
+        lines = (
+            line for article in first for line in (f"{article.label} {article.title}".strip(), *article.texts)
+        )
         return tuple(filter(None, lines))
 
     @property
     def contents(self) -> list[tuple[str, str, str]]:
         """Return anchor, number and title of the chapters, or else of the articles; none if they are few."""
-        articles = [one.article for one in self.articles] if len(self.articles) > FEW_ARTICLES else []
-        chapters = [(one.anchor, "", " ".join(one.opens)) for one in articles if one.opens]
-        return chapters or [(one.anchor, one.label, one.title) for one in articles if one.label or one.title]
+        articles = [article.article for article in self.articles] if len(self.articles) > FEW_ARTICLES else []
+        chapters = [(article.anchor, "", " ".join(article.opens)) for article in articles if article.opens]
+        return chapters or [
+            (article.anchor, article.label, article.title)
+            for article in articles
+            if article.label or article.title
+        ]
 
     @property
     def changes(self) -> list[tuple[str, list[ShownArticle]]]:
         """Return each mark with its articles."""
-        marks = dict.fromkeys(one.mark for one in self.articles if one.mark)
-        return [(mark, [one.article for one in self.articles if one.mark == mark]) for mark in marks]
+        marks = dict.fromkeys(article.mark for article in self.articles if article.mark)
+        return [
+            (mark, [article.article for article in self.articles if article.mark == mark]) for mark in marks
+        ]
 
 
 def statute_view(village_data: VillageData, resource: Resource) -> StatuteView | None:
@@ -212,13 +220,13 @@ def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteV
     articles = shown_articles(edition.text.articles)
     before = shown_articles(former.standing) if former and articles else ()
     # Only the clerk can tell a new article from a rewritten one.
-    named = {number for one in articles for number in _named(one)}
-    is_stated = bool(named) and named <= {one.number for one in before}
+    named = {number for article in articles for number in _named(article)}
+    is_stated = bool(named) and named <= {article.number for article in before}
     sources = list(_sources(articles, before))
     if not named:
         sources = list(_with_small_edits(articles, before, sources))
-    continued = {one for was in sources for one in was}
-    gone = tuple(one for one in before if one not in continued)
+    continued = {source for was in sources for source in was}
+    gone = tuple(article for article in before if article not in continued)
     may_be_rewritten = bool(gone) and not is_stated and not all(sources)
     return StatuteView(
         adopted=capitalised(_adopted(village_data, edition.text)),
@@ -227,8 +235,8 @@ def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteV
         former=edition_name(village_data, former.edition.resource) if former else "",
         uncompared=uncompared,
         articles=tuple(
-            _marked(one, was, may_be_rewritten=may_be_rewritten) if continued else MarkedArticle(one)
-            for one, was in zip(articles, sources, strict=True)
+            _marked(article, was, may_be_rewritten=may_be_rewritten) if continued else MarkedArticle(article)
+            for article, was in zip(articles, sources, strict=True)
         ),
         preamble=edition.text.preamble,
         preamble_mark=_preamble_mark(edition.text, former.edition) if former else "",
@@ -280,12 +288,12 @@ def _sources(
     """Yield for each article the former articles that it names, or else the one with its text or title."""
     by_words: dict[str, list[ShownArticle]] = {}
     by_title: dict[str, list[ShownArticle]] = {}
-    for one in before:
-        by_words.setdefault(_words(one), []).append(one)
-        by_title.setdefault(one.title, []).append(one)
+    for old_article in before:
+        by_words.setdefault(_words(old_article), []).append(old_article)
+        by_title.setdefault(old_article.title, []).append(old_article)
     for article in articles:
         if named := _named(article):
-            yield tuple(one for one in before if one.number in named)
+            yield tuple(article for article in before if article.number in named)
         elif same := by_words.get(_words(article)):
             yield tuple(same)
         else:
@@ -299,8 +307,8 @@ def _with_small_edits(
     sources: Sequence[tuple[ShownArticle, ...]],
 ) -> Iterator[tuple[ShownArticle, ...]]:
     """Yield ``sources``, filling each gap with the former article of that number if its text is similar."""
-    continued = {one for was in sources for one in was}
-    unmatched = {one.cited: one for one in before if one not in continued}
+    continued = {source for was in sources for source in was}
+    unmatched = {article.cited: article for article in before if article not in continued}
     for article, was in zip(articles, sources, strict=True):
         former = None if was else unmatched.get(article.cited)
         yield (former,) if former and _is_similar(former, article) else was
@@ -315,7 +323,7 @@ def _marked(article: ShownArticle, was: tuple[ShownArticle, ...], *, may_be_rewr
         return MarkedArticle(article, _("New or rewritten"))
     if not was:
         return MarkedArticle(article, _("Added"), tone="ok")
-    is_same = all(_words(one) == _words(article) for one in was)
+    is_same = all(_words(source) == _words(article) for source in was)
     return MarkedArticle(article) if is_same else MarkedArticle(article, _("Amended"), was)
 
 

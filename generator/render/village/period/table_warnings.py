@@ -36,7 +36,9 @@ def public_warnings(resource: Resource) -> list[Finding]:
     if stages and not resource.is_held_back and resource.parts[stages.part].is_left_out:
         # Readers are told, though the clerk is not reminded. The log digests the order: votes come first.
         votes = _vote_lines(resource)
-        warnings.insert(sum(one.place.line in votes for one in warnings), stages.all_missing(resource))
+        warnings.insert(
+            sum(warning.place.line in votes for warning in warnings), stages.all_missing(resource)
+        )
     return warnings
 
 
@@ -54,26 +56,26 @@ def notes_of(resource: Resource, *, without: str = "", settled: Container[Findin
         "To protect personal data, some words are masked both here and "
         "in the downloads. No figures were changed."
     )
-    warnings = [one for one in public_warnings(resource) if one.code != without]
-    unsettled = [one for one in warnings if one not in settled]
-    notes = tuple(_note_of(resource, one) for one in unsettled if is_certain(resource, one))
+    warnings = [finding for finding in public_warnings(resource) if finding.code != without]
+    unsettled = [warning for warning in warnings if warning not in settled]
+    notes = tuple(_note_of(resource, finding) for finding in unsettled if is_certain(resource, finding))
     return (masked, *notes) if resource.is_masked else notes
 
 
 def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
     """Return where a ledger's closing balance comes from, and which of its custom words are set apart."""
     table = resource.table
-    said = []
+    sentences = []
     if why := no_balance_text(resource):
         # The village's ledger has it in its answer.
-        said.append("" if resource.item.is_ledger else why)
+        sentences.append("" if resource.item.is_ledger else why)
     elif summary is not None and table.schema.name_of("balance") and is_in_money(summary):
         # No file states a balance that includes idle books.
         if summary.is_closing_written and not (summary.period_balance and summary.period_balance.carried):
-            said.append(_("The closing balance is as stated in the ledger."))
+            sentences.append(_("The closing balance is as stated in the ledger."))
         elif summary.is_closing_written is False and not may_omit_closing(summary):
-            said.append(_("The balances here are calculated from the entries. "))
-    return join_sentences(*said, *dict.fromkeys(word_notes(resource).values()))
+            sentences.append(_("The balances here are calculated from the entries. "))
+    return join_sentences(*sentences, *dict.fromkeys(word_notes(resource).values()))
 
 
 def word_notes(resource: Resource) -> dict[int, str]:

@@ -46,7 +46,7 @@ def _with_all_figures(village_data: VillageData, view: PeriodView, files: Sequen
     bill = whole_period_bill(village_data, files, answer)
     if bill is None or bill.rows is None:
         return view
-    [summary] = by_period(village_data.summaries[one.path] for one in files)
+    [summary] = by_period(village_data.summaries[file.path] for file in files)
     equations = tuple(equations_of(village_data, summary, summary.resource))
     corrections = corrections_by_owner(village_data, files, bill)
     rows = replace(
@@ -68,9 +68,9 @@ def _with_all_figures(village_data: VillageData, view: PeriodView, files: Sequen
 
 def _with_statuses(village_data: VillageData, view: PeriodView, files: Sequence[Resource]) -> PeriodView:
     """Return the view with the review, warnings and corrections of all ``files``."""
-    lines = tuple(file_line(village_data, one) for one in files)
+    lines = tuple(file_line(village_data, file) for file in files)
     reconciled = view.ledger.reconciled and files[0].as_part(view.ledger.reconciled)
-    unchecked = {unchecked_of(one, village_data.summaries[one.path]) for one in files}
+    unchecked = {unchecked_of(file, village_data.summaries[file.path]) for file in files}
     rows = replace(
         view.rows,
         unchecked=view.rows.unchecked if len(unchecked) == 1 else "",

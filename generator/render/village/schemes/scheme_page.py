@@ -51,7 +51,11 @@ def _page(village_data: VillageData, renderer: Renderer, scheme: Scheme, key: st
         cards=[card._replace(title=_("What my household can get")) for card in cards],
         county_url=village_data.superiors.rates_url,
         unlisted="" if scheme.lists else _unlisted_sentences(village_data),
-        others=[scheme_link(village_data, one) for one in village_data.schemes if one is not scheme],
+        others=[
+            scheme_link(village_data, other_scheme)
+            for other_scheme in village_data.schemes
+            if other_scheme is not scheme
+        ],
         years=years,
         longest=longest_bar(years),
         asking=page_asking(village_data, item.name, title),
@@ -70,5 +74,5 @@ def _unlisted_sentences(village_data: VillageData) -> str:
 def _lists(village_data: VillageData, scheme: Scheme) -> list[LatestList]:
     """Return the scheme's lists that are on display, or else its last one."""
     urls = {village_data.resource_url(batch.resource) for batch in scheme.lists}
-    own = [one for one in village_data.once(latest_lists) if one.url in urls]
-    return [one for one in own if one.last] or own[:1]
+    scheme_lists = [latest_list for latest_list in village_data.once(latest_lists) if latest_list.url in urls]
+    return [latest_list for latest_list in scheme_lists if latest_list.last] or scheme_lists[:1]

@@ -62,8 +62,11 @@ class BillBars:
 
     def of_owners(self, names: Container[str]) -> list[tuple[int, str, int, str]]:
         """Return the number, label, percentage and figure of some owners' part of each bar."""
-        own = [(entry, name) for entry, name in self._named if entry.book.owner.name in names]
-        return [(bar.number, bar.label, bar.percent, bar.figure) for bar in self._bars(_sums_by_name(own))]
+        owner_entries = [(entry, name) for entry, name in self._named if entry.book.owner.name in names]
+        return [
+            (bar.number, bar.label, bar.percent, bar.figure)
+            for bar in self._bars(_sums_by_name(owner_entries))
+        ]
 
     def _bars(self, sums: dict[str, Decimal]) -> Iterator[CategoryBar]:
         names_by_bar: dict[int, list[str]] = {}

@@ -108,32 +108,38 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
     )
     # The money of a book that named no entity is in those that continue it.
     ended = set(summaries[0].resource.item.schema.unnamed_book)
-    ended -= {one.entity for one in periods[-1].accounts}
-    accounts = tuple(replace(one, closing=None) if one.entity in ended else one for one in accounts)
+    ended -= {account.entity for account in periods[-1].accounts}
+    accounts = tuple(
+        replace(account, closing=None) if account.entity in ended else account for account in accounts
+    )
     labels = _balance_labels(summaries)
     return tuple(
         EntityPart(
-            book_name(own.entity),
+            book_name(totals.entity),
             (
                 *(
-                    [(labels[own.entity][0], ledger_figure(own.opening))]
+                    [(labels[totals.entity][0], ledger_figure(totals.opening))]
                     if not is_opening_assumed
-                    and own.opening is not None
-                    and own.opening + own.change == own.closing
+                    and totals.opening is not None
+                    and totals.opening + totals.change == totals.closing
                     else []
                 ),
-                (translate_term(summaries[-1].income), ledger_figure(own.income)),
-                (sum_name(summaries[-1].expense), ledger_figure(own.expense)),
-                *([(_("Net internal transfers"), ledger_figure(own.moved))] if own.moved else []),
+                (translate_term(summaries[-1].income), ledger_figure(totals.income)),
+                (sum_name(summaries[-1].expense), ledger_figure(totals.expense)),
+                *([(_("Net internal transfers"), ledger_figure(totals.moved))] if totals.moved else []),
                 *(
                     (label, ledger_figure(value))
-                    for label, value in passing_lines(passing_sums(summaries, own.entity))
+                    for label, value in passing_lines(passing_sums(summaries, totals.entity))
                 ),
-                *([(labels[own.entity][1], ledger_figure(own.closing))] if own.closing is not None else []),
+                *(
+                    [(labels[totals.entity][1], ledger_figure(totals.closing))]
+                    if totals.closing is not None
+                    else []
+                ),
             ),
         )
-        for own in accounts
-        if own.entity in labels
+        for totals in accounts
+        if totals.entity in labels
     )
 
 
@@ -144,13 +150,13 @@ def _balance_labels(summaries: Sequence[LedgerSummary]) -> dict[str, tuple[str, 
         for totals in summary.accounts:
             periods.setdefault(totals.entity, []).append(summary.resource.period)
     labels = {}
-    for entity, own in periods.items():
+    for entity, entity_periods in periods.items():
         opening = pgettext("short", "Opening balance")
         closing = pgettext("short", "Closing balance")
-        if own[0] != summaries[0].resource.period:
-            opening = _("{name} ({unit})").format(name=opening, unit=own[0].title)
-        if own[-1] != summaries[-1].resource.period:
-            closing = _("{name} ({unit})").format(name=closing, unit=own[-1].title)
+        if entity_periods[0] != summaries[0].resource.period:
+            opening = _("{name} ({unit})").format(name=opening, unit=entity_periods[0].title)
+        if entity_periods[-1] != summaries[-1].resource.period:
+            closing = _("{name} ({unit})").format(name=closing, unit=entity_periods[-1].title)
         labels[entity] = (opening, closing)
     return labels
 
@@ -207,7 +213,7 @@ def equation_of(
         return ()
     totals = [in_yuan(summary) for summary in sums.summaries]
     closing = _("Balance on {day}").format(day=day(last)) if last else pgettext("short", "Closing balance")
-    change = sum(one.change for one in totals)
+    change = sum(total.change for total in totals)
     if has_gap or opening is None or joined is None or opening + joined + change != left:
         return ((closing, yuan(left)),)
     closing = _("Balance on {day}").format(day=month_day(last)) if last else closing
@@ -218,7 +224,7 @@ def equation_of(
     flows = _side_lines(sums) if is_net_misleading else [_net_line(sums)]
     return (
         (_("Balance on {day}").format(day=since), yuan(opening)),
-        *_movement_lines(sums, flows, joined=joined, moved=sum((one.moved for one in totals), ZERO)),
+        *_movement_lines(sums, flows, joined=joined, moved=sum((total.moved for total in totals), ZERO)),
         (_("= {what}").format(what=closing), yuan(left)),
     )
 
@@ -239,7 +245,7 @@ def _movement_lines(
     lines for income and spending, and ``moved`` is the net amount of internal transfers.
     """
     if joined:
-        if any(left_behind(file) for one in sums.summaries for file in one.resources):
+        if any(left_behind(file) for summary in sums.summaries for file in summary.resources):
             label = (
                 _("+ Difference from the previous period")
                 if joined > 0

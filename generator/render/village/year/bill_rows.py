@@ -45,7 +45,9 @@ class BillRows:
         apart = (EntryKind.TRANSFER,) if sums.is_neutral else (EntryKind.TRANSFER, EntryKind.PASSING)
         [self._summary] = sums.summaries
         self._files = files
-        self._owner_names = {name: escape_html(book_name(name)) for own in anchors.values() for name in own}
+        self._owner_names = {
+            name: escape_html(book_name(name)) for names in anchors.values() for name in names
+        }
         self._classes = {file.resource.path: _row_classes(file, apart, anchors) for file in files}
         counted = (entry for file in files for entry in file.counted(with_passing=sums.is_neutral))
         bars = BillBars(self._summary, counted, kind_url)
@@ -58,7 +60,7 @@ class BillRows:
         self._openings = list(_openings(files)) if self.bars else []
         for file, row in self._openings:
             self._classes[file.resource.path][row] += " kept away"
-        self._days = [one for file in files for one in file.days]
+        self._days = [booked for file in files for booked in file.days]
         self._is_ordered = sorted(filter(None, self._days)) == self._days
 
     @property
@@ -83,9 +85,9 @@ class BillRows:
     def headings(self) -> dict[str, str]:
         """Return the translated name of each column that has a role, by that role."""
         return {
-            one.role: translate_term(one.name)
-            for one in self._summary.resource.item.schema.fields
-            if one.role
+            field.role: translate_term(field.name)
+            for field in self._summary.resource.item.schema.fields
+            if field.role
         }
 
     def marks(
@@ -97,7 +99,9 @@ class BillRows:
         marks += ((row, "due", _("Reply")) for row in replied)
         marks += ((row, "", _("Not in the totals")) for row, names in enumerate(classes) if "apart" in names)
         marks += (
-            (one.row, "due", one.caution) for one in payments_of(village_data, [resource]) if one.refunded
+            (payment.row, "due", payment.caution)
+            for payment in payments_of(village_data, [resource])
+            if payment.refunded
         )
         for row, tone, text in marks:
             yield row, f'<span class="chip {tone}" data-mark="{escape_html(text)}"></span>'
@@ -106,8 +110,10 @@ class BillRows:
         """Yield the attributes of each row; "data-at" ranks the days if the rows are out of order."""
         year = self._summary.resource.period.end.year
         days = sorted(filter(None, set(self._days)))
-        ranks = {} if self._is_ordered else {one: f' data-at="{rank}"' for rank, one in enumerate(days)}
-        texts = {one: escape_html(short_day(one) if one.year == year else day(one)) for one in days}
+        ranks = {} if self._is_ordered else {booked: f' data-at="{rank}"' for rank, booked in enumerate(days)}
+        texts = {
+            booked: escape_html(short_day(booked) if booked.year == year else day(booked)) for booked in days
+        }
         for file in self._files:
             rows = zip(self._classes[file.resource.path], file.days, file.descriptions, strict=True)
             for row, (classes, when, label) in enumerate(rows):

@@ -64,8 +64,13 @@ def period_flows(
     """
     periods = periods_of(summaries, empty)
     known = [summary for _period, summary in periods if summary is not None]
-    files = {one.resource.period: publishable(files_of(village_data, one.resource)) for one in known}
-    longer = [file for period, own in files.items() if period.kind != "month" for file in own]
+    files = {
+        ledger_summary.resource.period: publishable(files_of(village_data, ledger_summary.resource))
+        for ledger_summary in known
+    }
+    longer = [
+        file for period, period_files in files.items() if period.kind != "month" for file in period_files
+    ]
     is_monthly = all(len(file.period.months) > 1 and is_dated(file) for file in longer)
     words = MoneySums(known)
     neutral = [summary for summary in known if summary.unclassified][:1]
@@ -109,7 +114,9 @@ def _by_month(
             side[month_of(entry)] += entry.amount * file.yuan_per_unit
             if entry.kind is EntryKind.PASSING:
                 months_with_passing.add(month_of(entry))
-    last = max(whole.period.start, *(village_data.covered_until(one) or date.min for one in resources))
+    last = max(
+        whole.period.start, *(village_data.covered_until(resource) or date.min for resource in resources)
+    )
     for month in whole.period.parts("month"):
         if month.start > last:
             yield PeriodFlow(month, is_missing=True)

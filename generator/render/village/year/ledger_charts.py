@@ -183,7 +183,7 @@ def balance_line(
 
 def _comparison(ledgers: Sequence[LedgerSummary], since: str, coverage: Coverage) -> str:
     """Return how the balance has changed; where books came or went, that of the entities in every ledger."""
-    entities = [{one.entity for one in ledger.accounts} for ledger in ledgers]
+    entities = [{account.entity for account in ledger.accounts} for ledger in ledgers]
     everyone = set[str]().union(*entities)
     steady = entities[0].intersection(*entities)
     for compared in (everyone, steady):
@@ -197,7 +197,7 @@ def _comparison(ledgers: Sequence[LedgerSummary], since: str, coverage: Coverage
                 else _("Excluding accounts added or omitted since then: {change}")
             )
             return wording.format(change=_change(difference, since))
-    if any(left_behind(file) for one in ledgers for file in one.resources):
+    if any(left_behind(file) for ledger in ledgers for file in ledger.resources):
         return _("Some opening balances do not match the previous period, so balances are not compared")
     return _("Some books were added or dropped during this time, so the balances cannot be compared")
 
@@ -207,7 +207,7 @@ def _joined(before: LedgerSummary, after: LedgerSummary, entities: set[str], cov
     if not coverage.joins(before.resource.period, after.resource.period):
         # Across a gap money has moved too: only whole entities are known to have come or gone.
         entities = entities - (
-            {one.entity for one in before.accounts} & {one.entity for one in after.accounts}
+            {account.entity for account in before.accounts} & {account.entity for account in after.accounts}
         )
     return -_rise(after, before, entities)
 
@@ -221,7 +221,7 @@ def _rise(opened: LedgerSummary, closed: LedgerSummary, entities: set[str]) -> D
 
 
 def _totals_of(ledger: LedgerSummary, entities: set[str]) -> EntityTotals:
-    return in_yuan(ledger, [one for one in ledger.accounts if one.entity in entities])
+    return in_yuan(ledger, [account for account in ledger.accounts if account.entity in entities])
 
 
 def _change(difference: Decimal, since: str) -> str:
@@ -336,7 +336,7 @@ def _findings(
             ),
         ),
     ):
-        peaks = [names[index] for index, own in totals.items() if getattr(own, figure) == most]
+        peaks = [names[index] for index, flow in totals.items() if getattr(flow, figure) == most]
         if (
             most
             and not parts
@@ -344,7 +344,7 @@ def _findings(
             and len(peaks) < min(len(totals), _MOST_PEAKS + 1)
         ):
             yield wording.format(period=_(", ").join(peaks), amount=rounded_amount(most))
-    if negative := [names[index] for index, own in totals.items() if min(own.income, own.expense) < 0]:
+    if negative := [names[index] for index, flow in totals.items() if min(flow.income, flow.expense) < 0]:
         yield _("A total for {period} is negative and is not shown in the chart; see the table below").format(
             period=_(", ").join(negative)
         )

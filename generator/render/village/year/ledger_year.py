@@ -75,9 +75,11 @@ def _ledger_years(village_data: VillageData) -> tuple[LedgerYear, ...]:
 
     years = []
     for year in reversed(books.years):
-        items = {one.item.name for one in (*books.files(year), *books.held_in(year))}
+        items = {resource.item.name for resource in (*books.files(year), *books.held_in(year))}
         if STATEMENTS in items:
-            has_ledgers = any(one.period.end.year == year for one in money_tables(village_data, ledger))
+            has_ledgers = any(
+                resource.period.end.year == year for resource in money_tables(village_data, ledger)
+            )
             ledgers = bill(year, ledger, item_coverage(village_data, ledger)) if has_ledgers else None
             years.append(bill(year, STATEMENTS, books)._replace(ledgers=ledgers))
         elif items:

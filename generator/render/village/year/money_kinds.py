@@ -116,8 +116,8 @@ class KindPeriod(NamedTuple):
             return []
         wider = [
             amount
-            for one, amount in self.sums.items()
-            if one.side == kind.side and may_include(one.category, kind.category)
+            for money_kind, amount in self.sums.items()
+            if money_kind.side == kind.side and may_include(money_kind.category, kind.category)
         ]
         labels = (label for summary in self.summaries for _entity, label in summary.expense_by)
         return wider if wider and not divided_accounts(labels) else []
@@ -150,7 +150,11 @@ class MoneyKinds:
         self._words = village_data.checked_village.package.words
         self._by_label: dict[tuple[str, str], MoneyKind | None] = {}
         self._divided = set(self._narrowed_accounts(village_data.summaries.values()))
-        self.years = [self._year(village_data, one) for one in ledger_years(village_data) if one.summaries]
+        self.years = [
+            self._year(village_data, ledger_year)
+            for ledger_year in ledger_years(village_data)
+            if ledger_year.summaries
+        ]
 
     def __iter__(self) -> Iterator[MoneyKind]:
         return iter(sorted(set(filter(None, self._by_label.values()))))
@@ -161,19 +165,19 @@ class MoneyKinds:
 
     def former_urls(self, kind: MoneyKind) -> list[str]:
         """Return a kind's addresses in version 0.5, to which English names and accounts were custom words."""
-        labels = [label for (_side, label), own in self._by_label.items() if own == kind]
+        labels = [label for (_side, label), label_kind in self._by_label.items() if label_kind == kind]
         written = {*labels, *self._written_words.get(kind, ())}
         words = {word for word in written if kind.is_standard and self._is_english_name(word, kind)}
         words.update(label for label in labels if label in CHART)
         words.update(self._written_accounts.get(kind, ()))
-        words.difference_update(one.category for one in self if one.side == kind.side)
+        words.difference_update(money_kind.category for money_kind in self if money_kind.side == kind.side)
         return [f"{self._url}{kind.tone}-{_address_of(word, ())}/" for word in sorted(words)]
 
     @cached_property
     def _written_words(self) -> dict[MoneyKind | None, set[str]]:
         """Return the words in each kind's category cells, including English names, which are not labels."""
         words: dict[MoneyKind | None, set[str]] = {}
-        for summary in (one for year in self.years for one in year.bill.summaries):
+        for summary in (ledger for year in self.years for ledger in year.bill.summaries):
             table = summary.resource.table
             name = table.schema.name_of("category") or ""
             if table.has_own_words(name):
@@ -186,7 +190,7 @@ class MoneyKinds:
     def _written_accounts(self) -> dict[MoneyKind | None, set[str]]:
         """Return each kind's accounts as written. Private ones are left out, as a digest can be guessed."""
         accounts: dict[MoneyKind | None, set[str]] = {}
-        for summary in (one for year in self.years for one in year.bill.summaries):
+        for summary in (ledger for year in self.years for ledger in year.bill.summaries):
             table = summary.resource.table
             field = table.schema.chart_field
             if field is None or not table.digested_categories:
@@ -272,7 +276,11 @@ class MoneyKinds:
             return None
         column = ledger.schema.field_named(name)
         opposite = categories_of(ledger, "expense" if side == "income" else "income")
-        misplaced = (category for (_side, category), own in summary.misplaced.items() if own == label)
+        misplaced = (
+            category
+            for (_side, category), misplaced_label in summary.misplaced.items()
+            if misplaced_label == label
+        )
         category = next(misplaced, "") or self.category_of(ledger, side, label)
         entry_kind = kind_of(ledger, category, side)
         if category in ("", column.default) or entry_kind in (EntryKind.OPENING, EntryKind.TRANSFER):
@@ -295,15 +303,17 @@ def is_comparable_sum(amount: Decimal) -> bool:
 
 def total_of(kind: MoneyKind, periods: Iterable[KindPeriod]) -> Decimal:
     """Return the sum of a kind over ``periods``."""
-    return sum((one.sums.get(kind, ZERO) for one in periods), ZERO)
+    return sum((period.sums.get(kind, ZERO) for period in periods), ZERO)
 
 
 def total_in_months(village_data: VillageData, kind: MoneyKind, year: KindYear, months: set[int]) -> Decimal:
     """Return the sum of a kind in some months of a year, which may be only a part of a file."""
     kinds = money_kinds(village_data)
-    periods = [one for one in year.periods if one.period.months & months]
+    periods = [period for period in year.periods if period.period.months & months]
     total = total_of(kind, periods)
-    for summary in (summary for one in periods if one.period.months - months for summary in one.summaries):
+    for summary in (
+        summary for period in periods if period.period.months - months for summary in period.summaries
+    ):
         file = file_of(village_data, summary.resource)
         outside = entries_outside(file, months, with_passing=True)
         entries = [entry for entry in outside if entry.is_income == (kind.side == "income")]

@@ -60,7 +60,7 @@ class MonthBill:
         resource = files[0]
         self._village_data = village_data
         self._files = files
-        self._summaries = [village_data.summaries[one.path] for one in files]
+        self._summaries = [village_data.summaries[file.path] for file in files]
         self._closing = balance_of(self._summaries).total
         self._year_url = bill_of(village_data, resource)
         self.sums = MoneySums(by_period(self._summaries))
@@ -90,7 +90,7 @@ class MonthBill:
         if first.item.is_private:
             return None
         published = sum(
-            one.path in self._village_data.summaries for one in files_of(self._village_data, first)
+            resource.path in self._village_data.summaries for resource in files_of(self._village_data, first)
         )
         if len(self._files) < published or not first.item.is_ledger:
             return books_in(self._village_data, self._files)
@@ -105,13 +105,17 @@ class MonthBill:
     def owner_summaries(self) -> dict[str, OwnerSummary]:
         """Return, by anchor, what is shared and read aloud for each choice of an owner."""
         balance = balance_of(self._summaries)
-        books = {one.path: file_of(self._village_data, one).row_books for one in self._files}
-        owners = [books[one.resource.path][one.row].owner.name for one in self._payments]
+        books = {file.path: file_of(self._village_data, file).row_books for file in self._files}
+        owners = [books[payment.resource.path][payment.row].owner.name for payment in self._payments]
         summaries = {}
         for money in (*self.choices, *(self.books.absent_groups if self.books else ())):
             names = money.owner_names
-            own = [one for one, owner in zip(self._payments, owners, strict=True) if owner in names]
-            summaries[money.anchor] = owner_summary(money, self.answer.span, self._largest_of(own), balance)
+            owner_payments = [
+                payment for payment, owner in zip(self._payments, owners, strict=True) if owner in names
+            ]
+            summaries[money.anchor] = owner_summary(
+                money, self.answer.span, self._largest_of(owner_payments), balance
+            )
         return summaries
 
     @cached_property
@@ -120,9 +124,9 @@ class MonthBill:
         item = self._files[0].item
         if item.layout != "ledger" or item.is_private or item.schema.row is not None:
             return None
-        files = [file_of(self._village_data, one) for one in self._files]
+        files = [file_of(self._village_data, file) for file in self._files]
         return BillRows(
-            self.sums, files, self._kind_url, {one.anchor: one.owner_names for one in self.choices}
+            self.sums, files, self._kind_url, {choice.anchor: choice.owner_names for choice in self.choices}
         )
 
     @cached_property
@@ -136,7 +140,9 @@ class MonthBill:
 
     def _largest_of(self, payments: Sequence[Payment]) -> tuple[BillRow, ...]:
         largest = payments[:_LARGEST]
-        return tuple(payment_row(self._village_data, one, largest[0].amount, one.note) for one in largest)
+        return tuple(
+            payment_row(self._village_data, payment, largest[0].amount, payment.note) for payment in largest
+        )
 
     @cached_property
     def sides(self) -> tuple[BillRow, BillRow]:
@@ -232,8 +238,8 @@ def whole_period_bill(
     village_data: VillageData, files: Sequence[Resource], answer: Answer
 ) -> MonthBill | None:
     """Return one bill for a period's published ledgers; None unless they count money."""
-    summaries = [village_data.summaries[one.path] for one in files]
-    if not any(one.accounts and is_in_money(one) for one in summaries):
+    summaries = [village_data.summaries[file.path] for file in files]
+    if not any(summary.accounts and is_in_money(summary) for summary in summaries):
         return None
     return MonthBill(village_data, files, answer)
 

@@ -78,7 +78,7 @@ class OwnerMoney(NamedTuple):
     @property
     def owner_names(self) -> frozenset[str]:
         """Return the names under which the ledgers have this money."""
-        return frozenset(one.name for one in self.members or (self.owner,))
+        return frozenset(owner.name for owner in self.members or (self.owner,))
 
     @property
     def figure(self) -> str:
@@ -93,7 +93,7 @@ class OwnerMoney(NamedTuple):
     @property
     def lists_accounts(self) -> bool:
         """Return whether the accounts say more than the owner's balance does."""
-        return len(self.accounts) > 1 or any(one.name or one.reported for one in self.accounts)
+        return len(self.accounts) > 1 or any(account.name or account.reported for account in self.accounts)
 
 
 class MonthBooks(NamedTuple):
@@ -143,7 +143,7 @@ class MonthBooks(NamedTuple):
         """Return the groups' part of the ``total``; "" unless the books show which part that is."""
         closing = _closing(self.groups)
         # An owner of unknown kind may be a group too.
-        is_unsure = any(one.owner.name and one.owner.kind is OwnerKind.UNKNOWN for one in self.village)
+        is_unsure = any(book.owner.name and book.owner.kind is OwnerKind.UNKNOWN for book in self.village)
         if closing is None or is_unsure or not (self.groups and self.village and self.total):
             return ""
         return yuan(closing)
@@ -157,7 +157,9 @@ def month_books(village_data: VillageData, resource: Resource) -> MonthBooks | N
 def _period_books(village_data: VillageData, first: Resource) -> MonthBooks | None:
     if not first.item.is_ledger or first.item.is_private:
         return None
-    published = [one for one in files_of(village_data, first) if one.path in village_data.summaries]
+    published = [
+        resource for resource in files_of(village_data, first) if resource.path in village_data.summaries
+    ]
     return books_in(village_data, published, absent=list(_absent_groups(village_data, first)))
 
 
@@ -177,12 +179,12 @@ def books_in(
     caveats: Sequence[str] = ()
     summaries = village_data.sums_of(files).summaries
     if len(owners) + len(absent) > 1:
-        owners = [_with_sum(village_data, one, summaries) for one in owners]
+        owners = [_with_sum(village_data, owner, summaries) for owner in owners]
         # Each owner's section names its own idle books.
         remarks = remarks_on(village_data, files, names_carried=False)
         caveats = [_("For the total of all books: {remark}").format(remark=remark) for remark in remarks]
-    village = [one for one in owners if one.owner.kind is not OwnerKind.GROUP]
-    groups = [one for one in owners if one.owner.kind is OwnerKind.GROUP]
+    village = [owner for owner in owners if owner.owner.kind is not OwnerKind.GROUP]
+    groups = [owner for owner in owners if owner.owner.kind is OwnerKind.GROUP]
     all_groups = _with_sum(village_data, _together(groups), summaries) if village and groups[1:] else None
     return MonthBooks(village, groups, caveats, list(absent), all_groups)
 
@@ -222,7 +224,9 @@ def _accounts_by_owner(
     village_data: VillageData, files: Sequence[Resource]
 ) -> dict[Owner, list[AccountLine]]:
     accounts: dict[Owner, list[AccountLine]] = {}
-    for listed in joined_parts(one for resource in files for one in file_of(village_data, resource).accounts):
+    for listed in joined_parts(
+        account for resource in files for account in file_of(village_data, resource).accounts
+    ):
         url = village_data.resource_url(listed.source)
         *earlier, path = listed.paths
         line = AccountLine(book_name(listed.book.account.name), listed.yuan, path, url, earlier_paths=earlier)
@@ -240,10 +244,10 @@ def _with_sum(village_data: VillageData, money: OwnerMoney, summaries: Sequence[
         return money._replace(lines=[_last_balance(money)])
     if not any(account.reported for account in money.accounts):
         paths = {path for account in money.accounts for path in (account.path, *account.earlier_paths)}
-        summaries = [one for one in summaries if one.resource.path in paths]
+        summaries = [ledger for ledger in summaries if ledger.resource.path in paths]
     [summary] = balances_by_period(summaries)
     # Summaries keep the money of an unstated owner under the schema's default.
-    defaults = (one.default for one in summary.resource.item.schema.fields if one.role == "entity")
+    defaults = (field.default for field in summary.resource.item.schema.fields if field.role == "entity")
     default = next(defaults, "")
     entities = {name or default for name in money.owner_names}
     if "" not in entities:
@@ -263,7 +267,7 @@ def _earlier_closing(period: str) -> str:
 
 
 def _closing(owners: Sequence[OwnerMoney]) -> Decimal | None:
-    return known_sum(account.closing for one in owners for account in one.accounts)
+    return known_sum(account.closing for owner in owners for account in owner.accounts)
 
 
 def _balance(closing: Decimal | None) -> str:

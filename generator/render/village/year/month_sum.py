@@ -108,7 +108,7 @@ def _balance_labels(period: Period, last_day: date | None) -> tuple[str, str]:
 def movements(summaries: Sequence[LedgerSummary]) -> Iterator[SumLine]:
     """Yield all money that came in, and then all that went out. Transfers that cancel out have no line."""
     totals = [in_yuan(summary) for summary in summaries]
-    moved = sum((one.moved for one in totals), ZERO)
+    moved = sum((total.moved for total in totals), ZERO)
     passing = passing_sums(summaries)
     for side, sign, note, transfers in (
         ("income", 1, _(" (not income)"), _("Net transfers in")),
@@ -127,13 +127,13 @@ def left_out_lines(last: LedgerSummary, earlier: Iterable[VillageBalance]) -> li
     balance = last.period_balance
     if balance is None or not balance.omitted:
         return []
-    counted = {account.key for one in earlier for account in one.counted}
+    counted = {account.key for balance in earlier for account in balance.counted}
     accounts = [account for account in balance.omitted if account.closing and account.key in counted]
     amount = yuan_in(accounts)
     if not amount:
         return []
     present = [account.series for account in balance.counted]
-    names = dict.fromkeys(shortest_name(one.source.item, one.series, present) for one in accounts)
+    names = dict.fromkeys(shortest_name(account.source.item, account.series, present) for account in accounts)
     label = _("Last balance of {books}").format(books=join_words([account_name(name) for name in names]))
     return [SumLine(label, amount, -1, note=_(" (left out here, not spent)"))]
 

@@ -109,15 +109,15 @@ class YearPayments:
         for row, payment in enumerate(self.payments):
             rows[self._anchors[payment.kind]].append(row)
         rows[GUESTS] = sorted(self._guests)
-        for anchor, own in rows.items():
+        for anchor, kind_rows in rows.items():
             names = [category_name(name) for name, other in self._anchors.items() if other == anchor]
-            if own:
+            if kind_rows:
                 yield PaymentKind(
                     anchor,
                     _(", ").join(names) or _("Entries that mention hospitality"),
-                    len(own),
-                    money_text(sum((self.payments[row].amount for row in own), ZERO)) if names else "",
-                    tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in own)),
+                    len(kind_rows),
+                    money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else "",
+                    tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows)),
                 )
 
     def kind_url(self, anchor: str) -> str:
@@ -174,7 +174,7 @@ class YearPayments:
         text = wording.format(
             size=_("¥10,000"),
             count=len(large),
-            amount=money_text(sum((one.amount for one in large), ZERO)),
+            amount=money_text(sum((payment.amount for payment in large), ZERO)),
         )
         return reduce(join_sentences, refunds_among(large), text)
 
@@ -241,7 +241,9 @@ class YearPayments:
         sentence = wording.format(
             span=span_of(self._village_data, year), count=total, total=money_text(self.sums.total("expense"))
         )
-        passing = passing_remarks(one for one in passing_sums(self.sums.summaries) if one[0] == SIDES[1])
+        passing = passing_remarks(
+            passing for passing in passing_sums(self.sums.summaries) if passing[0] == SIDES[1]
+        )
         rows = range((number - 1) * ROWS_PER_PAGE, min(number * ROWS_PER_PAGE, total))
         title = self.sums.choose(
             _("All payments in {year}"), pgettext("unclassified", "All payments in {year}")
@@ -295,5 +297,5 @@ def year_payments(village_data: VillageData, year: int) -> YearPayments:
 
 
 def _year_payments(village_data: VillageData, year: int) -> YearPayments:
-    ledger_year = next(one for one in ledger_years(village_data) if one.year == year)
+    ledger_year = next(candidate for candidate in ledger_years(village_data) if candidate.year == year)
     return YearPayments(village_data, ledger_year)

@@ -220,7 +220,9 @@ def year_view(
     notices = _balance_notices(village_data, year, lead.remarks, is_newest=year is years[0])
     sums = year.sums
     # Without an earmarked grant beside them, the year's income and spending may look like a deficit.
-    granted = [one for one in earmarked_remarks(sums.summaries) if one not in (*lead.remarks, *lead.details)]
+    granted = [
+        remark for remark in earmarked_remarks(sums.summaries) if remark not in (*lead.remarks, *lead.details)
+    ]
     lead = lead._replace(remarks=(*granted, *lead.remarks, *notices))
     lead = _with_absent_books(village_data, lead, year)
     basis = sums.choose(
@@ -264,7 +266,9 @@ def year_view(
 def _with_absent_books(village_data: VillageData, lead: Answer, year: LedgerYear) -> Answer:
     """Return the year's answer with the remarks on the books that its last balance omits or carries."""
     last = year.summaries[-1].resource.period
-    files = [file for one in year.summaries if one.resource.period == last for file in one.resources]
+    files = [
+        file for summary in year.summaries if summary.resource.period == last for file in summary.resources
+    ]
     for remark in absent_book_remarks(village_data, files):
         if not any(remark in other for other in lead.remarks):
             lead = with_remark(lead, _("{row}: {request}").format(row=last.title, request=remark))
@@ -280,7 +284,7 @@ def _balance_notices(
         waiting = waiting_notice(counted)
         return (waiting,) if waiting else ()
     notices = village_data.once(balance_notices, main_ledger_item(village_data) or year.item, counted[-1])
-    held = [one.period for one in year.held_back]
+    held = [resource.period for resource in year.held_back]
     names_gaps = any(gap in remarks for gap in year_gaps(village_data, counted, ()))
     if names_gaps or all(any(map(gap.overlaps, held)) for gap in notices.gaps):
         notices = notices._replace(missing="")
@@ -330,7 +334,9 @@ def _name(village_data: VillageData) -> str:
 
 def _source_note(year: LedgerYear) -> str:
     """Say which months rest on statements, or that transfers are left out where categories tell them."""
-    if stated := months_of(one.resource.period for one in year.summaries if not one.resource.item.is_ledger):
+    if stated := months_of(
+        summary.resource.period for summary in year.summaries if not summary.resource.item.is_ledger
+    ):
         wording = (
             _("The figures for {months} come from summary statements. ")
             if year.ledgers
@@ -408,8 +414,8 @@ def _bars(
     more = ngettext(
         "{count} other category, {amount}", "{count} other categories, {amount} in total", len(others)
     ).format(count=len(others), amount=rounded_amount(sum((value for _name, value in others), ZERO)))
-    said = finding.format(share=share, category=category_name(name)) if share else ""
-    return CategoryBars(title, said, rows[:_BARS], more, rows[_BARS:])
+    sentence = finding.format(share=share, category=category_name(name)) if share else ""
+    return CategoryBars(title, sentence, rows[:_BARS], more, rows[_BARS:])
 
 
 def _largest_share(values: Sequence[Decimal]) -> int | None:
@@ -518,7 +524,9 @@ def _debts(village_data: VillageData, year: LedgerYear, *, is_newest: bool) -> t
     resources = [r for r in village_data.items.get(DEBTS, ()) if is_newest or r.period.end.year == year.year]
     if not resources:
         return None, _no_debts_table(village_data, year)
-    published = begun(village_data, [one for one in resources if one.path in village_data.tables])
+    published = begun(
+        village_data, [resource for resource in resources if resource.path in village_data.tables]
+    )
     if not published:
         remark = _("{title} is awaiting correction; its figures are not published until then").format(
             title=resources[-1].title
@@ -530,12 +538,12 @@ def _debts(village_data: VillageData, year: LedgerYear, *, is_newest: bool) -> t
 def _no_debts_table(village_data: VillageData, year: LedgerYear) -> str:
     """Return why a year has no table of debts; "" if none was due and the village declared nothing."""
     obligations = [
-        one
-        for one in village_data.checked_village.obligations
-        if one.item.name == DEBTS and one.period.end.year == year.year
+        obligation
+        for obligation in village_data.checked_village.obligations
+        if obligation.item.name == DEBTS and obligation.period.end.year == year.year
     ]
-    declared = [one.period for one in obligations if one.state == ObligationStatus.NIL]
-    missing = [one.period for one in obligations if one.is_past_due]
+    declared = [obligation.period for obligation in obligations if obligation.state == ObligationStatus.NIL]
+    missing = [obligation.period for obligation in obligations if obligation.is_past_due]
     if declared and all(period < max(declared) for period in missing):
         return _("{village} declared that it had no debts to report for {period}.").format(
             village=place_name(village_data.village), period=max(declared).title

@@ -46,20 +46,24 @@ class YearProjects(NamedTuple):
 def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> YearProjects | None:
     """Return the year's projects, those it paid most for first; None if there are none."""
     things = [t for t in village_data.things.by_id.values() if t.newest.resource.item.layout == _LAYOUT]
-    amounts = {one.place: one.amount for one in listing.payments if not one.is_passing} if things else {}
-    found: list[tuple[Thing, ThingMention, Decimal]] = []
+    amounts = (
+        {payment.place: payment.amount for payment in listing.payments if not payment.is_passing}
+        if things
+        else {}
+    )
+    projects: list[tuple[Thing, ThingMention, Decimal]] = []
     for thing in things:
-        own = [entry for entry in thing.own if entry.resource.period.end.year == year.year]
+        year_mentions = [entry for entry in thing.own if entry.resource.period.end.year == year.year]
         paid = _paid_for(village_data, thing, amounts)
-        if paid or (own and not _was_over(thing, own[-1], year.year)):
-            found.append((thing, own[-1] if own else thing.newest, paid))
-    if not found:
+        if paid or (year_mentions and not _was_over(thing, year_mentions[-1], year.year)):
+            projects.append((thing, year_mentions[-1] if year_mentions else thing.newest, paid))
+    if not projects:
         return None
-    found.sort(key=lambda project: -project[2])
-    listed = {thing.id for thing, _entry, _paid in found}
-    rows = tuple(_row(village_data, *project) for project in found)
+    projects.sort(key=lambda project: -project[2])
+    listed = {thing.id for thing, _entry, _paid in projects}
+    rows = tuple(_row(village_data, *project) for project in projects)
     states = Counter(row.figure or _("No status given") for row in rows)
-    tables = dict.fromkeys(entry.resource.title for _thing, entry, _paid in found)
+    tables = dict.fromkeys(entry.resource.title for _thing, entry, _paid in projects)
     return YearProjects(
         finding=pgettext("clauses", ", ").join(
             npgettext("projects", "{state}: {count} project", "{state}: {count} projects", count).format(
@@ -69,16 +73,24 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
         ),
         rows=rows,
         source=_("The status and amount paid come from “{tables}”.").format(tables=_(", ").join(tables)),
-        questions=tuple(_left_open(village_data, (one for one in things if one.id not in listed), year.year)),
+        questions=tuple(
+            _left_open(
+                village_data,
+                (other_thing for other_thing in things if other_thing.id not in listed),
+                year.year,
+            )
+        ),
     )
 
 
 def _paid_for(village_data: VillageData, thing: Thing, amounts: Mapping[tuple[str, int], Decimal]) -> Decimal:
     """Return the total paid for a project, or 0 if unknown; ``amounts`` are the payments by file and row."""
-    places = [place for one in thing.others if (place := (one.resource.path, one.index)) in amounts]
+    places = [
+        place for mention in thing.others if (place := (mention.resource.path, mention.index)) in amounts
+    ]
     # The records do not say how a payment for several projects is divided among them.
-    named = (one for place in places for one in village_data.things.by_row[place])
-    is_shared = any(one.id[0] == thing.id[0] and one is not thing for one in named)
+    named = (other_thing for place in places for other_thing in village_data.things.by_row[place])
+    is_shared = any(other_thing.id[0] == thing.id[0] and other_thing is not thing for other_thing in named)
     return ZERO if is_shared else sum((amounts[place] for place in places), ZERO)
 
 
@@ -101,7 +113,7 @@ def _was_over(thing: Thing, entry: ThingMention, year: int) -> bool:
     days = [cell for cell in map(entry.cell, rule.steps) if isinstance(cell, date)]
     if not is_finished(rule, entry) or any(day.year >= year for day in days):
         return False
-    earlier = [one for one in thing.own if one.resource.period.end.year < year]
+    earlier = [mention for mention in thing.own if mention.resource.period.end.year < year]
     if earlier:
         return all(earlier[-1].cell(name) == entry.cell(name) for name in (rule.now[0], rule.done))
     # Its start alone does not say when it was finished.

@@ -27,7 +27,7 @@ def year_sum(village_data: VillageData, year: LedgerYear) -> Sequence[SumLine]:
     steps = list(movements(span.sums.summaries))
     if span.joined and span.opening is not None and span.closing is not None:
         periods = span.sums.summaries
-        earlier = [one.period_balance for one in periods if one.period_balance is not None]
+        earlier = [period.period_balance for period in periods if period.period_balance is not None]
         left_out = left_out_lines(periods[-1], [previous_balance(village_data, periods[0]), *earlier])
         excess = span.joined + sum(line.value for line in left_out)
         if excess and span.has_gap:

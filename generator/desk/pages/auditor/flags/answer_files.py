@@ -23,13 +23,13 @@ def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, 
     if not sent:
         return {}
     snapshot = context.whole_county()
-    found = {}
+    files = {}
     phones = public_phone_numbers(village, snapshot.county.townships, snapshot.config)
     guard = FileGuard(snapshot.config, phones, context.day(snapshot))
     for file in sent:
         upload = UploadedFile(display_file_name(file.filename or ""), file.stream.read(FILE_LIMIT + 1), "")
         passed = guard.check(upload, covers=not ocr_problem())
-        if error := next((one for one in passed.findings if one.is_error), None):
+        if error := next((finding for finding in passed.findings if finding.is_error), None):
             raise BadFormError(error.place.file + _(": ") + error.message + _(". ") + error.desk_hint)
-        found[passed.sha256] = passed.kind, passed.content
-    return found
+        files[passed.sha256] = passed.kind, passed.content
+    return files

@@ -204,8 +204,10 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     pages = _pages(context, worklist)
     to = DeskAddresses()
     listed = (*pages.by_village.get(village.slug, ()), *worklist.gaps.get(village.slug, ()))
-    question = next((one for one in listed if one.flag.id == flag), None)
-    gone = next((one for one in worklist.gone.get(village.slug, ()) if one.id == flag), None)
+    question = next((question for question in listed if question.flag.id == flag), None)
+    gone = next(
+        (gone_flag for gone_flag in worklist.gone.get(village.slug, ()) if gone_flag.id == flag), None
+    )
     kinds: Sequence[StepKind]
     if question is not None:
         page = _drawn(lambda: _pages(context, worklist).question(question))
@@ -219,7 +221,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         is_hidden = may_name_others(gone, worklist.rules)
     else:
         return _no_longer_asked()
-    kinds = [one for one in kinds if one is not StepKind.CLOSE or context.may(Action.CLOSE)]
+    kinds = [step_kind for step_kind in kinds if step_kind is not StepKind.CLOSE or context.may(Action.CLOSE)]
     unseen = unseen_notice(context, village)
     done = {
         StepKind.ASK: _("Asked. The village sees it on its month board."),
@@ -270,11 +272,13 @@ def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     # The pages cache their words, so each language needs its own.
     pages = partial(WorklistPages, _named_for_reader(worklist), to, _renderer())
     if asked := next(
-        (one for one in worklist.questions if one.flag.id == flag and is_for_village(one)), None
+        (asked for asked in worklist.questions if asked.flag.id == flag and is_for_village(asked)), None
     ):
         page = _drawn(lambda: pages().question(asked, is_for_village=True))
         version = version_of(asked)
-    elif gone := next((one for _slug, one in gone_for_village(worklist) if one.id == flag), None):
+    elif gone := next(
+        (gone_flag for _slug, gone_flag in gone_for_village(worklist) if gone_flag.id == flag), None
+    ):
         page = _drawn(lambda: pages().gone(chosen, gone, is_for_village=True))
         version = version_of(gone)
     else:
@@ -307,7 +311,7 @@ def own_file(village: str, sha256: str) -> Response:
     """Return such a file to the village, if it belongs to a question that the village sees."""
     context = current_context()
     worklist = asked_worklist(context, [village_named(context, village)]) or abort(404)
-    steps = [step for one in worklist.questions if is_for_village(one) for step in one.status.all_steps]
+    steps = [step for asked in worklist.questions if is_for_village(asked) for step in asked.status.all_steps]
     steps += (step for _slug, gone in gone_for_village(worklist) for step in gone.steps)
     is_seen = any(sha256 in step.files and step.kind is not StepKind.CLOSE for step in steps)
     return file(village, sha256) if is_seen else abort(404)
@@ -356,7 +360,7 @@ def step_form(
             except (BadFormError, FlagLogError, GitRefusedError) as refusal:
                 problem = _("Not noted: {reason}").format(reason=refusal)
                 status = 422
-    steps = [one.name for one in kinds]
+    steps = [step_kind.name for step_kind in kinds]
     page = render(version=version, steps=steps, problem=problem, sent=request.form, longest=_LONGEST, **facts)
     return page, status
 

@@ -46,8 +46,8 @@ def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
     """Return the questions that still stand though their flags are gone, each with its village's slug."""
     return [
         (slug, gone)
-        for slug, own in worklist.gone.items()
-        for gone in own
+        for slug, gone_flags in worklist.gone.items()
+        for gone in gone_flags
         if gone.asked_on and not may_name_others(gone, worklist.rules)
     ]
 
@@ -55,7 +55,9 @@ def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
 def questions_on_board(context: AppContext) -> list[BoardQuestion]:
     """Return the questions that were put to the villages whose records the account prepares."""
     villages = (
-        one for one in context.snapshot().county.villages if context.may(Action.PREPARE, [one.folder])
+        village
+        for village in context.snapshot().county.villages
+        if context.may(Action.PREPARE, [village.folder])
     )
     worklist = asked_worklist(context, villages)
     return [] if worklist is None else board_questions(worklist)
@@ -109,10 +111,10 @@ def board_questions(worklist: Worklist) -> list[BoardQuestion]:
     views = QuestionViews(worklist, VillageAddresses())
     lines = []
     for question in filter(is_for_village, worklist.questions):
-        one = views.entry(question)
-        asked = _last_asked(question.status.all_steps) or one.question
-        facts = (one.village.title, one.amount and _("¥{figure}").format(figure=one.amount), one.age)
-        lines.append(BoardQuestion(one.url, asked, facts, one.state, one.state_title))
+        view = views.entry(question)
+        asked = _last_asked(question.status.all_steps) or view.question
+        facts = (view.village.title, view.amount and _("¥{figure}").format(figure=view.amount), view.age)
+        lines.append(BoardQuestion(view.url, asked, facts, view.state, view.state_title))
     for slug, flag in gone_for_village(worklist):
         gone = views.gone_for_village(slug, flag)
         asked = _last_asked(flag.steps) or gone.heading
@@ -141,7 +143,9 @@ def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist
     slugs = {slug for slug, _name in asked}
     # The whole county is read only for a question that the village's own records do not raise.
     for is_alone in (True, False):
-        worklist = context.flags.worklist(snapshot, day, lambda one: one.slug in slugs, is_alone=is_alone)
+        worklist = context.flags.worklist(
+            snapshot, day, lambda village: village.slug in slugs, is_alone=is_alone
+        )
         if asked <= {(question.village.slug, question.flag.id) for question in worklist.questions}:
             break
     return worklist

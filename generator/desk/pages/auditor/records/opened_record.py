@@ -37,7 +37,7 @@ class OpenedRecord:
             cards = with_parties(cards, parties.by_row, parties.former)
         keys = row_keys(resource.table, resource.item.schema) if cards else ()
         self.rows = dict(zip(keys, cards, strict=True))
-        shown = next(one for one in site.items[resource.item.name] if one.path == resource.path)
+        shown = next(shown for shown in site.items[resource.item.name] if shown.path == resource.path)
         self.parts = {name: row_cards(table) for name, table in shown.parts.items()}
         self.commits = books.commits([resource]).get(resource.path, [])
 
@@ -53,8 +53,8 @@ class OpenedRecord:
         """Return the versions of one row, or of all."""
         lives = follow_rows(self.commits)
         if row is not None and not self.resource.item.is_document:
-            own = lives_by_row(self.commits, self.resource.table).get(row.number - 1)
-            lives = [own] if own else []
+            row_life = lives_by_row(self.commits, self.resource.table).get(row.number - 1)
+            lives = [row_life] if row_life else []
         return [row_dict(life, self.resource.village, offices_of(self._site), set()) for life in lives]
 
 
@@ -62,8 +62,12 @@ def open_record(context: AppContext, village: Village, item: str, stem: str) -> 
     """Return a village's record, unless it is gone or held back."""
     snapshot = context.whole_county()
     books = context.flags.books(context.statuses.checked(village, snapshot, context.day(snapshot)), snapshot)
-    named = (one for one in books.package.resources if (one.item.name, one.stem) == (item, stem))
-    return next((OpenedRecord(books, one) for one in publishable(named)), None)
+    named = (
+        resource
+        for resource in books.package.resources
+        if (resource.item.name, resource.stem) == (item, stem)
+    )
+    return next((OpenedRecord(books, resource) for resource in publishable(named)), None)
 
 
 def _figures(table: Table) -> Table:

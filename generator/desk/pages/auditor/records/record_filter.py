@@ -21,14 +21,25 @@ def filtered(
     entries: Sequence[tuple[_Entry, RecordPath, bool]], snapshot: CountySnapshot
 ) -> tuple[list[_Entry], dict[str, object]]:
     """Return the wanted entries, and the form's choices; each has a record, and whether it is corrected."""
-    records = {(one.name, one.stem): one for _entry, one, _is_corrected in entries if one.item}.values()
-    periods = {span for one in records for span in (one.period, Period.holding(one.period.start, "year"))}
+    records = {
+        (record_path.name, record_path.stem): record_path
+        for _entry, record_path, _is_corrected in entries
+        if record_path.item
+    }.values()
+    periods = {
+        span for record in records for span in (record.period, Period.holding(record.period.start, "year"))
+    }
     village, item, period = (request.args.get(name) for name in ("village", "item", "period"))
     places = snapshot.county.villages
-    chosen = {one.folder for one in places if one.slug == village}
-    folders = chosen | {one.folder for one in places if f"{one.township}/{TOWNSHIP}" in chosen}
+    chosen = {place.folder for place in places if place.slug == village}
+    folders = chosen | {place.folder for place in places if f"{place.township}/{TOWNSHIP}" in chosen}
     spans = [span for span in periods if span.text == period]
-    within = {one for one in periods for span in spans if span.start <= one.start and one.end <= span.end}
+    within = {
+        listed
+        for listed in periods
+        for span in spans
+        if span.start <= listed.start and listed.end <= span.end
+    }
     wants_corrected = "corrected" in request.args
     wanted = dict.fromkeys(
         entry
@@ -40,6 +51,6 @@ def filtered(
     )
     return list(wanted), {
         "villages": village_choices(snapshot) if len(snapshot.county.villages) > 1 else (),
-        "titles": {one.name: translate_term(one.item.title) for one in records if one.item},
-        "periods": sorted((one for one in periods if one.kind != "day"), reverse=True),
+        "titles": {record.name: translate_term(record.item.title) for record in records if record.item},
+        "periods": sorted((listed for listed in periods if listed.kind != "day"), reverse=True),
     }

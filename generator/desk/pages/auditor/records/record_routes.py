@@ -38,8 +38,8 @@ def show() -> str | AnyResponse:
     snapshot = context.snapshot()
     villages = snapshot.county.villages
     query = text_field(request.form, "reference", 600)
-    if found := referred_row(query, villages, context.shown_package):
-        resource, reference = found
+    if referred := referred_row(query, villages, context.shown_package):
+        resource, reference = referred
         numbers = row_keys(resource.table, resource.item.schema)
         key = dict(zip(row_references(resource.table), numbers, strict=True)).get(reference, "")
         if not key and not resource.item.is_document:
@@ -82,7 +82,8 @@ def row(village: str, item: str, stem: str, row: str) -> AnyResponse | tuple[str
     flag = record.flag(card)
     status = read_flag_log(books.village, books.config, books.as_of).status(flag)
     receipts = [
-        ReceiptView(one, look_up(store_of(books.config.settings), one.sha256)) for one in card.receipts
+        ReceiptView(receipt, look_up(store_of(books.config.settings), receipt.sha256))
+        for receipt in card.receipts
     ]
     unseen = unseen_notice(context, books.village)
 
@@ -103,10 +104,19 @@ def row(village: str, item: str, stem: str, row: str) -> AnyResponse | tuple[str
 
 
 def _page(context: AppContext, template: str, record: OpenedRecord, **facts: object) -> str:
-    approved = (one for one in context.handed_in()[0] if one.commit and record.resource.path in one.paths)
+    approved = (
+        submission
+        for submission in context.handed_in()[0]
+        if submission.commit and record.resource.path in submission.paths
+    )
     sources = [
-        (submission_slug(one.name), one, original_of(context, one), _carried_from(context, one, record))
-        for one in approved
+        (
+            submission_slug(submission.name),
+            submission,
+            original_of(context, submission),
+            _carried_from(context, submission, record),
+        )
+        for submission in approved
     ]
     return render_template(template, record=record, resource=record.resource, sources=sources, **facts)
 

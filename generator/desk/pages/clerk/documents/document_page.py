@@ -90,10 +90,10 @@ def _identity_page(context: AppContext, upload: Upload) -> str:
 
 def hinted_item(context: AppContext, hints: TableHints) -> DisclosureItem:
     """Return the item that ``hints`` name, as defined for their period; raises BadFormError."""
-    found = context.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
-    if found is None:
+    item = context.snapshot().config.catalogue.governing(hints.item, read_stem(hints.period)[0])
+    if item is None:
         raise BadFormError(_("There is no such disclosure item; please choose from the list."))
-    return found
+    return item
 
 
 def period_choices(context: AppContext, item: DisclosureItem, hints: TableHints) -> list[Period]:

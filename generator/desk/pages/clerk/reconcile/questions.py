@@ -113,39 +113,51 @@ def questions_of(
 
 
 def _about_findings(tab: Tab) -> Iterator[tuple[Hashable, SheetQuestion]]:
-    findings = [found for _file, found in without_answered([(tab.file, one) for one in tab.findings])]
+    findings = [
+        cell_finding
+        for _file, cell_finding in without_answered([(tab.file, finding) for finding in tab.findings])
+    ]
     # Beside a proposal, the clerk may still say that the sheet is not a ledger at all.
-    findings += [one for one in tab.findings if is_about_identity(one) and one not in findings]
-    for found in sorted(findings, key=lambda found: (not found.finding.is_error, row_of(found.cell))):
-        topic = _topic_of(found)
-        key: Hashable = (tab.file, tab.sheet, found)
+    findings += [
+        finding for finding in tab.findings if is_about_identity(finding) and finding not in findings
+    ]
+    for cell_finding in sorted(
+        findings, key=lambda cell_finding: (not cell_finding.finding.is_error, row_of(cell_finding.cell))
+    ):
+        topic = _topic_of(cell_finding)
+        key: Hashable = (tab.file, tab.sheet, cell_finding)
         if topic in (QuestionTopic.SIDES, QuestionTopic.COLUMNS):
-            key = found.finding.message
+            key = cell_finding.finding.message
         elif topic in (QuestionTopic.IDENTITY, QuestionTopic.PICTURE):
             key = (tab.file, tab.sheet)
         elif topic is QuestionTopic.WORDING:
-            key = str(found.finding.facts["words"])
+            key = str(cell_finding.finding.facts["words"])
         elif topic in (QuestionTopic.NAMES, QuestionTopic.WELFARE):
             key = None
         if topic is not None:
-            yield key, SheetQuestion(topic, tab, row_of(found.cell), found.finding.is_error, found)
+            yield (
+                key,
+                SheetQuestion(
+                    topic, tab, row_of(cell_finding.cell), cell_finding.finding.is_error, cell_finding
+                ),
+            )
 
 
-def _topic_of(found: CellFinding) -> QuestionTopic | None:
-    code, is_error = found.finding.code, found.finding.is_error
+def _topic_of(cell_finding: CellFinding) -> QuestionTopic | None:
+    code, is_error = cell_finding.finding.code, cell_finding.finding.is_error
     topics = (
         (QuestionTopic.OUTSIDE, code == OUTSIDE),
-        (QuestionTopic.IDENTITY, is_error and is_about_identity(found)),
+        (QuestionTopic.IDENTITY, is_error and is_about_identity(cell_finding)),
         (QuestionTopic.SIDES, code == SIDES_QUESTION),
         (QuestionTopic.SPAN, code == PART_OF_PERIOD),
         (QuestionTopic.LOST, code == ROWS_LOST),
         (QuestionTopic.WELFARE, code == WELFARE_NAMES),
-        (QuestionTopic.PROPOSAL, bool(found.choices)),
-        (QuestionTopic.COLUMNS, is_question(found)),
+        (QuestionTopic.PROPOSAL, bool(cell_finding.choices)),
+        (QuestionTopic.COLUMNS, is_question(cell_finding)),
         (QuestionTopic.ROW, code in ROW_QUESTIONS or code in ALLOWED_ANSWERS),
         (QuestionTopic.NAMES, is_error and code in NAME_CODES),
         (QuestionTopic.PICTURE, code.startswith("picture-")),
-        (QuestionTopic.WORDING, code == UNREAD and found.finding.facts["words"] != HIDDEN),
+        (QuestionTopic.WORDING, code == UNREAD and cell_finding.finding.facts["words"] != HIDDEN),
         (QuestionTopic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
     )
     return next((topic for topic, applies in topics if applies), None)
@@ -165,9 +177,12 @@ def _about_tables(
                     account.key,
                     SheetQuestion(QuestionTopic.FIGURE, tab, blocks=account.is_unexplained, account=account),
                 )
-        yield from ((one.finding, one) for one in _about_words(tab, table))
+        yield from ((question.finding, question) for question in _about_words(tab, table))
         if not table.is_sound:
-            yield from (((tab.file, tab.sheet, one.row), one) for one in _about_subtotals(upload, tab, table))
+            yield from (
+                ((tab.file, tab.sheet, question.row), question)
+                for question in _about_subtotals(upload, tab, table)
+            )
             continue
         largest = _largest_guesses(upload, table) - _untouched(upload, table)
         if table.state != ImportState.SAME:
@@ -191,7 +206,7 @@ def _about_categories(
         for offer in table.links
         if offer.is_accepted is None
         and offer.record.left_to_link
-        and any(one.role == "link" for one in offer.choices)
+        and any(choice.role == "link" for choice in offer.choices)
     }
     asked = (largest | income) - (largest & awaiting)
     for record, summary, likely in unsure_categories(tab, table):
@@ -230,17 +245,17 @@ def _about_links(
 def _about_words(tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
     """Ask what each own word counts as that may be neither income nor expense."""
     doubts = {
-        (tab.file, tab.sheet, row_of(one.cell)): one
-        for one in tab.findings
-        if one.finding.code == _WORD_DOUBT
+        (tab.file, tab.sheet, row_of(finding.cell)): finding
+        for finding in tab.findings
+        if finding.finding.code == _WORD_DOUBT
     }
     for record in table.draft.records:
-        if found := doubts.get(_place(record)):
-            facts = found.finding.facts
+        if cell_finding := doubts.get(_place(record)):
+            facts = cell_finding.finding.facts
             entry = _entry(table, record, record.cells[category_column(table.draft.item)[0]])
             entry = replace(entry, category=str(facts["likely"]))
             yield SheetQuestion(
-                QuestionTopic.WORD, tab, record.row + 1, blocks=True, finding=found, entry=entry
+                QuestionTopic.WORD, tab, record.row + 1, blocks=True, finding=cell_finding, entry=entry
             )
 
 
@@ -251,21 +266,21 @@ def _place(record: Record) -> tuple[str, str, int]:
 def _rows_with(table: ImportedTable, codes: Sequence[str]) -> set[tuple[str, str, int]]:
     """Return the file, sheet and line of each row that has a finding with one of ``codes``."""
     return {
-        (one.file or table.file, one.sheet, row_of(one.cell))
-        for one in table.findings
-        if one.finding.code in codes
+        (finding.file or table.file, finding.sheet, row_of(finding.cell))
+        for finding in table.findings
+        if finding.finding.code in codes
     }
 
 
 def _untouched(upload: Upload, table: ImportedTable) -> set[tuple[str, str, int]]:
     """Return the rows that a correction leaves as published; none if the sheet is back only to be linked."""
-    found, schema = table.target.difference, table.draft.item.schema
-    edited = {cell.column for row in found.changed_cells for cell in row}
+    difference, schema = table.target.difference, table.draft.item.schema
+    edited = {cell.column for row in difference.changed_cells for cell in row}
     if upload.links:
         edited -= {schema.name_of(role) for role in ("link", "meeting", "lead", "category")}
-    if table.state != ImportState.REPLACED or not (found.added or found.removed or edited):
+    if table.state != ImportState.REPLACED or not (difference.added or difference.removed or edited):
         return set()
-    touched = {*found.added, *(new for _old, new in found.changed)}
+    touched = {*difference.added, *(new for _old, new in difference.changed)}
     return {
         _place(record)
         for record in table.draft.records
@@ -280,7 +295,9 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
     unsure = _rows_with(table, CATEGORY_DOUBTS)
     offers = [offer for offer in table.links if not offer.is_earlier]
     linked = {_place(offer.record) for offer in offers}
-    recalled = {_place(offer.record) for offer in offers if any(one.is_remembered for one in offer.choices)}
+    recalled = {
+        _place(offer.record) for offer in offers if any(choice.is_remembered for choice in offer.choices)
+    }
     guesses = [
         record
         for record in table.draft.records
@@ -298,7 +315,9 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
         record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
     ]
     answered = {choice.row for choice in choices_made(upload, tab.file, tab.sheet)}
-    for finding in (found.finding for found in tab.findings if found.finding.code == "sheet-total"):
+    for finding in (
+        cell_finding.finding for cell_finding in tab.findings if cell_finding.finding.code == "sheet-total"
+    ):
         excess = Decimal(str(finding.facts["counted"])) - Decimal(str(finding.facts["stated"]))
         cells = ((record.row + 1, record.cells.get(finding.place.column or "")) for record in records)
         amounts = [(row, Decimal(text)) for row, text in cells if text and Decimal(text)]

@@ -163,7 +163,7 @@ def _chosen(
     requested = (request.args.get("file", ""), request.args.get("sheet", ""))
     tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None)
     if tab is not None:
-        return tab, next((n for n, one in enumerate(questions) if one.tab is tab), len(questions))
+        return tab, next((n for n, question in enumerate(questions) if question.tab is tab), len(questions))
     if (number := _number("ask")) < len(questions):
         return questions[number].tab, number
     with_tables = {sheet for table in imported.report.placed for sheet in table.sheets}
@@ -189,7 +189,7 @@ def _doubt(imported: ImportedUpload, gaps: Sequence[Decimal]) -> str:
         line for table in proved for account in comparisons_of(table, imported) for line in account.lines
     )
     differences = [(_("Last month's balance"), gap) for gap in gaps] or [
-        (one.title, one.difference) for one in lines if one.difference
+        (line.title, line.difference) for line in lines if line.difference
     ]
     if not differences:
         return ""

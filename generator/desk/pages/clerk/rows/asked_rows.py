@@ -86,11 +86,13 @@ def referred_row(
             named, words = longest_named(words_of("/".join(folders[start:])), slugs)
             packages |= {village.slug: read(village) for village in named if village.slug not in packages}
             pages = (resource for village in named for resource in packages[village.slug].resources)
-            found, rest = longest_named(words, ((f"{one.item.name} {one.stem}", one) for one in pages))
-            if found:
+            resources, rest = longest_named(
+                words, ((f"{page.item.name} {page.stem}", page) for page in pages)
+            )
+            if resources:
                 row = words_of(name.partition(f"#{row_anchor('')}")[2]) if "/" in name else rest
-                keys = row_references(found[0].table)
-                return found[0], next((key for key in keys if words_of(key) == row), "")
+                keys = row_references(resources[0].table)
+                return resources[0], next((key for key in keys if words_of(key) == row), "")
     return None
 
 

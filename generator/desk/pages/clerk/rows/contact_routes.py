@@ -70,7 +70,7 @@ def _digest(content: bytes) -> str:
 def show(village: str) -> str:
     """Return the form, filled with the present numbers or with those of the returned submission ``again``."""
     context = current_context()
-    found, content = _village_and_file(context, village)
+    place, content = _village_and_file(context, village)
     shown = content
     reason = ""
     if again := request.args.get("again"):
@@ -79,9 +79,9 @@ def show(village: str) -> str:
             reason = earlier.answer
         versions = context.office.tables_of(earlier.name)
         shown = next(
-            (ours for path, _now, ours in versions if path.endswith(f"/{found.folder}/{FILE}")), shown
+            (ours for path, _now, ours in versions if path.endswith(f"/{place.folder}/{FILE}")), shown
         )
-    return _page(context, found, content, contacts_in(shown) or (), {}, reason)
+    return _page(context, place, content, contacts_in(shown) or (), {}, reason)
 
 
 def _page(
@@ -109,12 +109,12 @@ def _page(
 def hand_in(village: str) -> AnyResponse:
     """Submit the numbers; a refused form comes back filled in."""
     context = current_context()
-    found, content = _village_and_file(context, village)
+    place, content = _village_and_file(context, village)
     offices = _typed_offices(request.form)
-    problems = _problems(context, found, offices)
+    problems = _problems(context, place, offices)
     if not problems:
         try:
-            submission = _submit(context, found, content, offices)
+            submission = _submit(context, place, content, offices)
         except (BadFormError, GitRefusedError) as problem:
             problems = {"": str(problem)}
         else:
@@ -124,7 +124,7 @@ def hand_in(village: str) -> AnyResponse:
                 )
             )
             return redirect(url_for("review.show_submission", name=submission_slug(submission.name)))
-    return Response(_page(context, found, content, offices, problems), 422, mimetype="text/html")
+    return Response(_page(context, place, content, offices, problems), 422, mimetype="text/html")
 
 
 def _typed_offices(form: Mapping[str, str]) -> list[Contact]:

@@ -67,7 +67,9 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
         periods=periods_for(context, tables, draft),
         asked=asked_view(context.shown_package(draft.village), cells.get(asked, "")) if asked else None,
         things=thing_choice(context, draft.village, item, cells),
-        messages=[found for name, founds in by_column.items() if name not in shown for found in founds],
+        messages=[
+            cell_finding for name, founds in by_column.items() if name not in shown for cell_finding in founds
+        ],
         finding_text=finding_text,
         imported=imported,
         returned_for=taken_up_reason(context, imported.upload.key) if imported else "",
@@ -198,10 +200,10 @@ def _asked_reference(context: AppContext, draft: RowDraft, chosen: str, pasted: 
 
     A reference in the ``pasted`` text is used if the clerk has ``chosen`` nothing, or only the same page.
     """
-    found = referred_row(pasted, [draft.village], context.shown_package)
-    if not found:
+    referred = referred_row(pasted, [draft.village], context.shown_package)
+    if not referred:
         return chosen
-    resource, key = found
+    resource, key = referred
     page = reference_of(resource)
     if chosen not in ("", page):
         return chosen

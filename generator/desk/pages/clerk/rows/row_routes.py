@@ -169,5 +169,7 @@ def save(key: str) -> AnyResponse:
 def _onward(context: AppContext, key: str, *, has_seen: bool) -> AnyResponse:
     """Redirect to the preview; or to the form, for an error or for reminders that the clerk has not seen."""
     imported = context.read(context.uploads.load(key))
-    is_ready = imported.tables and (has_seen or not any(found.cell for _file, found in imported.findings))
+    is_ready = imported.tables and (
+        has_seen or not any(cell_finding.cell for _file, cell_finding in imported.findings)
+    )
     return redirect(url_for("submit.show" if is_ready else "sheet.show", key=key))

@@ -47,7 +47,7 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
             )
         )
     if not submission.commit and (form := form_of(context, submission.name)):
-        uploads = [context.uploads.save(replace(one, form={**one.form, **form})) for one in uploads]
+        uploads = [context.uploads.save(replace(upload, form={**upload.form, **form})) for upload in uploads]
     if submission.is_sent_back:
         # The drafts stand for it now, on every board.
         name = submission_slug(submission.name)
@@ -68,7 +68,9 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
 def put_back(context: AppContext, key: str) -> None:
     """Let a returned submission stand again for its other authors, as a draft of it is discarded."""
     follow_ups = context.follow_ups()
-    for name in (submission_slug(one.name) for one in context.submissions() if one.is_sent_back):
+    for name in (
+        submission_slug(submission.name) for submission in context.submissions() if submission.is_sent_back
+    ):
         if (taken := follow_ups.get(name, FollowUpKind.TAKE_UP)) and key in taken.fields:
             follow_ups.drop(name, FollowUpKind.TAKE_UP)
 

@@ -85,7 +85,9 @@ def thing_choice(
                 named.append(name)
         if choices:
             groups.append(ChoiceGroup(translate_term(other.title), tuple(choices)))
-    part = next((translate_term(one.title) for one in item.parts.values() if one.name_of("link")), "")
+    part = next(
+        (translate_term(schema.title) for schema in item.parts.values() if schema.name_of("link")), ""
+    )
     return ThingChoice(tuple(groups), chosen, () if chosen else tuple(named), part) if groups else None
 
 
@@ -112,7 +114,7 @@ def choices_by_role(
             name = row.get(other.schema.name_of("lead") or "", "")
             things.setdefault(ref.written_in(language), _link_title(ref, name))
     changeable = dict.fromkeys(
-        one.item.name for one in package.resources if one.item.schema.name_of("changes")
+        resource.item.name for resource in package.resources if resource.item.schema.name_of("changes")
     )
     rows = sorted((row for name in changeable for row in books.rows(name)), key=lambda row: row.resource.stem)
     records = {

@@ -43,17 +43,17 @@ AT_ONCE = 4
 def requested_table(imported: ImportedUpload, display_path: str) -> ImportedTable:
     """Return the upload's table at the path ``display_path``, or its first table for ""."""
     tables = tables_with(imported)
-    found = [table for table in tables if table.target.display_path == display_path] or (
+    matching = [table for table in tables if table.target.display_path == display_path] or (
         tables if not display_path else []
     )
-    if not found:
+    if not matching:
         raise BadFormError(
             _(
                 "There is no table here to attach receipts to. Lists of names and documents cannot have any; "
                 "go back to “Tidy up” and see."
             )
         )
-    return found[0]
+    return matching[0]
 
 
 def receipts_url(
@@ -157,9 +157,9 @@ def receipt_change(
     # The table that a typed row goes into may grow meanwhile, and there only the key lasts.
     records = () if is_row(imported.upload) else draft.records
     origins = (
-        origin_of(one, draft, table.file)
-        for one in records
-        if key_of(draft.item.schema, one.cells) == row.key
+        origin_of(record, draft, table.file)
+        for record in records
+        if key_of(draft.item.schema, record.cells) == row.key
     )
     is_taken = receipt not in outcome.receipts
     invoices = outcome.invoices.get(receipt.sha256, ())

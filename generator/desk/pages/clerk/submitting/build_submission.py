@@ -147,7 +147,7 @@ def _invoice_files(imported: ImportedUpload) -> dict[Path, bytes]:
     files: dict[Path, bytes] = {}
     for table in imported.tables:
         draft = table.draft
-        new = {d: one for d, one in read.items() if d.encode() in table.target.content}
+        new = {d: invoices for d, invoices in read.items() if d.encode() in table.target.content}
         files |= with_invoices_noted(
             imported.snapshot.config, draft.village.folder, draft.item.name, draft.stem, new
         )

@@ -97,8 +97,8 @@ def _table_answers(table: ImportedTable, upload: Upload) -> Iterator[str]:
     if upload.has_compared:
         yield _("The preparer says that the table was compared with its photograph")
     if upload.masks_names:
-        masked = (one for one in draft.records if any(map(has_masked_name, one.cells.values())))
-        if places := _joined_rows(one.row + 1 for one in masked):
+        masked = (record for record in draft.records if any(map(has_masked_name, record.cells.values())))
+        if places := _joined_rows(record.row + 1 for record in masked):
             yield _("The preparer chose to mask names: {places}").format(places=places)
 
 
@@ -141,7 +141,9 @@ def _row_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]
 def _custom_word_notes(table: ImportedTable) -> Iterator[tuple[str, str]]:
     """Yield a note for each custom word of the village that the clerk mapped to a standard one."""
     for line in table.words:
-        numbers = (n for n, one in enumerate(table.draft.records, 1) if one.cells[line.column] == line.word)
+        numbers = (
+            n for n, record in enumerate(table.draft.records, 1) if record.cells[line.column] == line.word
+        )
         places = _joined_rows(numbers)
         text = _(
             "A word of the village's own under “{column}” counts as “{standard}” in all periods: {places}"

@@ -68,16 +68,20 @@ def _notes(
         for index, record in enumerate(records)
     }
     grouped: dict[tuple[str, str, str], list[int]] = {}
-    for file, found in seen:
-        index = indexes.get((file, found.sheet, re.sub("^[A-Z]+", "", found.cell)))
-        is_of_row = index is not None and not found.is_read_back
+    for file, cell_finding in seen:
+        index = indexes.get((file, cell_finding.sheet, re.sub("^[A-Z]+", "", cell_finding.cell)))
+        is_of_row = index is not None and not cell_finding.is_read_back
         cells = records[index].cells if index is not None and is_of_row else {}
         # A proposed category is in no cell, so the note has to spell it out.
         proposals = [word for word in standard_words if word not in cells.values()]
-        text = without_contents(found.finding, (*columns, *PARTY_HEADER, *proposals), cells, names)
-        if not (is_of_row or found.is_read_back) and (place := _place(found, columns, bool(records))):
+        text = without_contents(cell_finding.finding, (*columns, *PARTY_HEADER, *proposals), cells, names)
+        if not (is_of_row or cell_finding.is_read_back) and (
+            place := _place(cell_finding, columns, bool(records))
+        ):
             text = _("{row}: {request}").format(row=place, request=text)
-        rows = grouped.setdefault((BY_RULE if found.is_read_back else REMINDED, found.finding.code, text), [])
+        rows = grouped.setdefault(
+            (BY_RULE if cell_finding.is_read_back else REMINDED, cell_finding.finding.code, text), []
+        )
         if index is not None and index + 1 not in rows:
             rows.append(index + 1)
     for (kind, code, text), rows in grouped.items():
@@ -89,25 +93,29 @@ def _notes(
 def _seen(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, CellFinding]]:
     """Yield what the clerk was shown about a table and its files, but for the sheets of other tables."""
     report = imported.report
-    own = set(table.findings)
+    table_findings = set(table.findings)
     loose = set(report.findings)
     files = {file for file, _sheet in table.sheets}
     others = {sheet for other in report.placed for sheet in other.sheets} - set(table.sheets)
-    for file, found in (*imported.findings, *report.read_back()):
+    for file, cell_finding in (*imported.findings, *report.read_back()):
         # The list of guesses would copy cells into the history. Another note counts the guessed rows.
-        if found.is_read_back and found.finding.code == "sheet-category-guessed":
+        if cell_finding.is_read_back and cell_finding.finding.code == "sheet-category-guessed":
             continue
-        is_about = found in own or ((file, found) in loose and (file, found.sheet) not in others)
-        is_reminder = not found.finding.is_error and found.finding.code not in _FOR_THE_CLERK
+        is_about = cell_finding in table_findings or (
+            (file, cell_finding) in loose and (file, cell_finding.sheet) not in others
+        )
+        is_reminder = not cell_finding.finding.is_error and cell_finding.finding.code not in _FOR_THE_CLERK
         if is_about and is_reminder and file in files | {table.file}:
-            yield file, found
+            yield file, cell_finding
 
 
-def _place(found: CellFinding, columns: Collection[str], is_sheet: bool) -> str:
-    if is_sheet and found.cell and _POSITION.fullmatch(found.cell):
-        text = _("Original sheet, row {cell}") if found.cell.isdecimal() else _("Original sheet, {cell}")
-        return text.format(cell=found.cell)
-    column = found.finding.place.column or ""
+def _place(cell_finding: CellFinding, columns: Collection[str], is_sheet: bool) -> str:
+    if is_sheet and cell_finding.cell and _POSITION.fullmatch(cell_finding.cell):
+        text = (
+            _("Original sheet, row {cell}") if cell_finding.cell.isdecimal() else _("Original sheet, {cell}")
+        )
+        return text.format(cell=cell_finding.cell)
+    column = cell_finding.finding.place.column or ""
     return translate_term(column) if column in columns else ""
 
 

@@ -64,8 +64,8 @@ def upload_notices(imported: ImportedUpload) -> list[OtherTableNotice]:
 
 def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[OtherTableNotice]:
     """Return what a clerk must know before submitting an upload, whatever its kind."""
-    findings = [found.finding for table in imported.tables for found in table.findings]
-    findings += [found.finding for _file, found in imported.report.findings]
+    findings = [cell_finding.finding for table in imported.tables for cell_finding in table.findings]
+    findings += [cell_finding.finding for _file, cell_finding in imported.report.findings]
     named = {finding.facts["title"] for finding in findings if finding.code == "sheet-other-wrong"}
     doubt = _(
         "Row {row} reads like “{category}”. Unanswered, it may be counted wrongly, and the reviewer is told."
@@ -74,13 +74,13 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     notices = [
         *upload_notices(imported),
         *(
-            OtherTableNotice(_("{message}. {hint}.").format(message=one.message, hint=one.desk_hint))
-            for one in weighty
+            OtherTableNotice(_("{message}. {hint}.").format(message=finding.message, hint=finding.desk_hint))
+            for finding in weighty
         ),
         *(
-            OtherTableNotice(doubt.format(row=one.place.line, category=one.facts["likely"]))
-            for one in findings
-            if one.code == "category-unstated"
+            OtherTableNotice(doubt.format(row=finding.place.line, category=finding.facts["likely"]))
+            for finding in findings
+            if finding.code == "category-unstated"
         ),
         *map(OtherTableNotice, earlier_notices(context, paths_of(imported))),
         *map(OtherTableNotice, rival_notices(context, paths_of(imported))),
@@ -152,11 +152,17 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     """
     notices = [OtherTableNotice(text) for text in earlier_notices(context, submission.paths)]
     notices += map(OtherTableNotice, rival_notices(context, submission.paths, submission.nil_paths))
-    for one in context.office.overwritten_by(submission.name):
-        changes = _("; ").join(one.changes[:_LISTED_CHANGES]) + ("…" if one.changes[_LISTED_CHANGES:] else "")
+    for overwritten_table in context.office.overwritten_by(submission.name):
+        changes = _("; ").join(overwritten_table.changes[:_LISTED_CHANGES]) + (
+            "…" if overwritten_table.changes[_LISTED_CHANGES:] else ""
+        )
         text = _("“{title}” replaces what {role} submitted before: {changes}. Ask which is right.")
         notices.append(
-            OtherTableNotice(text.format(title=one.title, role=role_text(one.role), changes=changes))
+            OtherTableNotice(
+                text.format(
+                    title=overwritten_table.title, role=role_text(overwritten_table.role), changes=changes
+                )
+            )
         )
     for change in changes_of_submission(context, submission):
         package = context.package_of(change.village)
@@ -195,7 +201,7 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
     """Return the bar on a month while an earlier one waits, or has left a gap by not being approved."""
     months = context.months()
     if waiting := list(months.before(submission.paths)):
-        other, _village, tables = min(waiting, key=lambda found: found[2][0].period.start)
+        other, _village, tables = min(waiting, key=lambda waiting: waiting[2][0].period.start)
         text = _(
             "The ledger for {period} is still waiting for review. "
             "This one continues it, and can be approved only after it."
@@ -206,7 +212,7 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
     for _other, _village, (*_earlier, table) in months.before(
         submission.paths, _awaited(context, submission)
     ):
-        settled = {one.period for one in package.of_item(table.item.name)}
+        settled = {resource.period for resource in package.of_item(table.item.name)}
         settled |= {read_stem(line.stem)[0] for line in nil_lines(package, table.item.name)}
         if table.period not in settled:
             text = _(
@@ -220,10 +226,12 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
 def _awaited(context: AppContext, submission: Submission) -> Iterator[Submission]:
     """Yield what has fallen through since ``submission`` came, and what is sent back and not given up."""
     follow_ups = context.follow_ups()
-    for one in {one.paths: one for one in reversed(context.submissions())}.values():
-        is_owed = one.is_sent_back and not follow_ups.get(submission_slug(one.name), FollowUpKind.DISMISSAL)
-        if is_owed or (one.state is not SubmissionStatus.LANDED and one.moment >= submission.moment):
-            yield one
+    for latest in {latest.paths: latest for latest in reversed(context.submissions())}.values():
+        is_owed = latest.is_sent_back and not follow_ups.get(
+            submission_slug(latest.name), FollowUpKind.DISMISSAL
+        )
+        if is_owed or (latest.state is not SubmissionStatus.LANDED and latest.moment >= submission.moment):
+            yield latest
 
 
 def _period_notices(context: AppContext, change: DraftChange, package: Package) -> Iterator[OtherTableNotice]:

@@ -62,26 +62,28 @@ def keep_original(
     texts = [] if upload.document is None else [_text(context, source, tables[0])]
     contents = context.uploads.contents(upload)
     files = [file for file in contents if _is_all_shown(source, file[0], sheets)]
-    own = [table for table in imported.report.placed if table.draft.village == village]
+    village_tables = [table for table in imported.report.placed if table.draft.village == village]
     # Of a payee who is erased by hand the desk would never learn.
-    is_erasable = context.office.is_all_in_git() or not any(table.parties for table in own)
+    is_erasable = context.office.is_all_in_git() or not any(table.parties for table in village_tables)
     original = Original(
         submission,
         upload.begun,
-        tuple(table.target.display_path for table in own),
+        tuple(table.target.display_path for table in village_tables),
         max(register_of(table, upload.form).get("张贴止", "") for table in tables),
         tuple(name for name, _content in files),
-        is_for_audit=is_erasable and not any(table.draft.item.is_private for table in own),
+        is_for_audit=is_erasable and not any(table.draft.item.is_private for table in village_tables),
         stored=context.clock(),
     )
     # A copy of the draft would include the bank's unredacted export.
-    has_statement = any(one.finding.code == "sheet-bank-statement" for _file, one in imported.report.findings)
+    has_statement = any(
+        finding.finding.code == "sheet-bank-statement" for _file, finding in imported.report.findings
+    )
     # A trial balance may name debtors, and nothing of it is kept but the ledger's balances.
     may_be_copied = not has_statement and not imported.report.trial_files
     store = context.originals
     try:
         store.begin(submission)
-        if is_whole and may_be_copied and len(own) == len(imported.report.placed):
+        if is_whole and may_be_copied and len(village_tables) == len(imported.report.placed):
             copy = store.drafts_of(submission).copy(upload, contents, upload.begun)
             original = replace(original, draft=copy.key)
         store.keep(original, [*sheets.values(), *texts], [content for _name, content in files])
@@ -151,11 +153,11 @@ def _sheet(source: _Source, file: str, grid: Grid, fields: _Fields) -> OriginalS
         is_hidden = is_shared or row in grid.hidden_rows or column in grid.hidden_columns
         if column in added or (is_hidden and column not in fields.get(row, ())):
             return OriginalCell("")
-        found = grid.rows[row][column]
+        stored_cell = grid.rows[row][column]
         edit = edits.get((file, grid.name, cell_name(row, column)))
-        is_named = row in fields or (row > first and found.number is not None)
+        is_named = row in fields or (row > first and stored_cell.number is not None)
         return OriginalCell(
-            source.shown(found.text, is_personal=column in personal),
+            source.shown(stored_cell.text, is_personal=column in personal),
             headings.get(column, "") if is_named else "",
             edit and source.shown(edit, is_personal=column in personal),
         )
@@ -172,9 +174,9 @@ def _personal_columns(source: _Source, file: str, grid: Grid) -> set[int]:
     """Return the indexes of the columns that the importer reported as personal data."""
     return {
         position[1]
-        for name, found in source.imported.report.all_findings()
-        if (name, found.sheet, found.finding.code) == (file, grid.name, "sheet-personal-column")
-        and (position := parse_cell_name(f"{found.cell}1"))
+        for name, cell_finding in source.imported.report.all_findings()
+        if (name, cell_finding.sheet, cell_finding.finding.code) == (file, grid.name, "sheet-personal-column")
+        and (position := parse_cell_name(f"{cell_finding.cell}1"))
     }
 
 
@@ -204,7 +206,10 @@ def _is_shared(source: _Source, file: str, grid: Grid, fields: _Fields) -> bool:
     return (
         any(draft.village != source.village for draft in drafts)
         # A table that could not be read may be anybody's.
-        or any((name, found.sheet) == key and found.finding.is_error for name, found in report.findings)
+        or any(
+            (name, cell_finding.sheet) == key and cell_finding.finding.is_error
+            for name, cell_finding in report.findings
+        )
         or any(
             source.other_villages.search(cell.text)
             for row, cells in enumerate(grid.rows)

@@ -67,7 +67,7 @@ def movable_tables(imported: ImportedUpload, paths: Collection[str]) -> list[Imp
 def moved_aside(context: AppContext, imported: ImportedUpload, paths: Collection[str]) -> Upload:
     """Return the upload with its new events at ``paths`` under the next free numbers."""
     upload, config = imported.upload, imported.snapshot.config
-    taken = {path for one in context.submissions() if one.is_open for path in one.paths}
+    taken = {path for submission in context.submissions() if submission.is_open for path in submission.paths}
     taken |= {table.target.display_path for table in imported.report.placed}
     for table in movable_tables(imported, paths):
         name = "" if table.draft.slug.isdecimal() else table.draft.slug

@@ -32,8 +32,12 @@ def accounts_line(context: AppContext, submission: Submission) -> str:
         return ""
     sources = context.office.sources_of(submission.name)
     accounts = context.require_county_desk().accounts.of_submissions(sources)
-    authors = dict.fromkeys(one.name for one in accounts if one.role is not AccountRole.SUPERVISOR)
+    authors = dict.fromkeys(
+        account.name for account in accounts if account.role is not AccountRole.SUPERVISOR
+    )
     # An approval that the server refused may be followed by another's.
-    signers = [one.name for one in accounts if one.role is AccountRole.SUPERVISOR and submission.commit][-1:]
+    signers = [
+        account.name for account in accounts if account.role is AccountRole.SUPERVISOR and submission.commit
+    ][-1:]
     phrases = ((_("Submitted by account: {names}"), authors), (_("Approved by account: {names}"), signers))
     return join_texts(" · ", (text.format(names=_(", ").join(names)) for text, names in phrases if names))

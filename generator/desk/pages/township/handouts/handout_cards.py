@@ -28,7 +28,9 @@ class HandoutCards:
 def handout_cards(context: AppContext, board: MonthBoard, packet: MonthPacket) -> HandoutCards:
     """Return the cards. No record is read: the browser asks for the previewed message separately."""
     villages = [row.village for row in board.by_village if row.village]
-    handouts = sorted(month_handouts(context, villages, board.month), key=lambda one: not one.is_correction)
+    handouts = sorted(
+        month_handouts(context, villages, board.month), key=lambda handout: not handout.is_correction
+    )
     # Files that are not submitted yet are more urgent than posters.
     is_busy = packet.ledgers or packet.unplaced or (packet.banner and packet.banner.button)
     return HandoutCards(handouts, owed_message(context, board), None if is_busy else _banner(board, handouts))
@@ -44,7 +46,9 @@ def _banner(board: MonthBoard, handouts: Sequence[Handout]) -> Banner | None:
         public,
     ).format(count=public)
     text = ""
-    if corrections := sum(one.is_correction and one.record.last_day < board.month.start for one in handouts):
+    if corrections := sum(
+        handout.is_correction and handout.record.last_day < board.month.start for handout in handouts
+    ):
         text += ngettext(
             "There is also {count} correction.", "There are also {count} corrections.", corrections
         ).format(count=corrections)

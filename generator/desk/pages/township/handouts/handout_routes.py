@@ -71,7 +71,7 @@ def _requested_handouts() -> list[Handout]:
         villages = [village for village in villages if township in (village.township, village.folder)]
     if slug := request.args.get("village"):
         villages = [village for village in villages if village.slug == slug]
-    found = list(month_handouts(context, villages, _requested_month()))
-    if not found:
+    handouts = list(month_handouts(context, villages, _requested_month()))
+    if not handouts:
         raise BadFormError(_("This month has no tables to post or share yet."))
-    return found
+    return handouts

@@ -28,9 +28,9 @@ def handout_messages(
     context: AppContext, handouts: Iterable[Handout]
 ) -> Iterator[tuple[Handout, GroupMessage]]:
     """Yield each handout with its message, loading one village at a time."""
-    for village, own in groupby(handouts, key=lambda handout: handout.village):
+    for village, village_handouts in groupby(handouts, key=lambda handout: handout.village):
         data = context.page_data(village)
-        for handout in own:
+        for handout in village_handouts:
             if (resource := handout.resource_in(data)) is not None:
                 address = villagers_link(data.config.settings, handout.page)
                 yield handout, group_message(data, resource, address)

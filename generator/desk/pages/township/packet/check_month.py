@@ -34,7 +34,11 @@ def check_month(context: AppContext, source: VillageMonth) -> MonthCheck:
         village_stats(source.village, snapshot.config),
         source.digest,
         [(draft.upload.key, draft.upload.version) for draft in source.drafts],
-        [(one.number, one.overrides, one.book) for one in source.statements if one.export],
+        [
+            (statement.number, statement.overrides, statement.book)
+            for statement in source.statements
+            if statement.export
+        ],
         source.submitted,
         source.is_nil,
     )
@@ -54,14 +58,16 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
     texts = [notice.text for notice in notices]
 
     last_closing = _last_closing(books, month)
-    ledgers = [one for one in books.resources(LEDGER) if one.period == month]
+    ledgers = [resource for resource in books.resources(LEDGER) if resource.period == month]
     flows = [flow for ledger in ledgers for flow in flows_of(ledger)]
     if month not in books.months:
         figures = Figures(last_closing)
     elif flows:
         balance = books.once(village_balances)[month]
         figures = Figures(
-            known_sum([*(one.opening for one in balance.listed), yuan_in(balance.carried)]),
+            known_sum(
+                [*(account_balance.opening for account_balance in balance.listed), yuan_in(balance.carried)]
+            ),
             known_sum(flow.income for flow in flows),
             known_sum(flow.expense for flow in flows),
             balance.total,

@@ -118,7 +118,9 @@ def sheet_questions(context: AppContext, draft: DraftLedger) -> list[SheetQuesti
     imported = draft.alone
     tabs = [tab for tab in tabs_of(imported) if (tab.file, tab.sheet) in draft.table.sheets]
     others = (table for table in imported.report.placed if table is not draft.table)
-    foreign = {found for table in others for found in table.findings}.difference(draft.table.findings)
+    foreign = {cell_finding for table in others for cell_finding in table.findings}.difference(
+        draft.table.findings
+    )
     questions = questions_of(imported, tabs, context.hides(imported.snapshot))
     return [question for question in questions if question.finding not in foreign]
 
@@ -127,7 +129,10 @@ def unplaced_question(imported: ImportedUpload) -> RowQuestion:
     """Return the question about a file in which no table could be identified."""
     upload = imported.upload
     file = _(", ").join(upload.files)
-    error = next((found.finding for _file, found in imported.findings if found.finding.is_error), None)
+    error = next(
+        (cell_finding.finding for _file, cell_finding in imported.findings if cell_finding.finding.is_error),
+        None,
+    )
     discard = _answer(_("Discard this file"), upload, "drop")
     if error and error.code.startswith("sheet-village-") and error.code != OUTSIDE:
         picker = _answer(

@@ -62,12 +62,17 @@ def month_packet(context: AppContext, board: MonthBoard) -> MonthPacket:
     ]
     groups = []
     for stage, title in _TITLES.items():
-        own = [row for row in rows if row.stage is stage]
-        listed = [*unplaced, *own] if stage is Stage.ASKED else own
+        stage_rows = [row for row in rows if row.stage is stage]
+        listed = [*unplaced, *stage_rows] if stage is Stage.ASKED else stage_rows
         if listed:
-            has_total = stage is Stage.READY and len(own) > 1
+            has_total = stage is Stage.READY and len(stage_rows) > 1
             groups.append(
-                StageGroup(translate_message(title), listed, len(own), _total(own) if has_total else None)
+                StageGroup(
+                    translate_message(title),
+                    listed,
+                    len(stage_rows),
+                    _total(stage_rows) if has_total else None,
+                )
             )
     drafts = (draft for source in sources for draft in source.drafts)
     files = {(draft.upload.key, file) for draft in drafts for file, _sheet in draft.table.sheets}

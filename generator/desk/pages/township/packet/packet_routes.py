@@ -94,7 +94,7 @@ def _drop_messages(context: AppContext, taken: Drop) -> Iterator[str]:
     store = context.require_county_desk().packets
     for statement in taken.statements:
         if statement.export and statement.export not in (
-            one.export for one in store.statements(statement.village)
+            waiting_statement.export for waiting_statement in store.statements(statement.village)
         ):
             text = _(
                 "“{file}” is the statement for {month}. "
@@ -250,14 +250,14 @@ def waiting(village: str) -> str:
     # If a file on record is damaged, each statement's refusal reports that.
     with suppress(BankError):
         sheets = sheets_of(
-            (one for one in filing.books.once(reconciliations) if one.month == source.month), ()
+            (result for result in filing.books.once(reconciliations) if result.month == source.month), ()
         )
     accounts = context.require_county_desk().accounts
     return render_template(
         "bank_waiting.html.j2",
         village=source.village,
         month=source.month,
-        statements=[(one, accounts.numbered(one.account)) for one in source.own_statements],
+        statements=[(waiting, accounts.numbered(waiting.account)) for waiting in source.own_statements],
         refusals=filing.refusals if source.month in filing.books.months else {},
         sheets=sheets,
         money=money,

@@ -45,7 +45,7 @@ _UNMATCHED = {
 def statement_questions(source: VillageMonth, bank: BankCheck) -> Iterator[RowQuestion]:
     """Yield the questions about the village's statements, unless the accountant has deferred them."""
     is_unsent = bool(source.drafts) or source.is_nil
-    if is_unsent and all(one.deferred_for == source.digest for one in source.statements):
+    if is_unsent and all(waiting.deferred_for == source.digest for waiting in source.statements):
         return
     defer = (
         [row_button(_("Submit, and check later"), source, "defer", digest=source.digest)] if is_unsent else []
@@ -96,7 +96,7 @@ def _about_other_month(
 ) -> Iterator[RowQuestion]:
     month = statement.months[-1]
     has_ledger = month in source.submitted or any(
-        one.table.draft.period == month for one in source.other_drafts
+        ledger.table.draft.period == month for ledger in source.other_drafts
     )
     # On the board of a month that is finished, a later month's statement is not a mistake.
     if not has_ledger and (defer or not source.has_ledger):

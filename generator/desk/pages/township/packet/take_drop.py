@@ -93,9 +93,9 @@ def _without_copies(context: AppContext, uploads: Sequence[Upload]) -> list[Uplo
     After fixing one file, an accountant often drops the whole folder again.
     """
     new_keys = {upload.key for upload in uploads}
-    known = [one for one in own_drafts(context) if one.key not in new_keys]
+    known = [draft for draft in own_drafts(context) if draft.key not in new_keys]
     kept = {}
-    for upload in (context.uploads.load(one.key) for one in uploads):
+    for upload in (context.uploads.load(draft.key) for draft in uploads):
         if original := next((other for other in known if _is_copy(context, upload, other)), None):
             context.uploads.drop(upload.key)
             kept[original.key] = original
@@ -133,7 +133,9 @@ def join_drafts(context: AppContext, uploads: Sequence[Upload]) -> Upload:
     for upload in uploads:
         joined = _with_answers(joined, context.read(upload), {name: next(new_names) for name in upload.files})
     context.uploads.save(joined)
-    joined = context.uploads.put_receipts(joined.key, [one for upload in uploads for one in upload.receipts])
+    joined = context.uploads.put_receipts(
+        joined.key, [receipt for upload in uploads for receipt in upload.receipts]
+    )
     context.read(joined)
     for upload in uploads:
         context.uploads.drop(upload.key)

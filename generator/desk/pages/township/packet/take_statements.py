@@ -44,12 +44,14 @@ def statement_in(
     known: dict[str, str] = {}
     for township in sorted({village.township for village in snapshot.county.villages}):
         known |= known_columns(config, township)
-    found = recognise_export(name, grids, statement_vocabulary(known), config.catalogue.versions[LEDGER][-1])
-    if found is None:
+    recognised = recognise_export(
+        name, grids, statement_vocabulary(known), config.catalogue.versions[LEDGER][-1]
+    )
+    if recognised is None:
         return None
-    village = _village_in(context, found.names, row)
+    village = _village_in(context, recognised.names, row)
     statement = _unread(context, name, village)
-    if found.has_other_tables:
+    if recognised.has_other_tables:
         return replace(
             statement,
             problem=_(
@@ -94,7 +96,7 @@ def _village_in(context: AppContext, texts: Sequence[str], default: Village | No
     for text in texts:
         named = [village for village in villages_in(index, text) if village.kind in ("village", "community")]
         if named:
-            own = [village for village in named if context.may(Action.RECONCILE, [village.folder])]
-            is_clear = len(own) == 1 and not foreign_namesake(index, text, own)
-            return own[0] if is_clear else None
+            permitted = [village for village in named if context.may(Action.RECONCILE, [village.folder])]
+            is_clear = len(permitted) == 1 and not foreign_namesake(index, text, permitted)
+            return permitted[0] if is_clear else None
     return default

@@ -103,13 +103,18 @@ class VillageMonth:
             return changes_of(self.draft.alone, {})[0]
         months = (month for month in sorted(self.submitted) if month <= self.month)
         submissions = dict.fromkeys(self.submitted[month] for month in months)
-        changes = [change for one in submissions for change in changes_of_submission(context, one)]
-        own = [change for change in changes if change.village == self.village]
-        lines = [line for change in own for line in change.lines]
+        changes = [
+            change for submission in submissions for change in changes_of_submission(context, submission)
+        ]
+        village_changes = [change for change in changes if change.village == self.village]
+        lines = [line for change in village_changes for line in change.lines]
         if self.is_nil:
             lines.append(open_line(LEDGER, self.month.text, NOTHING))
         return DraftChange(
-            self.village, (), tuple(lines), tuple(one for change in own for one in change.tables)
+            self.village,
+            (),
+            tuple(lines),
+            tuple(table for change in village_changes for table in change.tables),
         )
 
 
@@ -140,16 +145,18 @@ def village_months(context: AppContext, villages: Sequence[Village], month: Peri
         for location in _ledgers_among(context, submission.paths)
     ]
     for village in villages:
-        own = [draft for draft in drafts if draft.table.draft.village == village]
+        village_drafts = [draft for draft in drafts if draft.table.draft.village == village]
         records = context.statuses.of(village, snapshot, context.day(snapshot)).values()
         filed = (record.period for record in records if record.item.name == LEDGER and record.name)
         yield VillageMonth(
             village,
             month,
-            drafts=[draft for draft in own if draft.table.draft.period == month],
-            other_drafts=[draft for draft in own if draft.table.draft.period != month],
+            drafts=[draft for draft in village_drafts if draft.table.draft.period == month],
+            other_drafts=[draft for draft in village_drafts if draft.table.draft.period != month],
             statements=store.statements(village.folder) if village.folder in with_statements else [],
-            submitted={place.period: one for place, one in submitted if place.village == village},
+            submitted={
+                place.period: submission for place, submission in submitted if place.village == village
+            },
             is_on_record=any(period.start <= month.start <= period.end for period in filed),
             is_marked_nil=village.folder in marked_nil,
             is_before_start=month.end < snapshot.config.settings.disclosure_start,
@@ -164,7 +171,7 @@ def _ledgers_among(context: AppContext, paths: Sequence[str]) -> list[TablePath]
 def _draft_ledgers(context: AppContext, villages: Sequence[Village]) -> Iterator[DraftLedger]:
     for upload in own_drafts(context):
         paths = [path for path in upload.found.paths if path not in upload.given_up]
-        if not any(one.village in villages for one in _ledgers_among(context, paths)):
+        if not any(table_path.village in villages for table_path in _ledgers_among(context, paths)):
             continue
         imported = context.read(upload)
         for table in imported.report.placed:

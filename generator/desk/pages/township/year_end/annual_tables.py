@@ -57,10 +57,14 @@ class AnnualTables:
         return table.item.name == item.name and table.period == self._year
 
     def _entry(self, village: Village, item: DisclosureItem) -> BoardEntry:
-        entries = [one for one in self._entries[village.folder] if self._stands_for(item, one)]
-        owed = [one for one in entries if one.state in (State.DUE, State.OVERDUE)]
-        begun = [one for one in entries if one not in owed and one.state is not State.OLD_DRAFT]
-        begun.sort(key=lambda one: one.turn is Turn.NOBODY)
+        entries = [
+            board_entry
+            for board_entry in self._entries[village.folder]
+            if self._stands_for(item, board_entry)
+        ]
+        owed = [entry for entry in entries if entry.state in (State.DUE, State.OVERDUE)]
+        begun = [entry for entry in entries if entry not in owed and entry.state is not State.OLD_DRAFT]
+        begun.sort(key=lambda board_entry: board_entry.turn is Turn.NOBODY)
         statuses = self._context.statuses.last(village).values()
         records = [record for record in statuses if record.name and self._stands_for(item, record)]
         if begun:

@@ -86,7 +86,9 @@ def _is_register(draft: BlockDraft, register: RegisterLines) -> bool:
     with_money = [voucher for voucher in vouchers if any(line.book for line in voucher)]
     if not with_money:
         return False
-    is_by_account = register.marks is not None or any(DEBIT in one.text for one in register.amount_columns)
+    is_by_account = register.marks is not None or any(
+        DEBIT in label.text for label in register.amount_columns
+    )
     is_double = has_both_sides if is_by_account else _is_balanced
     if 2 * sum(map(is_double, with_money)) < len(with_money):
         return False

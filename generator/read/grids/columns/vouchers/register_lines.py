@@ -54,10 +54,10 @@ class RegisterLines:
         if amount is None:
             return
         self.debit_column = self.credit_column = amount
-        found = marks_in(self._draft, amount)
-        if found is None:
+        marked = marks_in(self._draft, amount)
+        if marked is None:
             return
-        self.marks, marks = found
+        self.marks, marks = marked
         figures = self._draft.cells.figures(amount)
         self.debits = {row: figure for row, figure in figures.items() if marks.get(row) == DEBIT}
         self.credits = {row: figure for row, figure in figures.items() if marks.get(row) == CREDIT}
@@ -86,10 +86,18 @@ class RegisterLines:
     @cached_property
     def accounts(self) -> Mapping[int, str]:
         """Return each line's account, with the sub-accounts of all columns."""
-        named = [one for one in self.account_columns if COUNTER_ACCOUNT.fullmatch(plain_heading(one.text))]
-        own = self.own_account
-        if own is not None and own not in named and not (named and own == self._code_column):
-            named.insert(0, own)
+        named = [
+            account_column
+            for account_column in self.account_columns
+            if COUNTER_ACCOUNT.fullmatch(plain_heading(account_column.text))
+        ]
+        own_account = self.own_account
+        if (
+            own_account is not None
+            and own_account not in named
+            and not (named and own_account == self._code_column)
+        ):
+            named.insert(0, own_account)
         columns = [self._texts(label) for label in named]
         return {
             row: "-".join(texts[row] for texts in columns if row in texts)
@@ -101,8 +109,8 @@ class RegisterLines:
         """Return 现金 or 银行 for each line that is on a cash or bank account."""
         names = self._texts(self.own_account)
         codes = self._texts(self._code_column)
-        found = {row: money_account(names.get(row, ""), codes.get(row, "")) for row in self.accounts}
-        return {row: book for row, book in found.items() if book}
+        by_row = {row: money_account(names.get(row, ""), codes.get(row, "")) for row in self.accounts}
+        return {row: book for row, book in by_row.items() if book}
 
     @cached_property
     def balance_rows(self) -> set[int]:

@@ -124,14 +124,14 @@ def _write_part(draft: BlockDraft, register: RegisterLines, part: VoucherEntry) 
 def _write_books(draft: BlockDraft, register: RegisterLines, books: dict[int, str]) -> None:
     """Turn the column of accounts into that of the books, unless the table has one, and ignore the rest."""
     schema = draft.vocabulary.schema
-    own = register.own_account
-    assert own is not None
-    for label in dict.fromkeys((own, *register.account_columns)):
+    own_account = register.own_account
+    assert own_account is not None
+    for label in dict.fromkeys((own_account, *register.account_columns)):
         draft.plan.cells |= {(row, label.column): BLANK for row in draft.cells.entries}
         name = schema.name_of("account")
-        if label == own and name and draft.in_role("account") in (None, own):
-            draft.take(own, schema.field_named(name))
-            draft.plan.cells |= {(row, own.column): text_cell(book) for row, book in books.items()}
+        if label == own_account and name and draft.in_role("account") in (None, own_account):
+            draft.take(own_account, schema.field_named(name))
+            draft.plan.cells |= {(row, own_account.column): text_cell(book) for row, book in books.items()}
         else:
             draft.leave(label, _("an account, used only to choose the category"))
 
