@@ -132,7 +132,15 @@ def import_row(
     records = tuple(
         Record(row, number, 0, ledger_columns=ledger_columns) for number, row in enumerate(rows, start=1)
     )
-    parsed = ParsedTable("", item, draft.village, draft.period, draft.slug, records, ({},))
+    parsed = ParsedTable(
+        sheet="",
+        item=item,
+        village=draft.village,
+        period=draft.period,
+        slug=draft.slug,
+        records=records,
+        columns=({},),
+    )
     parsed, findings = with_new_receipts(parsed, receipts, config)
     target = target_of(parsed, config)
     assert target is not None  # only a list of persons may have no folder

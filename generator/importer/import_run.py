@@ -114,7 +114,16 @@ def start_import(config: CountyConfig, options: ImportOptions, as_of: date, coun
         paid_totals=[figure.amount for figure in options.figures if not figure.names],
     )
     report = ImportReport(waiting=options.waiting)
-    return ImportRun(config, options, as_of, mappings, stored_package, full_package, context, report)
+    return ImportRun(
+        config=config,
+        options=options,
+        as_of=as_of,
+        mappings=mappings,
+        stored_package=stored_package,
+        full_package=full_package,
+        context=context,
+        report=report,
+    )
 
 
 @dataclass(frozen=True, slots=True)

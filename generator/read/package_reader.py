@@ -145,19 +145,19 @@ class PackageReader:
         findings += link_findings(links, listing.links.display_path) if listing.links else ()
         words = self._read_words(listing.words, findings) if listing.words else ()
         return Package(
-            village,
-            apart,
-            publications,
-            tuple(findings),
-            path,
-            register,
-            parties,
-            marks,
-            bank,
-            links,
-            self._shown,
-            words,
-            self._skipped(listing, resources) if findings and self._reads_tables else (),
+            village=village,
+            resources=apart,
+            publications=publications,
+            findings=tuple(findings),
+            publications_path=path,
+            register=register,
+            parties=parties,
+            marks=marks,
+            bank_files=bank,
+            links=links,
+            shown=self._shown,
+            words=words,
+            skipped=self._skipped(listing, resources) if findings and self._reads_tables else (),
         )
 
     def with_stored_books(self, resources: list[Resource]) -> list[Resource]:
@@ -434,7 +434,15 @@ class PackageReader:
         if file.mappings:
             item = mapped_item(item, file.mappings)
         wrong = next(_path_findings(item, village, period, file, suffix), None)
-        return wrong or Resource(village, item, period, slug, file.display_path, "", Table.empty(item.schema))
+        return wrong or Resource(
+            village=village,
+            item=item,
+            period=period,
+            slug=slug,
+            path=file.display_path,
+            sha256="",
+            table=Table.empty(item.schema),
+        )
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:
         empty = self._empty_resource(village, file, file.suffix)

@@ -127,7 +127,13 @@ def make_backup(
         is_proved = before.place == destination and not before.problem
         try:
             summary = _back_up(
-                state, home_folder, now, stage, destination, erasures, read_bytes if is_proved else None
+                state=state,
+                home_folder=home_folder,
+                now=now,
+                stage=stage,
+                destination=destination,
+                erasures=erasures,
+                read_bytes=read_bytes if is_proved else None,
             )
         except SetupError as problem:
             write_outcome(state.repository, replace(before, problem=str(problem)))

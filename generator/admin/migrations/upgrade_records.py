@@ -94,13 +94,13 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
     job = CheckJob(config, county.townships, as_of)
     plans = list(parallel_map(_plan_village, tasks, make_state=partial(CheckWorker, job))) if tasks else []
     return RecordsUpgrade(
-        tuple(step for plan in plans for step in plan.steps),
-        tuple(error for plan in plans for error in plan.errors),
-        tuple(table for plan in plans for table in plan.reread),
-        tuple(doubt for plan in plans for doubt in plan.doubts),
-        tuple(path for plan in plans for path in plan.to_review),
-        _to_purge(config, county, as_of),
-        _unconfirmed_lists(config, county),
+        steps=tuple(step for plan in plans for step in plan.steps),
+        errors=tuple(error for plan in plans for error in plan.errors),
+        reread=tuple(table for plan in plans for table in plan.reread),
+        doubts=tuple(doubt for plan in plans for doubt in plan.doubts),
+        to_review=tuple(path for plan in plans for path in plan.to_review),
+        to_purge=_to_purge(config, county, as_of),
+        unconfirmed=_unconfirmed_lists(config, county),
     )
 
 

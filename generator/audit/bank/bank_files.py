@@ -93,7 +93,19 @@ def _statement(name: str, rows: Sequence[tuple[int, list[str]]], bank_files: Ban
         if balance != Decimal(stated) or not month.start <= day <= month.end or not amount:
             raise ValueError
         kind = kind_of(text, amount, more)
-        lines.append(MoneyLine(day, amount, text, party, kind, None, account.number, line, more=more))
+        lines.append(
+            MoneyLine(
+                day=day,
+                amount=amount,
+                text=text,
+                party=party,
+                kind=kind,
+                row=None,
+                account=account.number,
+                line=line,
+                more=more,
+            )
+        )
     if month.kind != "month" or not balance.is_finite():
         raise ValueError
     has_open_end = not {_OPEN_END, names_in(ENGLISH).choice(_OPEN_END)}.isdisjoint(rows[0][1])

@@ -102,17 +102,17 @@ def _reconcile_entity(
         items = [Outstanding(x, x.amount, (), left[x], explanations.get(left[x])) for x in still]
         items += (_under_way(match, month) for first, last, match in spans if first <= end < last)
         yield Reconciliation(
-            entity,
-            month,
-            statements,
-            ledger[month],
-            lacking[month],
-            sorted((item for item in items if item.amount), key=lambda item: item.line.day),
-            matches,
-            {match: vouched[match] for match in matches if match in vouched},
-            [payee for payee in payees if start <= payee.lines[0].day <= end],
-            month.following not in whole,
-            _break_after(month, statements, entity_statements),
+            entity=entity,
+            month=month,
+            statements=statements,
+            ledger=ledger[month],
+            lacking=lacking[month],
+            outstanding=sorted((item for item in items if item.amount), key=lambda item: item.line.day),
+            matches=matches,
+            vouched={match: vouched[match] for match in matches if match in vouched},
+            payees=[payee for payee in payees if start <= payee.lines[0].day <= end],
+            is_last=month.following not in whole,
+            gap=_break_after(month, statements, entity_statements),
         )
 
 

@@ -97,18 +97,20 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
         "you only need to do this once."
     )
     return ReconciliationSheet(
-        result.entity,
-        result.month.text,
-        (result.month.title + " " + book_title(result.ledger.name or result.entity)).strip(),
-        basis,
-        [] if result.lacking else list(_figures(result)),
-        _verdict(result, faults, mark),
-        result.agrees,
-        bool(result.lacking) or not (result.agrees or faults),
-        mark is not None,
-        notes,
-        {name: closed.format(account=account.title) for account, name in result.lacking.items() if name},
-        [table for table in _tables(result) if table[-1]],
+        entity=result.entity,
+        month=result.month.text,
+        title=(result.month.title + " " + book_title(result.ledger.name or result.entity)).strip(),
+        basis=basis,
+        rows=[] if result.lacking else list(_figures(result)),
+        verdict=_verdict(result, faults, mark),
+        agrees=result.agrees,
+        is_waiting=bool(result.lacking) or not (result.agrees or faults),
+        is_marked=mark is not None,
+        notes=notes,
+        closable={
+            name: closed.format(account=account.title) for account, name in result.lacking.items() if name
+        },
+        tables=[table for table in _tables(result) if table[-1]],
     )
 
 

@@ -115,7 +115,7 @@ class Step:
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
         """Return a step about ``flag`` as it is now."""
-        step = cls(flag.id, kind, day, by, text, flag.digest, flag.text)
+        step = cls(id=flag.id, kind=kind, day=day, by=by, text=text, digest=flag.digest, matter=flag.text)
         return replace(step, rule=flag.name, names_others=flag.names_others)
 
     @classmethod
@@ -587,6 +587,8 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     files = tuple(_FILE.findall(f" {text}"))
     text = _FILE.sub("", f" {text}").strip()
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
-    step = Step(name, kind, day, by, text, digest, matter, line, files=files)
+    step = Step(
+        id=name, kind=kind, day=day, by=by, text=text, digest=digest, matter=matter, line=line, files=files
+    )
     others = choice_in_english(others, _OTHERS.values()) or others
     return replace(step, rule=rule, names_others=others != _OTHERS[False] if others else None)

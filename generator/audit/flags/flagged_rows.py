@@ -118,23 +118,23 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         for table in resource.parts.values():
             entered += sorted(map(repr, zip(*table.texts.values(), strict=True)))
     return FlaggedRow(
-        resource.village.slug,
-        resource.item.name,
-        resource.stem,
-        mask_digits(resource.path),
-        row.line,
-        keys.keys[row.index],
-        resource.title,
+        village=resource.village.slug,
+        item=resource.item.name,
+        stem=resource.stem,
+        file=mask_digits(resource.path),
+        line=row.line,
+        key=keys.keys[row.index],
+        title=resource.title,
         # The salt keeps a list's names from being guessed by their digest once the list is deleted.
-        short_digest(resource.salt, *entered),
-        tuple(
+        digest=short_digest(resource.salt, *entered),
+        cells=tuple(
             (field.name, _redacted(resource.village, field, text))
             for field, text in filled
             if not field.privacy and field.role not in ("person", ROLE)
             if not hides_words or is_figure(field)
         ),
-        tuple(receipt.sha256 for receipt in row.receipts),
-        short_digest("", *entered) if resource.salt else "",
+        receipts=tuple(receipt.sha256 for receipt in row.receipts),
+        unsealed=short_digest("", *entered) if resource.salt else "",
         lead_column=row.table.schema.name_of("lead") or "",
         is_in_table=row.table is resource.table,
     )

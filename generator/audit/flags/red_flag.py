@@ -124,14 +124,14 @@ class RedFlag(ABC):
             )
         taken = sum((reversal.amount for reversal in reversals), Decimal(0))
         return Flag(
-            self.name,
-            first.resource.village.slug,
-            subject if subject and listed is None else lasting_name(naming),
-            day or first.resource.period.end,
-            amount,
-            without_names_of(rows, message),
-            tuple(flagged_row(row, hides_words=listed is not None) for row in rows),
-            is_likely,
+            name=self.name,
+            village=first.resource.village.slug,
+            subject=subject if subject and listed is None else lasting_name(naming),
+            day=day or first.resource.period.end,
+            amount=amount,
+            message=without_names_of(rows, message),
+            rows=tuple(flagged_row(row, hides_words=listed is not None) for row in rows),
+            is_likely=is_likely,
             is_dated=is_dated,
             variant=variant_of(naming),
             details=(_("Reversals and refunds of ¥{amount} are deducted.").format(amount=money(taken)),)

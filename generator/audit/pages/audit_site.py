@@ -60,7 +60,17 @@ def audit_plan(
     """
     villages = villages_of(summaries)
     if is_paged(summaries):
-        boards = tuple(township_boards(townships, villages, as_of, renderer, titles, remember, site_changes))
+        boards = tuple(
+            township_boards(
+                townships=townships,
+                villages=villages,
+                as_of=as_of,
+                renderer=renderer,
+                titles=titles,
+                remember=remember,
+                site_changes=site_changes,
+            )
+        )
     else:
         make = partial(_county_pages, townships, villages, as_of, renderer, titles, site_changes)
         boards = (CachedPageGroup("boards", (as_of.isoformat(), townships, site_changes), make, villages),)

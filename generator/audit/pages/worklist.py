@@ -99,15 +99,17 @@ def gather_worklist(
     villages = {village.slug: village for village in county.villages if is_shown(village)}
     folders = {village.township for village in villages.values()}
     worklist = Worklist(
-        as_of,
-        seed,
-        villages,
-        {folder: name for folder, name in local_titles(county.townships).items() if folder in folders},
-        {village.slug: village.name for village in county.villages},
-        red_flags_of(config),
-        store_of(config.settings),
-        {slug: examined[slug] for slug in villages if slug in examined},
-        config.catalogue,
+        as_of=as_of,
+        seed=seed,
+        villages=villages,
+        townships={
+            folder: name for folder, name in local_titles(county.townships).items() if folder in folders
+        },
+        names={village.slug: village.name for village in county.villages},
+        rules=red_flags_of(config),
+        store=store_of(config.settings),
+        examined={slug: examined[slug] for slug in villages if slug in examined},
+        catalogue=config.catalogue,
         private=config.settings.private_content,
     )
     flags, notes = by_village(together)

@@ -240,13 +240,13 @@ class WorklistPages:
         questions = self.by_village.get(village.slug, ()) if has_entries else ()
         unclosed = [question for question in questions if question.state is not FlagState.CLOSED]
         return VisitView(
-            PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
-            self._worklist.townships.get(village.township, ""),
-            visit.reason,
-            visit.look_at,
-            [self._views.entry(question) for question in unclosed[:_FLAGS_PER_VISIT]],
-            len(unclosed[_FLAGS_PER_VISIT:]),
-            self._views.gone(village.slug, self._worklist.unclosed_gone(village.slug)),
+            village=PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
+            township=self._worklist.townships.get(village.township, ""),
+            reason=visit.reason,
+            look_at=visit.look_at,
+            entries=[self._views.entry(question) for question in unclosed[:_FLAGS_PER_VISIT]],
+            left_out=len(unclosed[_FLAGS_PER_VISIT:]),
+            gone=self._views.gone(village.slug, self._worklist.unclosed_gone(village.slug)),
         )
 
     def visit_sheet(self, township: str) -> Page:
@@ -345,21 +345,21 @@ class WorklistPages:
             states = Counter(question.state for question in raised)
             gone = self.gone_by_rule.get(name, ())
             views[name] = RuleView(
-                translate_message(rule.title),
-                self._to.rule(name),
-                translate_message(rule.question),
-                [
+                title=translate_message(rule.title),
+                url=self._to.rule(name),
+                question=translate_message(rule.question),
+                texts=[
                     (_("Rule"), rule.stated_rule),
                     (_("Why it matters"), translate_message(rule.why)),
                     (_("Possible explanation"), translate_message(rule.innocent)),
                     (_("What to look at"), translate_message(rule.look_at)),
                 ],
-                len(raised),
-                None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
-                lacking[name],
-                self._to.listing(Selection(rule=name)) if raised else "",
-                len(gone),
-                sum(gone),
+                raised=len(raised),
+                closed=None if states[FlagState.UNKNOWN] else states[FlagState.CLOSED],
+                not_compared=lacking[name],
+                list_url=self._to.listing(Selection(rule=name)) if raised else "",
+                gone=len(gone),
+                gone_closed=sum(gone),
             )
         return views
 

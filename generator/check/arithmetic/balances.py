@@ -145,7 +145,16 @@ class PeriodBalance(Check):
         if not self.kind:
             opening, income, expense, closing = (amounts_of(table, role) for role in _BALANCE_ROLES)
             return [
-                Flow(series, opening[i], income[i], expense[i], closing[i], lines[i], lines[i], True)
+                Flow(
+                    series=series,
+                    opening=opening[i],
+                    income=income[i],
+                    expense=expense[i],
+                    closing=closing[i],
+                    line=lines[i],
+                    opening_line=lines[i],
+                    is_declared=True,
+                )
                 for i, series in enumerate(keys)
             ]
         sums: dict[Series, dict[str, tuple[Decimal, int]]] = {}
@@ -162,11 +171,27 @@ class PeriodBalance(Check):
             totals.get(kind, (ZERO, 1)) for kind in (self.opening, self.income, self.expense, self.closing)
         )
         if self.opening in totals or not table.schema.rows.statement:
-            return Flow(series, opening, income, expense, closing, line, opening_line, is_declared=True)
+            return Flow(
+                series=series,
+                opening=opening,
+                income=income,
+                expense=expense,
+                closing=closing,
+                line=line,
+                opening_line=opening_line,
+                is_declared=True,
+            )
         if self.closing not in totals:
             return Turnover(series, income, expense)
         return Flow(
-            series, closing - income + expense, income, expense, closing, line, line, is_declared=False
+            series=series,
+            opening=closing - income + expense,
+            income=income,
+            expense=expense,
+            closing=closing,
+            line=line,
+            opening_line=line,
+            is_declared=False,
         )
 
 

@@ -105,7 +105,16 @@ def carried_flows(resource: Resource) -> Sequence[Flow]:
         return known_flows(resource)
     columns = table.keys(check.by), table.amounts(check.opening), table.amounts(check.closing)
     return [
-        Flow(series, opening, ZERO, ZERO, closing, line, line, is_declared=True)
+        Flow(
+            series=series,
+            opening=opening,
+            income=ZERO,
+            expense=ZERO,
+            closing=closing,
+            line=line,
+            opening_line=line,
+            is_declared=True,
+        )
         for series, opening, closing, line in zip(*columns, table.lines, strict=True)
     ]
 

@@ -145,7 +145,13 @@ class Meetings:
             amount = row.number(name_of("amount"))
             until = row.day(name_of("until"))
             decision = MeetingDecision(
-                row, meeting, row.role("lead"), row.role("result"), about, amount, until
+                row=row,
+                meeting=meeting,
+                matter=row.role("lead"),
+                result=row.role("result"),
+                things=about,
+                amount=amount,
+                until=until,
             )
             meeting.decisions.append(decision)
             changed = self._by_stem.get(meeting.row.role("changes").removeprefix("meeting/"))

@@ -87,7 +87,16 @@ def verify(
     if site is not None and not is_web_address(site) and not Path(site).is_dir():
         raise click.UsageError(_("{path} not found").format(path=site))
     notes_head = is_verbose() or form == "json"
-    options = VerifyOptions(site, older, head, authority, skips_history, skips_lists, reads_all, notes_head)
+    options = VerifyOptions(
+        site=site,
+        older_log=older,
+        head=head,
+        tsa_certificate=authority,
+        skips_history=skips_history,
+        skips_lists=skips_lists,
+        reads_all=reads_all,
+        notes_head=notes_head,
+    )
     result = verify_county(root, options, effective_date(None, None))
     print_verification(result, TERMINAL, form, staff_language(root))
     if any(finding.is_error for finding in result.findings):

@@ -330,7 +330,9 @@ def import_sheets(
         )
     require_owner(root)
     config, county = load_county(root)
-    identity = _given_identity(config, county, item, village, period, slug, sheet)
+    identity = _given_identity(
+        config=config, county=county, item=item, village=village, period=period, slug=slug, sheet=sheet
+    )
     options = ImportOptions(
         identity,
         _given_mapping(mappings, constants),

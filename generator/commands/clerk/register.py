@@ -77,7 +77,14 @@ def register(
         raise click.UsageError(_("--correction cannot be used with --nothing or --note"))
     kind = RegisterKind.CORRECTED if correction else RegisterKind.NOTHING_TO_REPORT if nothing else ""
     statement = RegisterStatement(
-        kind, prepared_by, reviewed_by, reviewed_on, posted_from, posted_to, place, correction or note
+        kind=kind,
+        prepared_by=prepared_by,
+        reviewed_by=reviewed_by,
+        reviewed_on=reviewed_on,
+        posted_from=posted_from,
+        posted_to=posted_to,
+        location=place,
+        note=correction or note,
     )
     if not statement.cells:
         raise click.UsageError(_('Specify what to register, such as --reviewed-by "Supervisory committee"'))

@@ -159,7 +159,15 @@ def check(
             )
         else:
             summary = permission_summary(root, span, file_findings)
-        _report_range(root, file_findings, summary, form, output, reports, review)
+        _report_range(
+            root=root,
+            findings=file_findings,
+            summary=summary,
+            form=form,
+            output=output,
+            reports=reports,
+            review=review,
+        )
     if user or is_proposed or is_desk or is_pushed or reports:
         raise click.UsageError(_("--as, --proposed, --pushed, --reports and --desk require --range"))
     findings, summary, config = _check_files(

@@ -95,7 +95,14 @@ def restore(
     home_folder = become_owner(repository)
     today = effective_date(None, None)
     job = RestoreJob(
-        today, restic, snapshot, home_folder, given_log, no_newer_log, lists_synced, accept_older
+        today=today,
+        restic=restic,
+        snapshot=snapshot,
+        home_folder=home_folder,
+        given_log=given_log,
+        no_newer_log=no_newer_log,
+        lists_synced=lists_synced,
+        accepts_older=accept_older,
     )
     if code := restore_server(state, job, TERMINAL):
         raise SystemExit(code)

@@ -123,7 +123,9 @@ def _compare_file(key: str, before: VillageState, after: VillageState) -> Record
         kind = ChangeKind.MOVED
     else:
         kind = ChangeKind.CHANGED
-    return RecordChange(key, kind, subject, old, new, rows, frozenset(causes))
+    return RecordChange(
+        key=key, kind=kind, subject=subject, before=old, after=new, rows=rows, causes=frozenset(causes)
+    )
 
 
 def _causes(old: RecordVersion | None, new: RecordVersion | None) -> Iterator[Cause]:

@@ -134,7 +134,15 @@ class VersionReader:
             return None
         period, slug = read_stem(version.stem)
         path = f"{subject.path.rpartition('/')[0]}/{version.path.rpartition('/')[2]}"
-        unread = Resource(self.village, item, period, slug, path, "", Table.empty(item.schema))
+        unread = Resource(
+            village=self.village,
+            item=item,
+            period=period,
+            slug=slug,
+            path=path,
+            sha256="",
+            table=Table.empty(item.schema),
+        )
         resource = self._reader_of(subject).try_version(unread, version.content, mappings_of(subject))
         if resource is None or resource.is_held_back:
             return None

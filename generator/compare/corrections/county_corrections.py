@@ -180,7 +180,15 @@ def read_county_corrections(
     new.sort(key=lambda record: (record.day, record.path))
     title = config.settings.county_name
     of_site = tuple(listed_changes(site_changes, config.root))
-    return CountyCorrections(title, first, last, tuple(corrections), tuple(new), timeline.is_shallow, of_site)
+    return CountyCorrections(
+        county=title,
+        first=first,
+        last=last,
+        corrections=tuple(corrections),
+        new=tuple(new),
+        is_shallow=timeline.is_shallow,
+        site_changes=of_site,
+    )
 
 
 def _without_regrouped(

@@ -144,7 +144,18 @@ def commit_step(
 ) -> FileStep:
     """Return the step that one commit made."""
     day = version.commit.day
-    bare = Correction(file.path, file.subject, day, "", "", "", "", kind, FileChanges(), version.since)
+    bare = Correction(
+        path=file.path,
+        subject=file.subject,
+        day=day,
+        role="",
+        reason="",
+        reviewed="",
+        commit="",
+        kind=kind,
+        changes=FileChanges(),
+        since=version.since,
+    )
     return FileStep(version.commit.id, file, bare, old, new, (version,))
 
 

@@ -183,13 +183,13 @@ def read_corrections(
         withheld = masked[len(of_files) :]
         entries = tuple(with_erasure(entry, erasures) for entry in with_followed_sums(entries, amounts))
         register = RegisterVersions(
-            package.register,
-            path,
-            timeline,
-            checked_village.as_of,
-            reader.read,
-            erased,
-            config.catalogue.register.schema,
+            content=package.register,
+            path=path,
+            timeline=timeline,
+            as_of=checked_village.as_of,
+            read=reader.read,
+            erased=erased,
+            schema=config.catalogue.register.schema,
         )
         arrivals = dict(register.arrivals(package.publications))
         purged = dict(register.changed_beside_purge())

@@ -179,7 +179,17 @@ class PublishedStates:
         after = replace(version, line=line, day=day, is_back=is_back)
         kind = CorrectionKind.CHANGED
         correction = Correction(
-            file.path, file.subject, day, "", "", "", "", kind, FileChanges(), day, after=after
+            path=file.path,
+            subject=file.subject,
+            day=day,
+            role="",
+            reason="",
+            reviewed="",
+            commit="",
+            kind=kind,
+            changes=FileChanges(),
+            since=day,
+            after=after,
         )
         versions: Sequence[FileVersion] = ()
         if old is None:

@@ -615,5 +615,16 @@ class _VillageCorrections:
             else kind
         )
         after = PublicVersion(line.number, line.day, line.as_of, "", path, line.is_back)
-        correction = Correction(path, subject, line.day, "", "", "", "", kind, FileChanges(), line.day)
+        correction = Correction(
+            path=path,
+            subject=subject,
+            day=line.day,
+            role="",
+            reason="",
+            reviewed="",
+            commit="",
+            kind=kind,
+            changes=FileChanges(),
+            since=line.day,
+        )
         self.entries.append(replace(correction, after=after, author=author, shown=change))

@@ -124,7 +124,18 @@ class Withdrawals:
             self._is_public(record, 0), masked=words_masked_between(old.values, new.values)
         )
         kind = CorrectionKind.REMOVED
-        removal = Correction(resource.path, subject, last.day, "", "", "", "", kind, FileChanges(), last.day)
+        removal = Correction(
+            path=resource.path,
+            subject=subject,
+            day=last.day,
+            role="",
+            reason="",
+            reviewed="",
+            commit="",
+            kind=kind,
+            changes=FileChanges(),
+            since=last.day,
+        )
         return replace(removal, gone=gone, withdrawal=withdrawal)
 
     def _is_public(self, record: str, number: int) -> bool:

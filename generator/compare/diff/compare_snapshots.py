@@ -243,7 +243,15 @@ def _file_diff(change: RecordChange, names: Mapping[str, str]) -> FileDiff | Non
         kind = FileChangeKind.ADDED
     elif new is None and not is_lost:
         kind = FileChangeKind.REMOVED
-    return FileDiff(subject, _title(subject, names), kind, rows, former, change.followed_by, change)
+    return FileDiff(
+        subject=subject,
+        title=_title(subject, names),
+        kind=kind,
+        changes=rows,
+        former=former,
+        followed_by=change.followed_by,
+        change=change,
+    )
 
 
 def _title(subject: RecordPath, names: Mapping[str, str]) -> str:

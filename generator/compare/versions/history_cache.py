@@ -175,13 +175,13 @@ def history_from_json(
     by_path = {
         path: tuple(
             FileVersion(
-                version_path,
-                blob,
-                commits[commit],
-                commits.get(source),
-                date.fromisoformat(since),
-                tuple(intermediate),
-                tuple((merged_blob, commits[name]) for merged_blob, name in merged),
+                path=version_path,
+                blob=blob,
+                commit=commits[commit],
+                source=commits.get(source),
+                since=date.fromisoformat(since),
+                passed=tuple(intermediate),
+                brought=tuple((merged_blob, commits[name]) for merged_blob, name in merged),
             )
             for version_path, blob, commit, source, since, intermediate, *merged in chain
         )
@@ -205,5 +205,12 @@ def _commit_to_json(commit: Commit) -> list[Any]:
 def _commit(name: str, fields: list[Any]) -> Commit:
     parents, author, committer, day, trailers, position = fields
     return Commit(
-        name, tuple(parents), author, committer, date.fromisoformat(day), Trailers(*trailers), (), position
+        id=name,
+        parents=tuple(parents),
+        author=author,
+        committer=committer,
+        day=date.fromisoformat(day),
+        trailers=Trailers(*trailers),
+        changes=(),
+        position=position,
     )

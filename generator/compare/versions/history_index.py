@@ -251,7 +251,13 @@ class HistoryIndex:
                 source = remover if remover and not change.blob else source_of(merged)
                 blobs = passed_by(change, intermediate.get(index, {}))
                 version = FileVersion(
-                    change.path, change.blob, commit, source, since, blobs, tuple(merged) if blobs else ()
+                    path=change.path,
+                    blob=change.blob,
+                    commit=commit,
+                    source=source,
+                    since=since,
+                    passed=blobs,
+                    brought=tuple(merged) if blobs else (),
                 )
                 add_version(chains, change, version, remover)
             for change in changes:
@@ -314,11 +320,11 @@ def _interned(commit: Commit, shared: dict[Any, Any]) -> Commit:
         return first
 
     return Commit(
-        same(commit.id),
-        tuple(map(same, commit.parents)),
-        same(commit.author),
-        same(commit.committer),
-        same(commit.day),
-        same(commit.trailers),
-        (),
+        id=same(commit.id),
+        parents=tuple(map(same, commit.parents)),
+        author=same(commit.author),
+        committer=same(commit.committer),
+        day=same(commit.day),
+        trailers=same(commit.trailers),
+        changes=(),
     )

@@ -173,20 +173,20 @@ def load_config(
                 )
     _require_thresholds(settings, catalogue)
     return CountyConfig(
-        root,
-        settings,
-        catalogue,
-        statutes,
-        profile,
-        workdays,
-        load_institutions(rules, catalogue),
-        load_codes(rules, catalogue),
-        tuple(
+        root=root,
+        settings=settings,
+        catalogue=catalogue,
+        law=statutes,
+        profile=profile,
+        workdays=workdays,
+        institutions=load_institutions(rules, catalogue),
+        codes=load_codes(rules, catalogue),
+        languages=tuple(
             with_usual_title(language, settings.county_name)
             for language in load_languages(root, settings.languages)
         ),
-        load_everyday_words(rules),
-        uses_built_in(rules),
+        everyday_words=load_everyday_words(rules),
+        uses_built_in=uses_built_in(rules),
     )
 
 

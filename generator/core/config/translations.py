@@ -230,7 +230,15 @@ def _read(code: str, root: Path, _file_stats: tuple[tuple[Path, int, int], ...])
             plurals[message] = forms
         terms[message] = forms[-1]
     name, is_rtl = name_and_direction(code, header | custom_header(path))
-    return Language(code, name, messages, terms, plurals, plural_of, is_rtl)
+    return Language(
+        code=code,
+        name=name,
+        messages=messages,
+        terms=terms,
+        plurals=plurals,
+        plural_of=plural_of,
+        is_rtl=is_rtl,
+    )
 
 
 @lru_cache(maxsize=8)
@@ -244,13 +252,13 @@ def _shipped_language(code: str) -> tuple[Language, dict[str, str]]:
     rule = _PLURAL_RULE.search(header)
     name, is_rtl = name_and_direction(code, _x_headers(header))
     language = Language(
-        code,
-        name,
-        {message: forms[0] for message, forms in messages.items()},
-        {term: forms[-1] for term, forms in terms.items()},
-        plurals,
-        _plural_table(rule[1] if rule else "0", code),
-        is_rtl,
+        code=code,
+        name=name,
+        messages={message: forms[0] for message, forms in messages.items()},
+        terms={term: forms[-1] for term, forms in terms.items()},
+        plurals=plurals,
+        plural_of=_plural_table(rule[1] if rule else "0", code),
+        is_rtl=is_rtl,
     )
     return language, _x_headers(header)
 

@@ -50,7 +50,15 @@ def list_ref_commits(repo_root: Path, *arguments: str) -> Iterator[CommitMessage
         if len(fields) >= 7 and fields[2]:
             commit, parents, moment, author, email, ref, text = fields[:7]
             when = datetime.fromisoformat(moment)
-            yield CommitMessage(commit, tuple(parents.split()), when, author, email, text, ref)
+            yield CommitMessage(
+                commit=commit,
+                parents=tuple(parents.split()),
+                moment=when,
+                author=author,
+                email=email,
+                text=text,
+                ref=ref,
+            )
 
 
 def _entries(output: bytes) -> Iterator[list[str]]:

@@ -233,7 +233,16 @@ def _status(
         digest = _logged_digest(resource, config.settings.content)
         postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
         return replace(
-            RecordStatus(item, period, resource.stem, due, name, digest, error, line),
+            RecordStatus(
+                item=item,
+                period=period,
+                stem=resource.stem,
+                due=due,
+                name=name,
+                digest=digest,
+                error=error,
+                line=line,
+            ),
             posting=next(iter(postings), None),
             closing_difference=closing_difference(resource),
             disagreement=warning.desk_message if warning else "",

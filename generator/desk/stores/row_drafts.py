@@ -62,7 +62,16 @@ def row_draft(upload: Upload, snapshot: CountySnapshot) -> RowDraft | None:
         return None
     shown = json.loads(cells.pop(_SHOWN, "{}"))
     number = cells.pop(_NUMBER, "")
-    return RowDraft(village, item, period, upload.hints.slug, key, cells, shown, number)
+    return RowDraft(
+        village=village,
+        item=item,
+        period=period,
+        slug=upload.hints.slug,
+        key=key,
+        cells=cells,
+        shown=shown,
+        former_number=number,
+    )
 
 
 def is_typed(office: SubmissionService, submission: Submission) -> bool:

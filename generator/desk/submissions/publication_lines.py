@@ -197,4 +197,12 @@ def _as_record(record_roots: RecordRoots, submitted: SubmittedVersions, table: T
     village = next(place for place in record_roots.counties().villages if place.folder == location.folder)
     period, slug = read_stem(location.stem)
     digest = sha256(submitted.ours).hexdigest()
-    return Resource(village, location.item, period, slug, submitted.sheet.path, digest, table)
+    return Resource(
+        village=village,
+        item=location.item,
+        period=period,
+        slug=slug,
+        path=submitted.sheet.path,
+        sha256=digest,
+        table=table,
+    )

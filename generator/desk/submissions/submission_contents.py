@@ -124,7 +124,15 @@ class SubmissionContents:
                     missing.add(number)
                 else:
                     tables_by_name[number].append(
-                        SubmittedVersions(entry, location, record_root, name, before, ours, now)
+                        SubmittedVersions(
+                            sheet=entry,
+                            location=location,
+                            record_root=record_root,
+                            name=name,
+                            before=before,
+                            ours=ours,
+                            now=now,
+                        )
                     )
         for number, tables in tables_by_name.items():
             tables.sort(key=lambda table: table.sheet.path)
@@ -150,7 +158,17 @@ class SubmissionContents:
                 request = (number, table.sheet, location, root, name, self.commit_in(root, number, commit))
                 ((before, ours, now),) = self._contents([request])
                 if ours is not None:
-                    versions.append(SubmittedVersions(table.sheet, location, root, name, before, ours, now))
+                    versions.append(
+                        SubmittedVersions(
+                            sheet=table.sheet,
+                            location=location,
+                            record_root=root,
+                            name=name,
+                            before=before,
+                            ours=ours,
+                            now=now,
+                        )
+                    )
         return versions
 
     def commit_in(self, record_root: RecordRoot, number: str, commit: str) -> str:

@@ -138,13 +138,13 @@ def submit_each(
         try:
             outcomes.append(
                 _submit(
-                    record_roots,
-                    contents_store,
-                    submission,
-                    sorted_tables,
-                    waiting,
-                    CommitAuthor(role, moment),
-                    over,
+                    record_roots=record_roots,
+                    contents_store=contents_store,
+                    new_submission=submission,
+                    incoming=sorted_tables,
+                    waiting=waiting,
+                    author=CommitAuthor(role, moment),
+                    over=over,
                 )
             )
         except GitRefusedError as refused:
@@ -315,7 +315,17 @@ def _incoming_tables(
                     "and cannot be registered as “nothing this period”"
                 ).format(title=title)
             )
-        incoming.append(_IncomingTable(table, location, record_root, entry, on_disk, on_disk, False))
+        incoming.append(
+            _IncomingTable(
+                table=table,
+                location=location,
+                record_root=record_root,
+                entry=entry,
+                committed=on_disk,
+                on_disk=on_disk,
+                is_dirty=False,
+            )
+        )
     return _with_committed(incoming)
 
 

@@ -158,14 +158,14 @@ class AppContext:
         office = SubmissionService(root, home_folder, is_county_desk=county_desk is not None)
         uploads = UploadStore(home_folder / "works", office.deletions)
         context = cls(
-            root,
-            home_folder,
-            clock,
-            gate,
-            CountyCache(root),
-            uploads,
-            ImportCache(uploads, office.reverted_content),
-            office,
+            root=root,
+            home=home_folder,
+            clock=clock,
+            gate=gate,
+            counties=CountyCache(root),
+            uploads=uploads,
+            reader=ImportCache(uploads, office.reverted_content),
+            office=office,
             county_desk=county_desk,
             flags=_new_flags(county_desk),
         )
@@ -189,14 +189,14 @@ class AppContext:
         is_county_desk = county_desk is not None
         office = SubmissionService(root, home_folder, is_county_desk=is_county_desk, owner=owner.office)
         context = cls(
-            root,
-            home_folder,
-            owner.clock,
-            AccessControl(0),
-            CountyCache(root),
-            owner.uploads,
-            ImportCache(owner.uploads, office.reverted_content),
-            office,
+            root=root,
+            home=home_folder,
+            clock=owner.clock,
+            gate=AccessControl(0),
+            counties=CountyCache(root),
+            uploads=owner.uploads,
+            reader=ImportCache(owner.uploads, office.reverted_content),
+            office=office,
             pending=owner.pending,
             sent_forms=owner.sent_forms,
             county_desk=county_desk,

@@ -105,7 +105,18 @@ def _take_transaction(export: Export, row: ExportRow, day: date) -> None:
     unplaced = (*row.names("party")[1:], *row.texts("more"), *filter(says_cash, row.texts("side")))
     more = "｜".join(dict.fromkeys(x for x in unplaced if x != row.parties[0] and _WORDS.search(x)))
     text = "｜".join(dict.fromkeys(row.words))
-    export.lines.append(ExportLine(row.number, day, amount, row.balance, text, row.parties, more, is_outward))
+    export.lines.append(
+        ExportLine(
+            row=row.number,
+            day=day,
+            amount=amount,
+            balance=row.balance,
+            text=text,
+            parties=row.parties,
+            more=more,
+            is_outward=is_outward,
+        )
+    )
     export.numbers.update(number for number in row.texts("own") if number[-4:].isdigit())
     export.holder = export.holder or "".join(row.texts("holder")[:1])
 

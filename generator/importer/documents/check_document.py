@@ -72,7 +72,15 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
     # A notice of winners has no votes, and the reader decides whether other lists may omit them.
     asked -= {schema.name_of("votes") for schema in draft.item.parts.values()}
     document = document_text(draft.item, draft.fields, asked)
-    table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
+    table = ParsedTable(
+        sheet="",
+        item=draft.item,
+        village=draft.village,
+        period=draft.period,
+        slug=draft.slug,
+        records=(),
+        columns=(),
+    )
     target, refusals = _target(table, draft.fields, document, config)
     office_phones = public_phone_numbers(draft.village, county.townships, config)
     leaks = list(_leak_findings(draft.item, document, target, office_phones, config, as_of))
@@ -107,7 +115,15 @@ def check_document(draft: DocumentDraft, config: CountyConfig, as_of: date, coun
 
 def masked_draft(draft: DocumentDraft, config: CountyConfig, day: date) -> DocumentDraft:
     """Return the draft with sensitive names masked, except those on the county's allowlist."""
-    table = ParsedTable("", draft.item, draft.village, draft.period, draft.slug, (), ())
+    table = ParsedTable(
+        sheet="",
+        item=draft.item,
+        village=draft.village,
+        period=draft.period,
+        slug=draft.slug,
+        records=(),
+        columns=(),
+    )
     is_allowed = load_allowances(config.root).of_file(config.display_path(_path(table, config)), day)
     return replace(draft, fields=masked_fields(draft.fields, is_allowed, offices_at(config.root)))
 

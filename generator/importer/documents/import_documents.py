@@ -236,7 +236,14 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
     version = run.county_index.governing(item.name, period) or item
     is_filed = source.requested.period is not None or bool(_filed_stem(source))
     draft = DocumentDraft(
-        source.village, version, period, source.requested.slug, fields, lines, is_filed, recognised.is_tally
+        village=source.village,
+        item=version,
+        period=period,
+        slug=source.requested.slug,
+        fields=fields,
+        lines=lines,
+        is_filed=is_filed,
+        is_tally=recognised.is_tally,
     )
 
     table, fields = _mask_and_check(draft, source, run)

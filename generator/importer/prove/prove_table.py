@@ -165,14 +165,14 @@ class _LedgerProof(LedgerClaims):
             witnesses = self._witnesses(series)
             has_unconfirmed_opening = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
-                series,
-                self._closing_balance(series),
-                self._opening_balance(series),
-                sum(income, _ZERO),
-                len(income),
-                sum(expense, _ZERO),
-                len(expense),
-                () if has_unconfirmed_opening else witnesses,
+                names=series,
+                result=self._closing_balance(series),
+                opening=self._opening_balance(series),
+                income=sum(income, _ZERO),
+                incomes=len(income),
+                expense=sum(expense, _ZERO),
+                expenses=len(expense),
+                witnesses=() if has_unconfirmed_opening else witnesses,
                 transfers=self._transfers(records),
                 has_lone_opening=has_unconfirmed_opening,
                 has_lone_first_entry=self._has_lone_first_entry(series),

@@ -152,7 +152,16 @@ class _CoveredLedger:
         reporter = self._sheet.reporter
         total = sum((pool.closing for pool in self._pools()), _ZERO)
         cell = self._sheet.trial.balances[-1].closing
-        claim = Claim(reporter.file, reporter.sheet, cell.row, cell.column, Role.CLOSING, total, "", "")
+        claim = Claim(
+            file=reporter.file,
+            sheet=reporter.sheet,
+            row=cell.row,
+            column=cell.column,
+            role=Role.CLOSING,
+            amount=total,
+            label="",
+            word="",
+        )
         last = self.drafts[-1]
         self._replace(self._indexes[-1], replace(last, claims=(*last.claims, claim)))
 

@@ -128,7 +128,11 @@ def payments_in(
                 invoice for receipt in receipts_in(receipts) for invoice in known.get(receipt.sha256, ())
             )
             title = " · ".join(filter(None, (",".join(key), *row_words(schema, cells))))
-            payments.append(PayingRow(stem, key, title, day, amount, summary, numbers))
+            payments.append(
+                PayingRow(
+                    stem=stem, key=key, title=title, day=day, amount=amount, summary=summary, numbers=numbers
+                )
+            )
             keys.append(EntryKey(key[0], day, summary, amount))
     lines = read_party_lines(parties, payments[0].day.year) if parties and payments else None
     for index, named in fit_lines(lines or (), keys)[0].items():

@@ -176,7 +176,16 @@ def draft_table(
 
     others = [other for other in tables if other.heading.row != table.heading.row]
     adviser = ColumnAdviser(finish_plan, batches)
-    read = read_table(grid, table, vocabulary, time, answers, reporter, adviser, others)
+    read = read_table(
+        grid=grid,
+        table=table,
+        vocabulary=vocabulary,
+        time=time,
+        answers=answers,
+        reporter=reporter,
+        adviser=adviser,
+        neighbours=others,
+    )
     finish_account(read, part)
     reading = ItemReading(**vars(read), item=item, slug=slug, batches=batches)
     plan = read.plan
@@ -196,19 +205,27 @@ def draft_table(
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)
     surroundings = Surroundings(
-        nearby_texts,
-        closings,
-        opening,
-        reading.earlier,
-        sources,
-        defaults,
-        answers.confirmed.constants,
-        names_books,
-        answers.village_name,
-        read.book.likely_owner,
+        texts=nearby_texts,
+        closings=closings,
+        opening=opening,
+        earlier=reading.earlier,
+        sources=sources,
+        usual=defaults,
+        given=answers.confirmed.constants,
+        names_books=names_books,
+        village_name=answers.village_name,
+        likely_owner=read.book.likely_owner,
     )
     table_rows.findings += settle_row_rates(reading)
-    fill_gaps(table_rows, plan, item, surroundings, answers.spellings, heading, reporter)
+    fill_gaps(
+        reading=table_rows,
+        plan=plan,
+        item=item,
+        around=surroundings,
+        spellings=answers.spellings,
+        heading=heading,
+        reporter=reporter,
+    )
     for record_step in RECORD_STEPS:
         table_rows.findings += record_step(reading)
     if parties:
@@ -219,18 +236,26 @@ def draft_table(
         row_titles = titles_of(sheet.file, (grid.name, *titles, *first.titles))
         table_rows.records = [replace(record, titles=row_titles) for record in table_rows.records]
     origin = TableContext(
-        item, village, time, slug, heading, opening, reading.unit.name, nearby_texts, batches
+        item=item,
+        village=village,
+        time=time,
+        slug=slug,
+        heading=heading,
+        opening=opening,
+        unit=reading.unit.name,
+        names=nearby_texts,
+        batches=batches,
     )
     try:
         result.drafts += drafts_of(
-            table_rows,
-            plan,
-            origin,
-            context.directory,
-            sheet.asked,
-            reporter,
-            context.earlier,
-            context.referred,
+            reading=table_rows,
+            plan=plan,
+            origin=origin,
+            county_index=context.directory,
+            given=sheet.asked,
+            reporter=reporter,
+            earlier=context.earlier,
+            referred=context.referred,
         )
     except NoDraftError as nothing:
         result.findings.extend(nothing.findings)

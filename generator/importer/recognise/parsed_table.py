@@ -163,7 +163,15 @@ def drafts_of(
     named: dict[str, Village | None] = {}
     for record in reading.records:
         if not record.village or record.village not in named:
-            named[record.village] = _village(record, plan, origin, county_index, given, reporter, findings)
+            named[record.village] = _village(
+                record=record,
+                plan=plan,
+                origin=origin,
+                county_index=county_index,
+                given=given,
+                reporter=reporter,
+                findings=findings,
+            )
         village = named[record.village]
         period = origin.time.period or _period(record, plan, origin, reporter, findings)
         if village is not None and period is not None:

@@ -284,7 +284,15 @@ def _empty_period(
         if row_texts(grid, number)
     ]
     return ParsedTable(
-        grid.name, item, village, time.period, key[1], (), (), skipped=tuple(skipped), says_nothing=True
+        sheet=grid.name,
+        item=item,
+        village=village,
+        period=time.period,
+        slug=key[1],
+        records=(),
+        columns=(),
+        skipped=tuple(skipped),
+        says_nothing=True,
     )
 
 

@@ -37,7 +37,9 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
     if len(table) != len(rows):
         return rows
     ledgers = PackageReader(config).read_package(village).of_item(item.name)
-    resource = Resource(village, item, record.period, record.slug, file, "", table)
+    resource = Resource(
+        village=village, item=item, period=record.period, slug=record.slug, path=file, sha256="", table=table
+    )
     table = with_books([*(ledger for ledger in ledgers if ledger.period < resource.period), resource])[
         -1
     ].table

@@ -39,7 +39,15 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
             if plain.strip():
                 yield Piece(plain, number, column_of(plain))
     else:
-        yield from _values(document.value, (), None, document, lines, block_lines, comments)
+        yield from _values(
+            value=document.value,
+            path=(),
+            column=None,
+            document=document,
+            lines=lines,
+            block_lines=block_lines,
+            comments=comments,
+        )
     yield from _outside_blocks(chain.from_iterable(comments.values()), block_lines)
 
 
@@ -61,7 +69,15 @@ def read_yaml_rows(text: str, table: YamlTable) -> Iterator[Extracted]:
     comments = comments_by_subject(text)
     if table.other_keys:
         # These may be the fields of a document, which are read with their keys, and with each other.
-        yield from _values(table.other_keys, (), None, table.document, lines, block_lines, comments)
+        yield from _values(
+            value=table.other_keys,
+            path=(),
+            column=None,
+            document=table.document,
+            lines=lines,
+            block_lines=block_lines,
+            comments=comments,
+        )
     for row, title in enumerate(table.titles, 1):
         is_list_key = title.path == (table.list_key,)
         yield PieceRow((Piece(title.text, table.line_of(row)),), is_title_only=not is_list_key)
@@ -132,12 +148,28 @@ def _values(
                 piece = _scalar(inner, document.line_of(*path, key), key, lines, block_lines)
                 yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
             else:
-                yield from _values(inner, (*path, key), key, document, lines, block_lines, comments)
+                yield from _values(
+                    value=inner,
+                    path=(*path, key),
+                    column=key,
+                    document=document,
+                    lines=lines,
+                    block_lines=block_lines,
+                    comments=comments,
+                )
         for comment in _outside_blocks(own_comments, block_lines):
             yield replace(comment, beside=fields if len(fields) <= _MAX_FIELDS else ())
     elif isinstance(value, list):
         for number, inner in enumerate(value):
-            yield from _values(inner, (*path, number), column, document, lines, block_lines, comments)
+            yield from _values(
+                value=inner,
+                path=(*path, number),
+                column=column,
+                document=document,
+                lines=lines,
+                block_lines=block_lines,
+                comments=comments,
+            )
     elif value:
         yield _scalar(value, document.line_of(*path), column, lines, block_lines)
 

@@ -76,7 +76,15 @@ def _seen_page(document: Any, index: int, copy: Any, most_bytes: int) -> SeenPag
     letters = tuple(layers.shown_letters())
     is_plain = not layers.hides and not _changed(seen, _drawn(copy)).getbbox()
     jpeg = _encoded(seen, most_bytes)
-    return SeenPage(copy.get_size(), seen.size, jpeg, letters, is_plain, layers.lacks_font, lacks_mark)
+    return SeenPage(
+        size=copy.get_size(),
+        pixels=seen.size,
+        jpeg=jpeg,
+        letters=letters,
+        is_plain=is_plain,
+        lacks_font=layers.lacks_font,
+        lacks_mark=lacks_mark,
+    )
 
 
 def _undrawn_marks(page: Any) -> Iterator[bool]:

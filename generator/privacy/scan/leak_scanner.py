@@ -168,7 +168,14 @@ class LeakScanner:
         """Yield the masks that differ from the usual style, or that combine to reveal more of a value."""
         for leak, hit in self._styles.hits():
             yield Leak(
-                leak.file, hit.kind, hit.severity, leak.line, leak.column, leak.cell, leak.sheet, leak.where
+                file=leak.file,
+                kind=hit.kind,
+                severity=hit.severity,
+                line=leak.line,
+                column=leak.column,
+                cell=leak.cell,
+                sheet=leak.sheet,
+                where=leak.where,
             )
 
     def _scan_piece_or_row(
@@ -226,14 +233,14 @@ class LeakScanner:
 
     def _leak(self, file: str, piece: Piece, hit: Match | None) -> Leak:
         return Leak(
-            file,
-            hit.kind if hit else "",
-            hit.severity if hit else Severity.ERROR,
-            piece.line_at(hit.start if hit else 0),
-            self.label(piece.column),
-            piece.cell,
-            self.label(piece.sheet),
-            self.label(piece.where),
+            file=file,
+            kind=hit.kind if hit else "",
+            severity=hit.severity if hit else Severity.ERROR,
+            line=piece.line_at(hit.start if hit else 0),
+            column=self.label(piece.column),
+            cell=piece.cell,
+            sheet=self.label(piece.sheet),
+            where=self.label(piece.where),
         )
 
     def label(self, text: str | None) -> str | None:

@@ -108,14 +108,14 @@ def run_build(
         with open_database(paths.cache, program) as cache, ExitStack() as stack:
             log_step(_("Reading the settings and the villages' names"))
             build = _Build(
-                root,
-                paths,
-                as_of,
-                notify,
-                cache,
-                stack,
-                today,
-                audit_step,
+                root=root,
+                paths=paths,
+                as_of=as_of,
+                notify=notify,
+                cache=cache,
+                stack=stack,
+                today=today,
+                audit_step=audit_step,
                 program=program,
                 has_audit_site=has_audit_site,
                 is_audit_next=is_audit_next,
@@ -330,13 +330,13 @@ class _Build:
             )
             adopt_unrecorded_files(SiteTarget(AUDIT, paths.audit, self._sites), others=flags.stats)
         written = write_portal(
-            self._config,
-            self._county,
-            villages,
-            context,
-            self._sites,
-            self._cache,
-            front,
+            config=self._config,
+            county=self._county,
+            villages=villages,
+            context=context,
+            sites=self._sites,
+            cache=self._cache,
+            worklists=front,
             note=self.report.notes.append,
         )
         self.report.changed += written.changed + flags.changed

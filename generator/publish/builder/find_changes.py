@@ -132,4 +132,12 @@ def find_changed_villages(
         if not is_current or (context.has_audit_site and not has_flags(village.slug, site)):
             changed = frozenset(f"{display_path}/{path}" for path in uncommitted)
             packed = PackedHistory(head, history.packed(folder), changed, log.packed(folder), is_shallow)
-            yield VillageJob(village, inputs, links, packed, site, superiors, is_current)
+            yield VillageJob(
+                village=village,
+                inputs=inputs,
+                villages=links,
+                past=packed,
+                former=site,
+                superiors=superiors,
+                is_current=is_current,
+            )

@@ -85,7 +85,16 @@ def check_push(
     permissions = _rules_at(repository, before, prefix)
     if permissions is None:
         return []
-    push = _Push(repository, before, tip, prefix, user, is_proposed, is_desk, is_new_branch=old_tip is None)
+    push = _Push(
+        repository=repository,
+        before=before,
+        tip=tip,
+        prefix=prefix,
+        user=user,
+        is_proposed=is_proposed,
+        is_desk=is_desk,
+        is_new_branch=old_tip is None,
+    )
     return _check_rules(push, permissions)
 
 

@@ -201,7 +201,15 @@ def publish_site(
             config, target, log, manifest, moment, "" if options.is_whole else git_tree
         )
         county = options.county or walk_county(config)
-        change = SiteChange(config, county, site, manifest, served, state_after(log.entries), records)
+        change = SiteChange(
+            config=config,
+            county=county,
+            site=site,
+            built=manifest,
+            served=served,
+            logged=state_after(log.entries),
+            records=records,
+        )
         if problems := outdated_site(change, options.outdated(change)):
             return problems
         registers = PublicationRegisters(config, county=county)
@@ -454,7 +462,17 @@ def with_erasures(
     _require_purged_lists(config, log)
     private = config.settings.lists_folder
     commit = manifest_in(served).facts.get("commit", "")
-    return log.with_lines(purge_lines(config.root, log, moment, manifest, private, commit, pushes))
+    return log.with_lines(
+        purge_lines(
+            root=config.root,
+            log=log,
+            moment=moment,
+            manifest=manifest,
+            private=private,
+            served=commit,
+            pushes=pushes,
+        )
+    )
 
 
 def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:

@@ -155,7 +155,14 @@ def _serve_again(
         folder = draft.rename(draft.with_name(f"{UNFINISHED}{name_of(number, manifest.root)}"))
         trees = tuple(trees_of(folder, read).values())
         staged = StagedRelease(
-            target, folder, manifest, (), trees, frozenset(), frozenset(manifest.files), chosen
+            target=target,
+            folder=folder,
+            manifest=manifest,
+            fresh=(),
+            known=trees,
+            copied=frozenset(),
+            linked=frozenset(manifest.files),
+            former=chosen,
         )
         with staged:
             leaks = tuple(leaks_of_reused(staged, options.scan, options.rules_digest))

@@ -141,15 +141,15 @@ def stage(
         elif _copy(site / path, folder / path):
             copied.add(path)
     return StagedRelease(
-        target,
-        folder,
-        manifest,
-        tuple(fresh),
-        tuple(reused),
-        frozenset(copied),
-        frozenset(linked),
-        former,
-        before,
+        target=target,
+        folder=folder,
+        manifest=manifest,
+        fresh=tuple(fresh),
+        known=tuple(reused),
+        copied=frozenset(copied),
+        linked=frozenset(linked),
+        former=former,
+        before=before,
     )
 
 

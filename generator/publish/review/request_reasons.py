@@ -38,7 +38,18 @@ class RequestReasons:
         causes = list(self._causes(change, versions))
         subject = change.subject
         kind = CorrectionKind.CHANGED if change.after else CorrectionKind.REMOVED
-        bare = Correction(subject.path, subject, date.min, "", "", "", "", kind, change.rows, date.min)
+        bare = Correction(
+            path=subject.path,
+            subject=subject,
+            day=date.min,
+            role="",
+            reason="",
+            reviewed="",
+            commit="",
+            kind=kind,
+            changes=change.rows,
+            since=date.min,
+        )
         stated = with_commits(bare, versions, self._reader.read, renames=causes)
         if stated.is_unexplained and register and (notes := register.of(subject)):
             return _("; ").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False

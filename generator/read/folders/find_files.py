@@ -160,13 +160,13 @@ def walk_county(config: CountyConfig, memory: object = None) -> County:
         elif entry.name == COUNTY:
             villages.append(
                 Village(
-                    "county",
-                    settings.county_name,
-                    settings.county_code,
-                    "county",
-                    "",
-                    COUNTY,
-                    settings.contacts,
+                    slug="county",
+                    name=settings.county_name,
+                    code=settings.county_code,
+                    kind="county",
+                    township="",
+                    folder=COUNTY,
+                    contacts=settings.contacts,
                 )
             )
         else:
@@ -199,13 +199,13 @@ def _walk_township(
         return
     townships.append(township)
     office = Village(
-        path.name,
-        township.name,
-        township.code,
-        "township",
-        path.name,
-        f"{path.name}/{TOWNSHIP}",
-        township.contacts,
+        slug=path.name,
+        name=township.name,
+        code=township.code,
+        kind="township",
+        township=path.name,
+        folder=f"{path.name}/{TOWNSHIP}",
+        contacts=township.contacts,
     )
     villages.append(office)
     for entry in _entries(path, config, findings):
@@ -414,7 +414,15 @@ def _item_files(
             findings.append(_unexpected(entry.path, config))
         else:
             path = f"{display_path}/{printable(entry.name)}"
-            yield SourceFile(entry.path, path, item, entry.name, is_private, shown, books.get(entry.name, ""))
+            yield SourceFile(
+                path=entry.path,
+                display_path=path,
+                item=item,
+                name=entry.name,
+                is_private=is_private,
+                published=shown,
+                book_name=books.get(entry.name, ""),
+            )
 
 
 def _list_folder_findings(

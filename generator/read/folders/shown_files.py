@@ -147,7 +147,17 @@ class ShownFiles:
 
     def _read(self) -> _Shown:
         if not self.log.is_file():
-            return _Shown({}, set(), {}, {}, set(), {}, {}, {}, set())
+            return _Shown(
+                ever={},
+                newest=set(),
+                last={},
+                offline={},
+                unsealed=set(),
+                mappings={},
+                versions={},
+                schemas={},
+                stateless=set(),
+            )
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
 
@@ -207,4 +217,14 @@ def _shown(log: Path, *_version: int) -> _Shown:
     versions: dict[str, dict[str, str]] = {}
     for (name, digest), edition in ever.items():
         versions.setdefault(name, {})[digest] = edition
-    return _Shown(ever, newest, last, offline, unsealed, mappings, versions, schemas, stateless)
+    return _Shown(
+        ever=ever,
+        newest=newest,
+        last=last,
+        offline=offline,
+        unsealed=unsealed,
+        mappings=mappings,
+        versions=versions,
+        schemas=schemas,
+        stateless=stateless,
+    )

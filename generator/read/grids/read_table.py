@@ -79,7 +79,15 @@ def read_table(
         plan = ColumnPlan()
         plan_statement(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole), adviser)
     else:
-        plan = plan_columns(grid, table, vocabulary, span, answers, reporter, adviser)
+        plan = plan_columns(
+            grid=grid,
+            table=table,
+            vocabulary=vocabulary,
+            span=span,
+            answers=answers,
+            reporter=reporter,
+            adviser=adviser,
+        )
     if schema.name_of("person") and schema.name_of("group"):
         mark_groups(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole))
     constants = dict(adviser.constants(plan))
@@ -107,7 +115,19 @@ def read_table(
     numbered = filled
     filled = without_account_numbers(filled, table.rows, plan.blocks)
     reading = TableReading(
-        grid, filled, table, titles, schema, time.period, span, plan, answers, reporter, options, unit, book
+        grid=grid,
+        filled=filled,
+        table=table,
+        titles=titles,
+        schema=schema,
+        period=time.period,
+        span=span,
+        plan=plan,
+        answers=answers,
+        reporter=reporter,
+        options=options,
+        unit=unit,
+        book=book,
     )
     if is_statement:
         read_statement(reading, vocabulary, constants)
@@ -119,7 +139,15 @@ def read_table(
         plan.findings += cell_step(reading)
     months = mark_months(reading)
     reading.rows = read_rows_of(
-        reading.filled, table, plan, schema, options, constants, reporter, answers, unit.rows
+        grid=reading.filled,
+        table=table,
+        plan=plan,
+        schema=schema,
+        options=options,
+        constants=constants,
+        reporter=reporter,
+        given=answers,
+        unit_rows=unit.rows,
     )
     clear_days(reading, months)
     if filled is not numbered:

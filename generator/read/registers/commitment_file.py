@@ -55,7 +55,16 @@ def read_commitment(
     warnings = value.get("warnings", [])
     if not isinstance(warnings, list) or not all(code in DOUBTS_OF_A_LIST for code in warnings):
         return Finding.of("seal-form", Place(file))
-    return ListCommitment(int(rows), totals, root, content, standard, groups, rates, tuple(warnings))
+    return ListCommitment(
+        rows=int(rows),
+        totals=totals,
+        root=root,
+        written=content,
+        standard=standard,
+        groups=groups,
+        rates=rates,
+        warnings=tuple(warnings),
+    )
 
 
 def with_schema_names(commitment: ListCommitment, schema: TableSchema) -> ListCommitment:

@@ -280,15 +280,15 @@ def column_choices(item: DisclosureItem) -> tuple[str, ...]:
 def merged(earlier: ColumnMapping, later: ColumnMapping) -> ColumnMapping:
     """Return the union of two mappings; ``later`` wins where they differ."""
     return ColumnMapping(
-        {**earlier.columns, **later.columns},
-        {**earlier.values, **later.values},
-        {**earlier.constants, **later.constants},
-        later.headings or earlier.headings,
-        later.dates or earlier.dates,
-        later.decimals or earlier.decimals,
-        later.payments or earlier.payments,
-        later.currency or earlier.currency,
-        later.optional or earlier.optional,
+        columns={**earlier.columns, **later.columns},
+        values={**earlier.values, **later.values},
+        constants={**earlier.constants, **later.constants},
+        headings=later.headings or earlier.headings,
+        dates=later.dates or earlier.dates,
+        decimals=later.decimals or earlier.decimals,
+        payments=later.payments or earlier.payments,
+        currency=later.currency or earlier.currency,
+        optional=later.optional or earlier.optional,
     )
 
 

@@ -91,11 +91,11 @@ def read_committed(
     book_titles, of_owner = _book_titles(tables, reader)
     readings = [
         read_table(
-            sheet.grid,
-            replace(sheet.table, rows=[row for row in sheet.table.rows if row not in unmerged]),
-            vocabulary,
-            time,
-            Answers(
+            grid=sheet.grid,
+            table=replace(sheet.table, rows=[row for row in sheet.table.rows if row not in unmerged]),
+            vocabulary=vocabulary,
+            time=time,
+            answers=Answers(
                 village_name=village.name if village else "",
                 confirmed=mapping,
                 rows=RowAnswers(given, proved_entries=sheet.proved_entries),
@@ -104,9 +104,9 @@ def read_committed(
                 has_earlier_units=reader.has_earlier_units,
                 layout_account=sheet.layout_account,
             ),
-            reporter,
-            NamedColumns(village),
-            [other for other in tables if other.heading.row != sheet.table.heading.row],
+            reporter=reporter,
+            adviser=NamedColumns(village),
+            neighbours=[other for other in tables if other.heading.row != sheet.table.heading.row],
         )
         for sheet in sheets
     ]

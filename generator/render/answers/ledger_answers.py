@@ -81,7 +81,16 @@ def _period_wording(village_data: VillageData, *resources: Resource) -> LedgerWo
         span = part_span(span, resource)
         url = village_data.resource_url(resource)
     base = Answer(
-        resource.item.name, "", (), "", span, period.start, last or period.end, source, url, remarks=remarks
+        item=resource.item.name,
+        name="",
+        asked=(),
+        sentence="",
+        span=span,
+        start=period.start,
+        end=last or period.end,
+        source=source,
+        url=url,
+        remarks=remarks,
     )
     when = period.title
     if period.kind == "month":

@@ -82,7 +82,17 @@ def nil_answer(village_data: VillageData, obligation: Obligation) -> Answer:
     source = _("Disclosure register")
     url = village_data.item_url(item.name)
     asked = _lead_questions(item, title)
-    return Answer(item.name, NIL, asked, sentence, period.title, period.start, period.end, source, url)
+    return Answer(
+        item=item.name,
+        name=NIL,
+        asked=asked,
+        sentence=sentence,
+        span=period.title,
+        start=period.start,
+        end=period.end,
+        source=source,
+        url=url,
+    )
 
 
 def _lead_questions(item: DisclosureItem, title: str) -> tuple[str, ...]:
@@ -102,7 +112,18 @@ def _answer(
     sentence = dated(text, span, is_recorded=item.period_kind is None)
     source = source_of(village_data, resource)
     url = village_data.resource_url(resource)
-    return Answer(item.name, name, asked, sentence, span, period.start, period.end, source, url, brief=text)
+    return Answer(
+        item=item.name,
+        name=name,
+        asked=asked,
+        sentence=sentence,
+        span=span,
+        start=period.start,
+        end=period.end,
+        source=source,
+        url=url,
+        brief=text,
+    )
 
 
 def _table_name(resource: Resource) -> str:

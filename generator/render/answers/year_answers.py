@@ -67,7 +67,16 @@ def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[A
             url = village_data.item_url(item)
             remarks = tuple(remarks_on(village_data, year_files, is_year=True))
             base = Answer(
-                item, "", (), "", period.title, period.start, period.end, source, url, remarks=remarks
+                item=item,
+                name="",
+                asked=(),
+                sentence="",
+                span=period.title,
+                start=period.start,
+                end=period.end,
+                source=source,
+                url=url,
+                remarks=remarks,
             )
             wording = LedgerWording(Ledgers(village_data, year_files), base, period.title)
             yield wording.flows(f"part_of_year/{period.text}", period.title)
@@ -102,7 +111,18 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     source = _("{what}, {period}").format(period=span, what=translate_term(counted[-1].item.title))
     url = bill_url(village_data, item, year)
     remarks = tuple(year_remarks(village_data, counted, coverage.held_in(year)))
-    base = Answer(item, "", (), "", span, start, end, source, url, remarks=remarks)
+    base = Answer(
+        item=item,
+        name="",
+        asked=(),
+        sentence="",
+        span=span,
+        start=start,
+        end=end,
+        source=source,
+        url=url,
+        remarks=remarks,
+    )
     wording = LedgerWording(books, base, {0: _("this year"), 1: _("last year")}.get(age, title))
     lead = wording.flows("year", title)
     compared, remark = _against_last_year(village_data, item, year)

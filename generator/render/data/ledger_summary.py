@@ -421,14 +421,14 @@ def sum_periods(summaries: Iterable[LedgerSummary]) -> tuple[EntityTotals, ...]:
                 joined[entity_totals.entity] = entity_totals
                 continue
             joined[entity_totals.entity] = EntityTotals(
-                entity_totals.entity,
-                earlier.opening,
-                earlier.income + entity_totals.income,
-                earlier.expense + entity_totals.expense,
-                earlier.moved + entity_totals.moved,
-                entity_totals.closing,
-                earlier.passed_in + entity_totals.passed_in,
-                earlier.passed_out + entity_totals.passed_out,
+                entity=entity_totals.entity,
+                opening=earlier.opening,
+                income=earlier.income + entity_totals.income,
+                expense=earlier.expense + entity_totals.expense,
+                moved=earlier.moved + entity_totals.moved,
+                closing=entity_totals.closing,
+                passed_in=earlier.passed_in + entity_totals.passed_in,
+                passed_out=earlier.passed_out + entity_totals.passed_out,
             )
     return tuple(joined.values())
 

@@ -180,7 +180,18 @@ def _publish_document(resource: Resource, folder: str, name: str, download_set: 
         part_title = table.schema.title or part
         title = f"{resource.title} {translate_term(part_title) if is_english else part_title}".strip()
         files.append(file)
-        entries.append(_entry(resource.item, part_name, file, title, table, language, number, part))
+        entries.append(
+            _entry(
+                item=resource.item,
+                name=part_name,
+                file=file,
+                title=title,
+                table=table,
+                language=language,
+                number=number,
+                part=part,
+            )
+        )
     whole = file_with_digest(
         download_set.name_of(f"{folder}{name}.yaml"), _document_bytes(resource, language)
     )

@@ -289,7 +289,15 @@ def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema], lang
     if part:
         title = f"{title} {translate_term(schemas[0].title or part)}".strip()
     key = (_SLUG, "期间", "分表", POSITION.name)
-    without_fields = ExportTable(item.name, title, (*_OF_RECORD, POSITION), key, _TO_VILLAGE, item.name, part)
+    without_fields = ExportTable(
+        name=item.name,
+        title=title,
+        columns=(*_OF_RECORD, POSITION),
+        key=key,
+        refers=_TO_VILLAGE,
+        item=item.name,
+        part=part,
+    )
     table = _named(without_fields, names_in(language))
     names = names_in(language, _with_all_fields(schemas))
     *place, position = table.columns

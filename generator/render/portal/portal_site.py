@@ -90,7 +90,14 @@ def portal_site(
 ) -> Site:
     """Return the whole portal in one language; ``titles`` are the villages' lists of page titles, by slug."""
     site, page_groups = portal_plan(
-        config, townships, summaries, renderer, titles.get, downloads, readings, also_described=also_described
+        config=config,
+        townships=townships,
+        summaries=summaries,
+        renderer=renderer,
+        titles=titles.get,
+        downloads=downloads,
+        readings=readings,
+        also_described=also_described,
     )
     outputs = [output for page_group in page_groups for output in page_group.make()]
     pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
@@ -217,16 +224,16 @@ def portal_plans(
         main = titles("") if prefix else None
         localised = renderer.below(prefix) if prefix else renderer
         site, planned = portal_plan(
-            config,
-            townships,
-            summaries,
-            localised,
-            titles(prefix),
-            downloads,
-            readings,
-            remembered,
-            main,
-            unbuilt,
+            config=config,
+            townships=townships,
+            summaries=summaries,
+            renderer=localised,
+            titles=titles(prefix),
+            downloads=downloads,
+            readings=readings,
+            remember=remembered,
+            main=main,
+            unbuilt=unbuilt,
         )
         page_groups.append(
             tuple(prefixed_group(page_group, prefix) for page_group in planned) if prefix else planned

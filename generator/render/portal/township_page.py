@@ -218,13 +218,13 @@ def township_pages(
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
     yield township_answers_file(
-        township,
-        late,
-        unpublished,
-        corrected,
-        doubts,
-        unbuilt,
-        county_language,
+        township=township,
+        late=late,
+        unpublished=unpublished,
+        corrected=corrected,
+        doubts=doubts,
+        unbuilt=unbuilt,
+        county_language=county_language,
         are_dates_known=are_dates_known,
     )
 
@@ -326,7 +326,15 @@ def village_card(village: VillageSummary) -> VillageCard:
     if not books or _has_later_statement(village):
         until = cells.until and _("As of {day}").format(day=day(date.fromisoformat(cells.until)))
         return VillageCard(
-            place_name(village), url, note, cells.balance, until, (), notices, is_old, cells.scope
+            name=place_name(village),
+            url=url,
+            note=note,
+            balance=cells.balance,
+            until=until,
+            figures=(),
+            cautions=notices,
+            is_old=is_old,
+            scope=cells.scope,
         )
     period = Period.parse(books[0].period).title
     until = books[0].until
@@ -340,7 +348,17 @@ def village_card(village: VillageSummary) -> VillageCard:
     if on_home is None or bool(on_home.amount) != bool(balance):
         notices = tuple(_omissions(books))
     cautions = (*notices, *passing_remarks(books[0].passing))
-    return VillageCard(place_name(village), url, note, balance, until, figures, cautions, is_old, cells.scope)
+    return VillageCard(
+        name=place_name(village),
+        url=url,
+        note=note,
+        balance=balance,
+        until=until,
+        figures=figures,
+        cautions=cautions,
+        is_old=is_old,
+        scope=cells.scope,
+    )
 
 
 def _has_later_statement(village: VillageSummary) -> bool:

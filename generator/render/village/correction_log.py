@@ -151,7 +151,13 @@ def _card(correction: Correction, view: CorrectionView, offices: frozenset[str])
     elsewhere = {headline, *details, *(sentence for sentence, _values in rows)}
     notes = tuple(line for line in (*view.rows, *view.sums) if line not in elsewhere)
     return CorrectionCard(
-        view, topic_of(correction), topic_label(correction), headline, notes, values, tuple(details)
+        view=view,
+        topic=topic_of(correction),
+        label=topic_label(correction),
+        headline=headline,
+        notes=notes,
+        values=values,
+        details=tuple(details),
     )
 
 

@@ -95,7 +95,15 @@ def home_subjects(village_data: VillageData, money: HomeMoney | None) -> Iterato
         points = ""
         if statement and not statement.is_in_doubt:
             points = _points(_votes(village_data) if icon == "vote" else records)
-        yield Subject(name, icon, fact, rows, _corrected(village_data, records), statement, points)
+        yield Subject(
+            name=name,
+            icon=icon,
+            fact=fact,
+            rows=rows,
+            corrected=_corrected(village_data, records),
+            statement=statement,
+            points=points,
+        )
 
 
 def _statements(village_data: VillageData) -> Iterator[tuple[str, str, Answer | None]]:

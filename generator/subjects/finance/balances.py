@@ -127,7 +127,18 @@ class Bookkeeping:
         expense = ledger.expense
         balance = ledger.balance
         flows = [
-            Turnover(series) if held is None else Flow(series, held, ZERO, ZERO, held, 1, 1, True)
+            Turnover(series)
+            if held is None
+            else Flow(
+                series=series,
+                opening=held,
+                income=ZERO,
+                expense=ZERO,
+                closing=held,
+                line=1,
+                opening_line=1,
+                is_declared=True,
+            )
             for series, held in table.standing.items()
         ]
         for series, rows in ledger.rows.items():

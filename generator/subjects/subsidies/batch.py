@@ -149,7 +149,17 @@ def list_batch(resource: Resource) -> Batch:
     stored = item.batch_of(resource.slug)
     key = scheme_key(name, item.schemes)
     name_keys = frozenset({_name_key(name, item.schemes)})
-    return Batch(resource, key, name, stored.kind, stored.label, amount, rows, rates, name_keys)
+    return Batch(
+        resource=resource,
+        scheme=key,
+        name=name,
+        kind=stored.kind,
+        label=stored.label,
+        amount=amount,
+        rows=rows,
+        rates=rates,
+        name_keys=name_keys,
+    )
 
 
 def _has_common_rate(resource: Resource) -> bool:

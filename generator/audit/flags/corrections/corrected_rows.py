@@ -30,7 +30,14 @@ def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Fl
     """
     path, record = case.correction.path, case.correction.subject
     whole = FlaggedRow(
-        books.village.slug, record.name, record.stem, mask_digits(path), 0, "", record.title, ""
+        village=books.village.slug,
+        item=record.name,
+        stem=record.stem,
+        file=mask_digits(path),
+        line=0,
+        key="",
+        title=record.title,
+        digest="",
     )
     if record.item is None or record.item.is_private:
         return [whole], ""

@@ -149,13 +149,13 @@ class CorrectionFlag(RedFlag):
         ranked = self.amount_of(case) or None
         folded = tuple(dict.fromkeys(filter(None, details)))
         return Flag(
-            self.name,
-            books.village.slug,
-            subject,
-            correction.day,
-            ranked,
-            message,
-            rows,
+            name=self.name,
+            village=books.village.slug,
+            subject=subject,
+            day=correction.day,
+            amount=ranked,
+            message=message,
+            rows=rows,
             details=folded,
             is_settled=is_restated(correction),
         )

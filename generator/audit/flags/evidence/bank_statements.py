@@ -183,7 +183,14 @@ class OnlyAtBank(_BankFlag):
         subject = f"{result.entity}/{day}/{lines[0].amount:.2f}"
         officer = _said_of_officer(books, lines)
         return Flag(
-            self.name, books.village.slug, subject, day, size_of(lines), sentence, rows, details=officer
+            name=self.name,
+            village=books.village.slug,
+            subject=subject,
+            day=day,
+            amount=size_of(lines),
+            message=sentence,
+            rows=rows,
+            details=officer,
         )
 
 
@@ -295,7 +302,15 @@ class BankBalanceDiffers(_BankFlag):
         subject = f"{result.entity}/{result.month.text}"
         is_likely = bool(result.unmatched)
         yield Flag(
-            self.name, books.village.slug, subject, day, amount, sentence, rows, is_likely, is_dated=False
+            name=self.name,
+            village=books.village.slug,
+            subject=subject,
+            day=day,
+            amount=amount,
+            message=sentence,
+            rows=rows,
+            is_likely=is_likely,
+            is_dated=False,
         )
 
 
@@ -328,14 +343,14 @@ def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = 
         cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
         cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
     return FlaggedRow(
-        books.village.slug,
-        LEDGER,
-        statement.month.text,
-        books.config.display_path(bank_folder(books) / statement_name(statement)),
-        line.line if line else 0,
-        "",
-        _("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
-        short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
-        tuple(cells),
+        village=books.village.slug,
+        item=LEDGER,
+        stem=statement.month.text,
+        file=books.config.display_path(bank_folder(books) / statement_name(statement)),
+        line=line.line if line else 0,
+        key="",
+        title=_("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
+        digest=short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
+        cells=tuple(cells),
         lead_column=cells[-1][0] if line and line.shown_kind else "",
     )

@@ -88,7 +88,14 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
                     )
                     amount = latest_use.amount if covered is None else paid - covered
                     yield Flag(
-                        self.name, slug, number, latest_use.day, amount, sentence, rows, covered is None
+                        name=self.name,
+                        village=slug,
+                        subject=number,
+                        day=latest_use.day,
+                        amount=amount,
+                        message=sentence,
+                        rows=rows,
+                        is_likely=covered is None,
                     )
 
 

@@ -76,4 +76,12 @@ def _entries(resource: Resource) -> Iterator[ListEntry]:
     for at, (group, name, quantity, unit, rate, amount) in enumerate(cells):
         if name and name not in (ERASED, ENGLISH_ERASED):
             household = group_of(group or ""), head_of(name)
-            yield ListEntry(resource, at, household, quantity or ZERO, unit or usual, rate, amount or ZERO)
+            yield ListEntry(
+                resource=resource,
+                position=at,
+                household=household,
+                quantity=quantity or ZERO,
+                unit=unit or usual,
+                rate=rate,
+                amount=amount or ZERO,
+            )

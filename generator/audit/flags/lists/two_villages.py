@@ -138,13 +138,13 @@ class PaidInTwoVillages(CountyRedFlag[AreaList]):
         ).format(amount=money(village_claim.amount), area=village_claim.area)
         rows = (village_claim.row, *(claim.row for claim in claims if claim is not village_claim))
         return Flag(
-            self.name,
-            village_claim.row.village,
-            f"{subject}/{village_claim.area}",
-            village_claim.end,
-            village_claim.amount,
-            sentence,
-            rows,
+            name=self.name,
+            village=village_claim.row.village,
+            subject=f"{subject}/{village_claim.area}",
+            day=village_claim.end,
+            amount=village_claim.amount,
+            message=sentence,
+            rows=rows,
             is_likely=True,
             is_dated=False,
         )

@@ -108,13 +108,13 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
                 others = (use for use in uses[:NEIGHBOURS] if use.row.village != slug)
                 rows = tuple(use.row for use in (*village_uses, *others))
                 yield Flag(
-                    self.name,
-                    slug,
-                    digest,
-                    village_uses[0].day,
-                    amount or None,
-                    sentence,
-                    rows,
+                    name=self.name,
+                    village=slug,
+                    subject=digest,
+                    day=village_uses[0].day,
+                    amount=amount or None,
+                    message=sentence,
+                    rows=rows,
                     is_dated=rows[0].item == LEDGER,
                 )
 

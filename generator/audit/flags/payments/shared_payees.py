@@ -116,14 +116,14 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
             )
             is_dated = "开工日" in dict(rows[0].cells)
             yield Flag(
-                self.name,
-                slug,
-                subject,
-                village_works[0].day,
-                _price(village_works),
-                sentence,
-                rows,
-                is_likely,
+                name=self.name,
+                village=slug,
+                subject=subject,
+                day=village_works[0].day,
+                amount=_price(village_works),
+                message=sentence,
+                rows=rows,
+                is_likely=is_likely,
                 is_dated=is_dated,
             )
 

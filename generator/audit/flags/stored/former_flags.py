@@ -35,13 +35,13 @@ def former_flags(books: Books) -> Iterator[Flag]:
         subject = flag_subject(correction, _kind_of_file(correction))
         for rule in CORRECTION_FLAGS:
             yield Flag(
-                rule.name,
-                books.village.slug,
-                subject,
-                correction.day,
-                None,
-                message,
-                tuple(rows),
+                name=rule.name,
+                village=books.village.slug,
+                subject=subject,
+                day=correction.day,
+                amount=None,
+                message=message,
+                rows=tuple(rows),
                 is_settled=True,
             )
 

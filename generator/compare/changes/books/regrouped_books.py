@@ -304,7 +304,15 @@ class _Regrouping:
     ) -> None:
         closing = opening + self._moved[name.identity]
         if opening or closing:
-            effect = BalanceChange(name.label, self._unit, opening, closing, is_new, is_gone, cell)
+            effect = BalanceChange(
+                series=name.label,
+                unit=self._unit,
+                opening=opening,
+                closing=closing,
+                is_new=is_new,
+                is_gone=is_gone,
+                cell=cell,
+            )
             self._edits[file].effects.append(effect)
 
     def _later_name(self, old: BookRow) -> BookName:

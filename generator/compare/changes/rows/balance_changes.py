@@ -91,7 +91,15 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
             is_new = series not in old.closing
             is_gone = series not in new.closing
             cell = new.stated.get(series)
-            effect = BalanceChange(" ".join(label), new.unit, opening, closing, is_new, is_gone, cell)
+            effect = BalanceChange(
+                series=" ".join(label),
+                unit=new.unit,
+                opening=opening,
+                closing=closing,
+                is_new=is_new,
+                is_gone=is_gone,
+                cell=cell,
+            )
             is_named = all(new.shown) and (any(label) or len(new.closing) == 1)
             if is_named and all(
                 series in summary.opening and series in summary.closing for summary in (old, new)

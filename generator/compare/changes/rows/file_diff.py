@@ -191,7 +191,17 @@ def compare_read(
         if difference:
             entered = find_manual_changes(difference, earlier, later, schema, item)
             titles = _titles(subject, old, new)
-            changes.append(TableChange(part, schema, difference, entered, later, is_list, titles))
+            changes.append(
+                TableChange(
+                    part=part,
+                    schema=schema,
+                    difference=difference,
+                    entered=entered,
+                    after=later,
+                    is_list_summary=is_list,
+                    titles=titles,
+                )
+            )
     return FileChanges(tuple(changes))
 
 

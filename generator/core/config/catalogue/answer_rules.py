@@ -220,7 +220,15 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
         section.fail(_("rows and none cannot be given together"), "rows")
     if (top := section.text("top", "")) and _column(section, "top", schema, top).type == "string":
         section.fail(_("There is no numeric column “{key}”").format(key=top), "top")
-    return RowChoice(rows.part, where, having, this_year, is_over_year, number, top)
+    return RowChoice(
+        part=rows.part,
+        where=where,
+        having=having,
+        this_year=this_year,
+        is_over_year=is_over_year,
+        number=number,
+        top=top,
+    )
 
 
 def _can_hold(column: Field, word: str) -> bool:

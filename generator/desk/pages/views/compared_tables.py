@@ -82,7 +82,15 @@ def worded_change(location: TablePath, change: RecordChange | None) -> TableChan
     item = change.subject.item or location.item
     rows = tuple(row for table in _edited_tables(change) for row in _views(table, item))
     summary = _summary(change, item, rows)
-    return TableChanges(location.title, path, summary, rows, 0, False, tuple(_notes(change)))
+    return TableChanges(
+        title=location.title,
+        display_path=path,
+        summary=summary,
+        rows=rows,
+        left=0,
+        is_private=False,
+        notes=tuple(_notes(change)),
+    )
 
 
 def changes_between(config: CountyConfig, location: TablePath, before: bytes, after: bytes) -> TableChanges:

@@ -122,7 +122,17 @@ def _list(
     is_needed = any(stated.is_required for stated in sums)
     is_noted = messages or any(cell.messages for row in rows for cell in row)
     is_open = bool(filled or is_noted or is_needed or wants_more or (schema.short.ask and not fields))
-    return ListView(part, title, columns, tuple(rows), len(filled), messages, is_open, is_needed, spare)
+    return ListView(
+        name=part,
+        title=title,
+        columns=columns,
+        rows=tuple(rows),
+        filled=len(filled),
+        messages=messages,
+        is_open=is_open,
+        is_needed=is_needed,
+        spare=spare,
+    )
 
 
 def field_view(field: Field, name: str, text: str, findings: list[CellFinding], row: str = "") -> FieldView:

@@ -100,7 +100,18 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
             title = file if len(grids) == 1 else f"{file} · {name}" if several else name
             findings = (*of_file, *of_sheet) if index == 0 else of_sheet
             by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
-            tabs.append(Tab(file, number, grid.name, title, grid, findings, grid.is_hidden, by_rule))
+            tabs.append(
+                Tab(
+                    file=file,
+                    number=number,
+                    sheet=grid.name,
+                    title=title,
+                    grid=grid,
+                    findings=findings,
+                    is_hidden=grid.is_hidden,
+                    read_back=by_rule,
+                )
+            )
     return tabs
 
 
@@ -160,7 +171,17 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     )
     proof = None if upload.document is not None else proof_of(table, upload)
     rows = len(draft.records)
-    return TableView(title, table.file, draft.sheet, rows, state, kind, detail, draft.item.is_private, proof)
+    return TableView(
+        title=title,
+        file=table.file,
+        sheet=draft.sheet,
+        rows=rows,
+        state=state,
+        kind=kind,
+        detail=detail,
+        is_private=draft.item.is_private,
+        proof=proof,
+    )
 
 
 @dataclass(frozen=True, slots=True)

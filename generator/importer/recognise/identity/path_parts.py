@@ -127,13 +127,13 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
         months.update(period.months)
     ranges += [(year, year) for year in dates.years]
     return PathPart(
-        name,
-        villages,
-        frozenset(office.township for office in offices if office.kind == "township"),
-        dates,
-        (*dates.spans, *((date(first, 1, 1), date(last, 12, 31)) for first, last in ranges)),
-        frozenset(months),
-        _TIME.sub(" ", _MONTHS.sub(" ", text)),
+        name=name,
+        villages=villages,
+        townships=frozenset(office.township for office in offices if office.kind == "township"),
+        dates=dates,
+        spans=(*dates.spans, *((date(first, 1, 1), date(last, 12, 31)) for first, last in ranges)),
+        months=frozenset(months),
+        rest=_TIME.sub(" ", _MONTHS.sub(" ", text)),
     )
 
 

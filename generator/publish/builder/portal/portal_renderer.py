@@ -66,15 +66,15 @@ class PortalRenderer:
         """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""
         downloads = self._downloads()
         plans = portal_plans(
-            self._config,
-            self._townships,
-            self._summaries,
-            self._renderer,
-            self._titles,
-            downloads,
-            reading_pages(),
-            self._remember,
-            self._unbuilt,
+            config=self._config,
+            townships=self._townships,
+            summaries=self._summaries,
+            renderer=self._renderer,
+            titles=self._titles,
+            downloads=downloads,
+            readings=reading_pages(),
+            remember=self._remember,
+            unbuilt=self._unbuilt,
         )
         groups = [
             self._group(page_group, site, language)

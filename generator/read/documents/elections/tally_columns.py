@@ -81,7 +81,15 @@ def tally_blocks(grid: Grid, vocabulary: Vocabulary) -> Iterator[TallyBlock]:
     for table in _tables(grid, vocabulary):
         labels, given = _known_labels(grid, table, vocabulary)
         known = replace(table, heading=replace(table.heading, labels=tuple(labels)))
-        plan = plan_columns(grid, known, vocabulary, None, Answers(), reporter, _TallyAdviser())
+        plan = plan_columns(
+            grid=grid,
+            table=known,
+            vocabulary=vocabulary,
+            span=None,
+            answers=Answers(),
+            reporter=reporter,
+            adviser=_TallyAdviser(),
+        )
         for block in plan.blocks:
             written = tuple(column for column in block.columns if column.index not in plan.added)
             if len(written) == 1 and len(plan.blocks) > 1:

@@ -137,7 +137,14 @@ def _printed(page: str) -> Sequence[Invoice]:
     total = amount_in(after(rf"小写\)?:?¥?{_SUM}") or after(rf"价税合计[^0-9\n-]*{_SUM}"))
     net = amount_in(after(rf"^合计¥{_SUM}"))
     printed = Invoice(
-        number, day_in(after(r"开票日期:?(.*)")), total, net, buyer, seller, (), "销项负数" in packed
+        number=number,
+        day=day_in(after(r"开票日期:?(.*)")),
+        total=total,
+        net=net,
+        buyer=buyer,
+        seller=seller,
+        doubts=(),
+        is_red="销项负数" in packed,
     )
     words = after(r"价税合计\(大写\)[^\w\n]?([零壹贰叁肆伍陆柒捌玖拾佰仟万亿圆元角分整]+)(?:\(小写|¥|$)")
     return (printed, Invoice(number, total=read_sum(words) if words else None))

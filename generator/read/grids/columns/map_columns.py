@@ -140,7 +140,16 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     }
     serials = tuple(label.column for label in labels if is_serial_heading(label))
     columns = tuple(sorted(draft.columns, key=lambda column: column.index))
-    return TableBlock(draft.first, draft.last, columns, villages, split_date, serials, sides, captions)
+    return TableBlock(
+        first=draft.first,
+        last=draft.last,
+        columns=columns,
+        village_column=villages,
+        split_date=split_date,
+        serials=serials,
+        sides=sides,
+        captions=captions,
+    )
 
 
 def _map_by_heading(draft: BlockDraft, label: HeadingLabel) -> bool:

@@ -36,7 +36,16 @@ def read_row_balances(reading: TableReading) -> None:
     name = last.ledger_columns.balance
     column = reading.plan.blocks[last.block].column_of(name)
     assert column is not None
-    closing = Claim(last.file, last.sheet, last.row, column.index, Role.CLOSING, last.amount(name), "", name)
+    closing = Claim(
+        file=last.file,
+        sheet=last.sheet,
+        row=last.row,
+        column=column.index,
+        role=Role.CLOSING,
+        amount=last.amount(name),
+        label="",
+        word=name,
+    )
     rows = reading.rows
     rows.claims.append(closing)
     if rows.opening is None and len(entries) == len(rows.records):

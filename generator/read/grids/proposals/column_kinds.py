@@ -151,7 +151,13 @@ def _column(heading: str, cells: Mapping[int, Cell], date_field: Field) -> Fille
         month_in(cell, _CENTURY) for cell in filled.values() if not _is_day(cell, date_field)
     )
     return FilledColumn(
-        " ".join(heading.split()), kind, texts, figures, has_decimal_comma, currencies, lacks_days
+        heading=" ".join(heading.split()),
+        kind=kind,
+        texts=texts,
+        figures=figures,
+        has_decimal_comma=has_decimal_comma,
+        currencies=currencies,
+        lacks_days=lacks_days,
     )
 
 

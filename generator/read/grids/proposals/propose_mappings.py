@@ -144,7 +144,15 @@ def _try_mapping(
     time = TableTime(period, None, period.start.year if period else None)
     reporter = FindingFactory("", "", is_long_number)
     answers = Answers(confirmed=mapping)
-    reading = read_table(grid, tables[0], vocabulary, time, answers, reporter, NamedColumns(None))
+    reading = read_table(
+        grid=grid,
+        table=tables[0],
+        vocabulary=vocabulary,
+        time=time,
+        answers=answers,
+        reporter=reporter,
+        adviser=NamedColumns(None),
+    )
     if any(finding.finding.code in MAPPING_QUESTIONS for finding in reading.plan.findings):
         return None
     if any(finding.finding.code == "currency-other" for finding in reading.rows.findings):

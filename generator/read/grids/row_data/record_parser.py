@@ -59,7 +59,16 @@ class RecordParser:
             village = context.grid.rows[position[0]][position[1]].text
         file, sheet = context.reporter.file, context.reporter.sheet
         columns = context.schema.ledger_columns
-        record = Record(cells, row, self._number, village, file, sheet, self._added, ledger_columns=columns)
+        record = Record(
+            cells=cells,
+            row=row,
+            block=self._number,
+            village=village,
+            file=file,
+            sheet=sheet,
+            added=self._added,
+            ledger_columns=columns,
+        )
         return record, month
 
     def _cells(self, row: int) -> dict[str, str]:

@@ -225,7 +225,15 @@ class ReadContext:
         """Record that a row, or its part in ``block``, is not imported, and ``why``."""
         bounds = None if block is None else (block.first, block.last)
         entry = SkippedCells(
-            self.reporter.sheet, row + 1, None, why, amounts or {}, is_understood, bounds, role, kind
+            sheet=self.reporter.sheet,
+            row=row + 1,
+            column=None,
+            why=why,
+            amounts=amounts or {},
+            is_understood=is_understood,
+            bounds=bounds,
+            role=role,
+            kind=kind,
         )
         self.reading.skipped.append(entry)
 

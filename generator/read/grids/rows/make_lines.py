@@ -213,7 +213,15 @@ class LineMaker:
             column = self._index_by_field.get(self._names[0], 0) if self._names else 0
         side = context.captions[-1] if context.captions else ""
         as_total = total_readings(label, amounts, sides, side=side, is_mixed=self._block.sides is not None)
-        line = FigureLine(record.row, record.block, column, label, amounts, as_total, amounts.get(main))
+        line = FigureLine(
+            row=record.row,
+            block=record.block,
+            column=column,
+            label=label,
+            amounts=amounts,
+            as_total=as_total,
+            figure=amounts.get(main),
+        )
         if context.grid.rows[record.row][column].is_rounded:
             line.slack = _HALF_CENT
         if sides:

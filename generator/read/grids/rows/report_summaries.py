@@ -266,6 +266,16 @@ class Summaries:
         reporter, records = self._context.reporter, self._context.reading.records
         after = records[-1].row if records and not is_last else None
         claim = Claim(
-            reporter.file, reporter.sheet, row, column, role, amount, label, word, after, field, series=series
+            file=reporter.file,
+            sheet=reporter.sheet,
+            row=row,
+            column=column,
+            role=role,
+            amount=amount,
+            label=label,
+            word=word,
+            after=after,
+            field=field,
+            series=series,
         )
         self._context.reading.claims.append(claim)

@@ -75,7 +75,14 @@ def read_rows_of(
         else:
             table_rows.findings.append(problem_finding(reporter, parsed, column))
     context = ReadContext(
-        grid, schema, options, parsed_constants, plan.added, reporter, _merge_tops(grid), table_rows
+        grid=grid,
+        schema=schema,
+        options=options,
+        constants=parsed_constants,
+        added=plan.added,
+        reporter=reporter,
+        filled=_merge_tops(grid),
+        reading=table_rows,
     )
     context = replace(
         context,
@@ -286,5 +293,14 @@ def _note_households(
         return
     if stated[1] not in (len(context.reading.records), *sizes):
         reporter = context.reporter
-        claim = Claim(reporter.file, reporter.sheet, row, stated[0], Role.TOTAL, Decimal(stated[1]), "", "")
+        claim = Claim(
+            file=reporter.file,
+            sheet=reporter.sheet,
+            row=row,
+            column=stated[0],
+            role=Role.TOTAL,
+            amount=Decimal(stated[1]),
+            label="",
+            word="",
+        )
         context.reading.claims.append(claim)

@@ -74,7 +74,15 @@ def _records(
         cells = {**blank, **(line.notes if amount else {}), **dict(stated)}
         at = reading.plan.blocks[line.block].village_column
         village = "" if at is None else reading.grid.rows[reading.table.rows[0]][at].text
-        return Record(cells, line.row, line.block, village, reporter.file, reporter.sheet, added)
+        return Record(
+            cells=cells,
+            row=line.row,
+            block=line.block,
+            village=village,
+            file=reporter.file,
+            sheet=reporter.sheet,
+            added=added,
+        )
 
     total = schema.rows.kept_totals[0]
     last = None

@@ -134,7 +134,16 @@ def standards_cards(
         held = _("{title} is awaiting correction; its figures are not published until then").format(
             title=resource.title
         )
-        yield StandardsCard(anchor, LISTED, name, "", "", held, (), source)
+        yield StandardsCard(
+            anchor=anchor,
+            kind=LISTED,
+            title=name,
+            label="",
+            wrong="",
+            warning=held,
+            schemes=(),
+            source=source,
+        )
         return
     records = [record for record in table.records() if record[rule.rate] is not None]
     warning = other_year_warning(resource, records, village_data.now("year").start)
@@ -160,14 +169,14 @@ def standards_cards(
             terms = _("It is paid from {day}. ").format(day=day(paid_from)) if paid_from else ""
             series = (resource.village.slug, resource.item.name, resource.slug, kind, *payer_of(resource))
             yield StandardsCard(
-                own_anchor,
-                kind,
-                heading,
-                label,
-                wrong,
-                warning,
-                schemes,
-                source,
+                anchor=own_anchor,
+                kind=kind,
+                title=heading,
+                label=label,
+                wrong=wrong,
+                warning=warning,
+                schemes=schemes,
+                source=source,
                 terms=terms,
                 year=year,
                 series="/".join(str(part) for part in series if part),
@@ -219,7 +228,14 @@ def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> I
                 title = _("Only in the table for {period}").format(period=before.period.title)
                 source = source_link(village_data, before)
                 yield StandardsCard(
-                    f"{before.item.name}-{before.stem}", LISTED, title, "", "", warning, (), source
+                    anchor=f"{before.item.name}-{before.stem}",
+                    kind=LISTED,
+                    title=title,
+                    label="",
+                    wrong="",
+                    warning=warning,
+                    schemes=(),
+                    source=source,
                 )
 
 

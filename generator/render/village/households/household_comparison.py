@@ -243,5 +243,15 @@ def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGro
         since, title, stem = period
         if stem:
             title = Period.parse(stem).title
-        groups.append(ComparisonGroup(kind, size, figure, entity, title, tuple(periods[period]), since))
+        groups.append(
+            ComparisonGroup(
+                kind=kind,
+                size=size,
+                figure=figure,
+                entity=entity,
+                period=title,
+                values=tuple(periods[period]),
+                since=since,
+            )
+        )
     return groups

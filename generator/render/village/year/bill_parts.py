@@ -198,7 +198,15 @@ def balance_span(
     if opening is not None and joined is not None and brought is not None:
         joined += opening - brought
         opening = brought
-    return BalanceSpan(sums, start, last, opening, joined, closing if periods[-1].accounts else None, has_gap)
+    return BalanceSpan(
+        sums=sums,
+        start=start,
+        last=last,
+        opening=opening,
+        joined=joined,
+        closing=closing if periods[-1].accounts else None,
+        has_gap=has_gap,
+    )
 
 
 def equation_of(
@@ -292,12 +300,12 @@ def payment_row(village_data: VillageData, payment: Payment, longest: Decimal, *
     """Return a payment as a bar that leads to its row, with its day and ``notes``."""
     neutral = _("One payment under {category}").format(category=category_name(payment.kind))
     return BillRow(
-        payment.marked(village_data.things.label_and_thing(payment.label)[0] or neutral),
-        money_text(payment.amount),
-        share_of(payment.amount, longest),
-        "out",
-        icon_of(payment.kind),
-        tuple(filter(None, (payment.day_text, *notes))),
-        f"{village_data.url}{payment.url}",
-        payment.marked(neutral) if names_somebody(payment.label) else "",
+        label=payment.marked(village_data.things.label_and_thing(payment.label)[0] or neutral),
+        figure=money_text(payment.amount),
+        percent=share_of(payment.amount, longest),
+        tone="out",
+        icon=icon_of(payment.kind),
+        notes=tuple(filter(None, (payment.day_text, *notes))),
+        url=f"{village_data.url}{payment.url}",
+        neutral_label=payment.marked(neutral) if names_somebody(payment.label) else "",
     )

@@ -368,7 +368,13 @@ def _categories(village_data: VillageData, year: LedgerYear, listing: YearPaymen
             _("{category}: ¥{share} of every ¥100 that came in"),
         )
         yield _bars(
-            _("Where the money came from"), finding, earned, longest, "in", partial(link_of, "income"), quote
+            title=_("Where the money came from"),
+            finding=finding,
+            sums=earned,
+            longest=longest,
+            tone="in",
+            link_of=partial(link_of, "income"),
+            notes_on=quote,
         )
     if spent:
         finding = sums.choose(
@@ -376,7 +382,15 @@ def _categories(village_data: VillageData, year: LedgerYear, listing: YearPaymen
             _("{category}: ¥{share} of every ¥100 of money out"),
         )
         title = sums.choose(_("Where it went"), pgettext("unclassified", "Where it went"))
-        yield _bars(title, finding, spent, longest, "out", partial(link_of, "expense"), quote)
+        yield _bars(
+            title=title,
+            finding=finding,
+            sums=spent,
+            longest=longest,
+            tone="out",
+            link_of=partial(link_of, "expense"),
+            notes_on=quote,
+        )
 
 
 def _category_link(
@@ -406,7 +420,17 @@ def _bars(
     for (name, value), figure in zip(sums, figures, strict=True):
         icon, url = link_of(name)
         length = share_of(value, longest)
-        bars.append(BillRow(category_name(name), figure, length, tone, icon, notes_on(name), url))
+        bars.append(
+            BillRow(
+                label=category_name(name),
+                figure=figure,
+                percent=length,
+                tone=tone,
+                icon=icon,
+                notes=notes_on(name),
+                url=url,
+            )
+        )
     rows = tuple(bars)
     name, _most = sums[0]
     share = _largest_share(values) if name else None

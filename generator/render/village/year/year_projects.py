@@ -136,13 +136,13 @@ def _row(village_data: VillageData, thing: Thing, entry: ThingMention, paid: Dec
     if paid:
         notes.append(_("Paid in this year's ledger: {amount}").format(amount=money_text(paid)))
     return BillRow(
-        entry.text("lead") or thing.title,
-        format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else "",
-        share_of(done, agreed) if is_partly_paid else 0,
-        "project",
-        project_icon(thing.title),
-        tuple(notes),
-        village_data.thing_url(thing.id),
+        label=entry.text("lead") or thing.title,
+        figure=format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else "",
+        percent=share_of(done, agreed) if is_partly_paid else 0,
+        tone="project",
+        icon=project_icon(thing.title),
+        notes=tuple(notes),
+        url=village_data.thing_url(thing.id),
     )
 
 

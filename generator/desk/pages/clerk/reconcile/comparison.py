@@ -148,7 +148,15 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         opening = _amount(first, balance) - _amount(first, sides[0]) + _amount(first, sides[1])
         received = sum(income, _ZERO)
         paid = sum(expense, _ZERO)
-        sums = TableSums(names, opening + received - paid, opening, received, len(income), paid, len(expense))
+        sums = TableSums(
+            names=names,
+            result=opening + received - paid,
+            opening=opening,
+            income=received,
+            incomes=len(income),
+            expense=paid,
+            expenses=len(expense),
+        )
         *lines, closing = _Ledger(table, sums, skipped).lines(_("last period's closing"))
         stated = tuple(name for name in names if name not in draft.item.schema.unnamed_book)
         # She may yet be asked for the passbook, and must not be able to copy our balance.

@@ -224,15 +224,15 @@ def _grid_values(
         if (file, entry.sheet) == (tab.file, tab.sheet) and entry.row is not None
     }
     view = view_sheet(
-        without_cells(tab.grid, withheld),
-        edits,
-        tab.findings,
-        tables,
-        reasons,
-        viewport,
-        hides,
-        recalculated,
-        imported.snapshot.config.settings.language,
+        grid=without_cells(tab.grid, withheld),
+        edits=edits,
+        findings=tab.findings,
+        imported_tables=tables,
+        left_out=reasons,
+        wanted=viewport,
+        hides=hides,
+        recalculated=recalculated,
+        language=imported.snapshot.config.settings.language,
     )
     marks = marks_of(imported.report, tab, tables, view, withheld)
     is_sorting = question is not None and question.topic is QuestionTopic.CATEGORY and not picked

@@ -185,15 +185,15 @@ def _submit(context: AppContext, village: Village, content: bytes, offices: Sequ
         raise BadFormError(_("The numbers are unchanged, so there is nothing to submit."))
     published = path.read_bytes()
     table = SubmittedTable(
-        village,
-        CONTACTS.name,
-        STEM,
-        path,
-        with_contacts(published, offices),
-        _digest(published),
-        {},
-        (),
-        content,
+        village=village,
+        item=CONTACTS.name,
+        stem=STEM,
+        path=path,
+        content=with_contacts(published, offices),
+        seen=_digest(published),
+        register={},
+        notes=(),
+        includes=content,
     )
     outcome = context.office.hand_in(NewSubmission((table,), context.role_in(request.form)), context.clock())
     note_handed_in(context, [outcome])

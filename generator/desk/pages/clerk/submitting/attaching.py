@@ -164,7 +164,13 @@ def receipt_change(
     is_taken = receipt not in outcome.receipts
     invoices = outcome.invoices.get(receipt.sha256, ())
     return ReceiptChange(
-        table.target.display_path, row.key, row.words, receipt, is_taken, next(origins, ()), invoices
+        display_path=table.target.display_path,
+        key=row.key,
+        words=row.words,
+        receipt=receipt,
+        is_taken=is_taken,
+        origin=next(origins, ()),
+        invoices=invoices,
     )
 
 

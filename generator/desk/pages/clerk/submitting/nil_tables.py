@@ -46,4 +46,12 @@ def nil_table(village: Village, obligation: Obligation, context: AppContext) -> 
         / obligation.item.name
         / f"{obligation.period.text}.{obligation.item.formats[0]}"
     )
-    return SubmittedTable(village, obligation.item.name, obligation.period.text, path, b"", "", NOTHING)
+    return SubmittedTable(
+        village=village,
+        item=obligation.item.name,
+        stem=obligation.period.text,
+        path=path,
+        content=b"",
+        seen="",
+        register=NOTHING,
+    )

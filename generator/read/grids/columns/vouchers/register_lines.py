@@ -169,7 +169,13 @@ class RegisterLines:
                 book = self.books.get(row, "")
                 account = CHART_NAMES[book] if book else self.accounts[row]
                 yield VoucherLine(
-                    row, debit, credit, account, self._title(account), book, self._is_plain(row)
+                    row=row,
+                    debit=debit,
+                    credit=credit,
+                    account=account,
+                    title=self._title(account),
+                    book=book,
+                    is_plain=self._is_plain(row),
                 )
 
     def _title(self, account: str) -> str:
