@@ -191,7 +191,8 @@ def new_machine(folder: Path) -> Iterator[Machine]:
 def require_records(machine: Machine) -> None:
     """Stop unless the ledger, its receipt and the list of persons are served."""
     page = machine.seen(f"qingshi/{LEDGER}/")
-    assert "维修水渠" in page and "票据图像暂缺" not in page
+    assert "维修水渠" in page
+    assert "票据图像暂缺" not in page
     assert "JFIF" in machine.seen("qingshi/" + re.findall(r"receipts/[0-9a-f/]+\.jpg", page)[0])
     assert "向某甲" in machine.seen(f"qingshi/{LIST}/")
 

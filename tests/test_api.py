@@ -140,7 +140,8 @@ def test_a_check_finds_the_villages_anew(tmp_path: Path):
 
     county.check(counties.AS_OF)
 
-    assert "nan" in county.villages and "xi" not in county.villages
+    assert "nan" in county.villages
+    assert "xi" not in county.villages
     assert list(county.tables("finance", village="nan"))
 
 

@@ -77,7 +77,8 @@ def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(co
     message, hint = shown_in_the_manual(code)
     hints = [finding.hint for finding in verdict.findings if finding.message == message]
     # The manual breaks off a long list of words, and omits a first sentence that depends on the file.
-    assert hints and ("……" in hint or any(own.endswith(hint) for own in hints))
+    assert hints
+    assert "……" in hint or any(own.endswith(hint) for own in hints)
     words = "".join(finding.message + finding.hint for finding in verdict.findings)
     assert not [blank for blank in ("None", "（）", "例如 。") if blank in words]
 

@@ -50,9 +50,12 @@ def test_a_destroyed_server_comes_back_and_continues_the_auditor_s_log(server):
     server.destroy()
 
     unasked = server.restore()
-    assert unasked.returncode == 3 and "到第 1 条" in unasked.stderr and "--log" in unasked.stderr
+    assert unasked.returncode == 3
+    assert "到第 1 条" in unasked.stderr
+    assert "--log" in unasked.stderr
     lacking = cunwu("restore", server.store, "--log", server.kept)
-    assert lacking.returncode == 3 and "finance/2026-08.csv" in lacking.stderr
+    assert lacking.returncode == 3
+    assert "finance/2026-08.csv" in lacking.stderr
     assert "恢复还没有做完" in server.attempt("origin", "main").stderr
     assert not (server.www / "current").exists()
     done = cunwu("restore", server.store, "--log", server.kept)
@@ -74,7 +77,9 @@ def test_an_old_clone_on_a_new_server_is_not_published_without_the_newest_log(se
     done = cunwu("restore", server.store, "--log", server.kept)
 
     assert server.is_continued()
-    assert done.returncode == 1 and "2026Q2--elderly" in done.stderr and "2026-08.csv" in done.stderr
+    assert done.returncode == 1
+    assert "2026Q2--elderly" in done.stderr
+    assert "2026-08.csv" in done.stderr
     assert cunwu("doctor", server.store).returncode == 1
 
 
@@ -95,7 +100,8 @@ def test_a_purge_takes_the_earlier_backups_with_it_and_a_copy_of_one_is_not_rest
     server.destroy()
     server.disk = server.folder / "copy"
     refused = server.restore("--log", server.kept)
-    assert refused.returncode == 3 and "清除" in refused.stderr
+    assert refused.returncode == 3
+    assert "清除" in refused.stderr
     assert server.git(f"--git-dir={server.store}", "for-each-ref") == ""
     assert server.attempt("origin", "main").returncode == 0
     assert server.restore("--log", server.kept).returncode == 0
@@ -124,7 +130,8 @@ def test_a_target_that_is_gone_raises_the_alarm_and_is_not_made_anew(server):
     assert "找不到备份" in (server.folder / "alarm").read_text("utf-8")
     assert not server.disk.exists()
     examined = cunwu("doctor", server.store)
-    assert examined.returncode == 1 and "找不到备份" in examined.stdout
+    assert examined.returncode == 1
+    assert "找不到备份" in examined.stdout
 
 
 @pytest.mark.soak
@@ -152,14 +159,17 @@ def test_a_wrong_key_changes_nothing_and_a_killed_backup_or_restore_is_simply_re
     server.destroy()
 
     wrong = cunwu("restore", server.store, "--from", server.disk, "--key", server.key)
-    assert wrong.returncode == 3 and "密钥打不开" in wrong.stderr
+    assert wrong.returncode == 3
+    assert "密钥打不开" in wrong.stderr
     assert not (server.store / "cunwu-restoring").exists()
     source = ("--from", server.disk, "--key", server.secret)
     kill_when((server.store / "refs/heads/main").exists, "restore", server.store, *source, "--no-newer-log")
-    assert server.night().returncode != 0 and not (server.www / "current").exists()
+    assert server.night().returncode != 0
+    assert not (server.www / "current").exists()
 
     assert server.restore("--no-newer-log").returncode == 0
-    assert server.is_continued() and LISTED[0] in server.page(LIST_PAGE)
+    assert server.is_continued()
+    assert LISTED[0] in server.page(LIST_PAGE)
 
 
 @pytest.mark.soak
@@ -174,7 +184,8 @@ def test_the_doctor_sees_a_failed_night_after_a_good_one(server):
 
     examined = cunwu("doctor", server.store)
 
-    assert examined.returncode == 1 and "最近一夜没有发布成" in examined.stdout
+    assert examined.returncode == 1
+    assert "最近一夜没有发布成" in examined.stdout
 
 
 @pytest.mark.soak
@@ -191,7 +202,8 @@ def test_lists_and_receipts_that_were_sent_come_back_and_their_clones_go_on(tmp_
     done = server.restore("--log", server.kept)
 
     assert done.returncode == 0, done.stdout + done.stderr
-    assert server.is_continued() and LISTED[0] in server.page(LIST_PAGE)
+    assert server.is_continued()
+    assert LISTED[0] in server.page(LIST_PAGE)
     server.run("sync")
     assert server.night().returncode == 0
     assert (server.folder / "srv/county-work/county-private/late.txt").exists()
@@ -220,8 +232,10 @@ def test_a_sync_fails_where_what_it_erased_stays_in_the_backups(tmp_path_factory
 
     done = cunwu("sync", cwd=server.root)
 
-    assert "已发布" in done.stderr and "没有备份好" in done.stderr
-    assert done.returncode == 1 and "已同步" not in done.stdout
+    assert "已发布" in done.stderr
+    assert "没有备份好" in done.stderr
+    assert done.returncode == 1
+    assert "已同步" not in done.stdout
 
 
 @pytest.mark.soak

@@ -22,7 +22,8 @@ def test_a_second_folder_is_named_until_it_is_renewed_and_notes_lose_the_name(tm
 
     done = server.erase()
 
-    assert done.returncode == 1 and f"{second} 里还是清除以前的网站" in done.stdout
+    assert done.returncode == 1
+    assert f"{second} 里还是清除以前的网站" in done.stdout
     assert holders(tmp_path / "srv") == []
     assert cunwu("publish", second, "--root", server.work, "--push").returncode == 0
     assert holders(second) == []
@@ -37,4 +38,5 @@ def test_a_ref_that_only_the_code_host_can_change_is_named(tmp_path: Path):
 
     done = server.erase()
 
-    assert done.returncode == 1 and "refs/pull/7/head" in done.stderr
+    assert done.returncode == 1
+    assert "refs/pull/7/head" in done.stderr

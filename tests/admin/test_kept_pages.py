@@ -87,9 +87,11 @@ def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_reported(county: Hoo
     said = publish(county)
 
     assert "请改好再推送" in said
-    assert "维修水渠" in county.page(MONTH) and "修剪竹林" in county.page(NEXT_DOOR)
+    assert "维修水渠" in county.page(MONTH)
+    assert "修剪竹林" in county.page(NEXT_DOOR)
     assert logged(county, "content/") == before
-    assert "qingshi/" in county.page("index.html") and not (county.www / "current/qinshi").exists()
+    assert "qingshi/" in county.page("index.html")
+    assert not (county.www / "current/qinshi").exists()
     assert "以前的版本" in county.run("verify", county.www / "current")
 
 
@@ -98,12 +100,14 @@ def test_a_kept_village_loses_its_expired_list_and_leaves_when_it_is_dropped(cou
     county.edit(COUNTY, "2026-09-25", "2026-10-20")
     publish(county)
     pages = "".join(path.read_text("utf-8") for path in county.www.rglob("*.html"))
-    assert "维修水渠" in county.page(MONTH) and LISTED[0] not in pages
+    assert "维修水渠" in county.page(MONTH)
+    assert LISTED[0] not in pages
 
     said = publish(county, "--drop", "qingshi")
 
     assert "qingshi 有公开过的网页撤下了" in said
-    assert not (county.www / "current/qingshi").exists() and logged(county, VILLAGE) == {}
+    assert not (county.www / "current/qingshi").exists()
+    assert logged(county, VILLAGE) == {}
     county.verify()
 
 
@@ -116,7 +120,9 @@ def test_a_list_that_leaves_the_register_of_a_kept_village_is_reported_and_not_c
     publish(county)
 
     page = county.page("qingshi/subsidy/2026Q2--elderly/index.html")
-    assert LISTED[0] not in page and "按现在读到的登记簿" in page and "公示期已满" not in page
+    assert LISTED[0] not in page
+    assert "按现在读到的登记簿" in page
+    assert "公示期已满" not in page
     assert [(kind, money) for title, kind, money in county.told() if "津贴" in title] == [
         ("整份撤下", "250.00")
     ]
@@ -151,7 +157,8 @@ def test_a_village_that_was_not_built_stays_in_the_log_as_it_is_served(county: H
 
     said = publish(county)
 
-    assert "qingshi 的网页保持上一次公开的样子" in said and "补种竹苗" in county.page(NEXT_DOOR)
+    assert "qingshi 的网页保持上一次公开的样子" in said
+    assert "补种竹苗" in county.page(NEXT_DOOR)
     assert logged(county, VILLAGE) == before
 
 
@@ -162,7 +169,8 @@ def test_a_site_built_from_an_edit_that_was_never_committed_is_refused(county: H
 
     done = cunwu("publish", county.www, cwd=county.root)
 
-    assert done.returncode == 1 and "[site-outdated]" in done.stderr
+    assert done.returncode == 1
+    assert "[site-outdated]" in done.stderr
 
 
 @pytest.mark.parametrize("has_cache", [True, False])
@@ -175,7 +183,8 @@ def test_a_site_older_than_the_last_commit_is_refused(county: HookedServer, file
 
     done = cunwu("publish", county.www, cwd=county.root)
 
-    assert done.returncode == 1 and "[site-outdated]" in done.stderr
+    assert done.returncode == 1
+    assert "[site-outdated]" in done.stderr
 
 
 @pytest.mark.parametrize("file", with_soak((AUGUST, TEMPLATE), TEMPLATE))
@@ -188,7 +197,8 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
     county.edit(NEIGHBOURS, "修剪竹林", "补种竹苗")
 
     assert "仍停在退回以后的样子" in publish(county)
-    assert "写错的话" not in county.page(MONTH) and "补种竹苗" in county.page(NEXT_DOOR)
+    assert "写错的话" not in county.page(MONTH)
+    assert "补种竹苗" in county.page(NEXT_DOOR)
     county.verify()
     county.git("mv", AUGUST, f"{AUGUST}.txt")
     assert "退回到此结束" not in publish(county)
@@ -212,7 +222,8 @@ def test_a_rewind_or_deletion_of_the_main_branch_is_refused(server: HookedServer
 
     for refspec in ("+HEAD~1:main", ":main"):
         done = server.attempt("origin", refspec)
-        assert done.returncode != 0 and "主分支不能倒退" in done.stderr
+        assert done.returncode != 0
+        assert "主分支不能倒退" in done.stderr
 
 
 @pytest.mark.soak
@@ -225,7 +236,8 @@ def test_a_proposal_is_judged_again_when_the_main_branch_moves_onto_it(server: H
     done = server.attempt("origin", "HEAD:main")
     server.follow()
 
-    assert done.returncode != 0 and "titel" in done.stderr
+    assert done.returncode != 0
+    assert "titel" in done.stderr
     assert server.attempt("origin", ":draft").returncode == 0
 
 
@@ -235,9 +247,12 @@ def test_push_and_night_tell_of_kept_pages_and_the_night_fails_until_they_are_re
     server.commit()
     synced, night = cunwu("sync", cwd=server.root), server.night()
     said = synced.stderr
-    assert synced.returncode == 1 and "已同步" not in synced.stdout
+    assert synced.returncode == 1
+    assert "已同步" not in synced.stdout
     server.edit(OWN, "household:", "households:")
 
-    assert f"{OWN} 有错" in said and f"{OWN} 有错" in night.stdout and night.returncode == 1
+    assert f"{OWN} 有错" in said
+    assert f"{OWN} 有错" in night.stdout
+    assert night.returncode == 1
     assert "请改好再推送" not in server.push()
     assert server.night().returncode == 0

@@ -106,7 +106,9 @@ def test_a_reason_with_a_personal_number_erases_nothing(local):
 
     done = cunwu("attach", "--erase", receipt.stem, "--reason", "图上有手机号 13912345678", cwd=local.root)
 
-    assert done.returncode == 2 and receipt.exists() and not (local.root / ERASED).exists()
+    assert done.returncode == 2
+    assert receipt.exists()
+    assert not (local.root / ERASED).exists()
 
 
 @pytest.mark.soak
@@ -135,7 +137,8 @@ def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(s
     server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
     server.commit()
     synced = cunwu("sync", cwd=server.root)
-    assert synced.returncode == 1 and "服务器没有备份好" in synced.stderr
+    assert synced.returncode == 1
+    assert "服务器没有备份好" in synced.stderr
     (erasure,) = (entry for entry in entries(server.root) if entry.kind == "receipt-erasure")
     assert erasure.by[ERASED].startswith("account:")
     server.destroy()
@@ -144,7 +147,8 @@ def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(s
     done = server.restore("--log", server.kept)
 
     assert done.returncode == 0 and "备份里还有后来清除的内容" in done.stdout, done.stdout + done.stderr
-    assert server.is_continued() and not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
+    assert server.is_continued()
+    assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
     carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
     assert blob not in server.git(carrier, "cat-file", "--batch-all-objects", "--batch-check")
     server.run("backup", server.store)
@@ -189,7 +193,9 @@ def test_a_new_server_publishes_no_stale_clone_of_lists_until_the_purge_is_done_
     Repo(stale).git("push", "origin", "main")
     night = server.night()
 
-    assert night.returncode and line.record in night.stdout and holders(server.www, LISTED[0]) == []
+    assert night.returncode
+    assert line.record in night.stdout
+    assert holders(server.www, LISTED[0]) == []
     assert purge(server, stale, "--unsigned", "--role", "副管理员").returncode == 0
     (stale / "redone-purges.txt").write_text(line.record, "utf-8")
     Repo(stale).commit("重做")
@@ -249,7 +255,10 @@ def test_a_purge_of_lists_names_the_county_s_signers_and_what_their_line_lacks(t
     allow(county.root / "site_config/allowed_signers", "admin", public, 'namespaces="git"')
     restricted = purge(county, lists.root, "--key", county.key)
 
-    assert alone.returncode == 3 and "把县的仓库克隆到旁边" in alone.stderr and "--unsigned" in alone.stderr
-    assert restricted.returncode == 3 and str(county.root) in restricted.stderr
+    assert alone.returncode == 3
+    assert "把县的仓库克隆到旁边" in alone.stderr
+    assert "--unsigned" in alone.stderr
+    assert restricted.returncode == 3
+    assert str(county.root) in restricted.stderr
     assert "「admin」的密钥登记过" in restricted.stderr
     assert 'namespaces="git,cunwu-purge"' in restricted.stderr

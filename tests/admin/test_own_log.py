@@ -20,7 +20,8 @@ def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(tmp_path_fac
 
     done = server.attempt("origin", "main")
 
-    assert done.returncode != 0 and "push-log" in done.stderr
+    assert done.returncode != 0
+    assert "push-log" in done.stderr
 
 
 @pytest.mark.soak
@@ -33,9 +34,11 @@ def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_push
     page = server.served("corrections/index.html")
     checked = cunwu("verify", server.www / "current", "--all", "--root", server.work)
 
-    assert "网站退回到了第 1 次公开时的样子" in page and "2026年8月 财务收支" in page
+    assert "网站退回到了第 1 次公开时的样子" in page
+    assert "2026年8月 财务收支" in page
     assert "暂无更正" not in page
-    assert checked.returncode == 0 and "还没有逐条列在上面" in checked.stdout
+    assert checked.returncode == 0
+    assert "还没有逐条列在上面" in checked.stdout
 
     work = Repo(server.work)
     work.git("commit", "--quiet", "--message", "登记", LOG)

@@ -103,11 +103,13 @@ def test_no_sync_is_done_until_the_server_has_published(server, path, old, new):
         tries = [cunwu("sync", cwd=server.root) for _try in range(2)]
 
     assert [(done.returncode, "已同步" in done.stdout) for done in tries] == [(1, False)] * 2
-    assert "已送到" in tries[1].stderr and "served" in faults(server)
+    assert "已送到" in tries[1].stderr
+    assert "served" in faults(server)
     hook.chmod(0o644)
     server.install()
     assert server.night().returncode == 0
-    assert "已同步" in server.run("sync") and faults(server) == set()
+    assert "已同步" in server.run("sync")
+    assert faults(server) == set()
 
 
 def test_a_sync_with_a_code_host_succeeds_and_says_that_nothing_is_published_yet(tmp_path):
@@ -121,7 +123,9 @@ def test_a_sync_with_a_code_host_succeeds_and_says_that_nothing_is_published_yet
 
     said = county.run("sync", tmp_path / "host.git")
 
-    assert "不算发布" in said and "流水线" in said and "已同步" not in said
+    assert "不算发布" in said
+    assert "流水线" in said
+    assert "已同步" not in said
 
 
 @pytest.mark.soak
@@ -133,10 +137,12 @@ def test_a_restore_stops_at_a_setting_that_was_published_after_the_backup(server
 
     stopped = server.restore("--log", server.kept)
 
-    assert stopped.returncode == 3 and "county.yaml 里的名称、电话、栏目等：日志第 2 条" in stopped.stderr
+    assert stopped.returncode == 3
+    assert "county.yaml 里的名称、电话、栏目等：日志第 2 条" in stopped.stderr
     assert not (server.www / "current").exists()
     older = cunwu("restore", server.store, "--log", server.kept, "--accept-older")
-    assert older.returncode == 1 and "这些设置和旧服务器最后公开的不一样" in older.stderr
+    assert older.returncode == 1
+    assert "这些设置和旧服务器最后公开的不一样" in older.stderr
 
 
 @pytest.mark.soak
@@ -153,7 +159,8 @@ def test_a_restore_stops_at_a_register_that_went_back_to_an_earlier_version(serv
 
     stopped = server.restore("--log", server.kept)
 
-    assert stopped.returncode == 3 and f"{REGISTER}：日志第 3 条" in stopped.stderr
+    assert stopped.returncode == 3
+    assert f"{REGISTER}：日志第 3 条" in stopped.stderr
     assert "schemas" in stopped.stderr
     cunwu("sync", cwd=server.root)
     assert "已恢复" in server.run("restore", server.store, "--log", server.kept)
@@ -195,7 +202,9 @@ def test_lists_follow_the_records_to_a_new_address_or_the_sync_is_not_done(tmp_p
         apart = cunwu("sync", cwd=server.root)
         lists.git("config", "cunwu.apart", str(server.store))
         assert "已同步" in server.run("sync")
-    assert apart.returncode == 1 and "已同步" not in apart.stdout and str(old) in apart.stderr
+    assert apart.returncode == 1
+    assert "已同步" not in apart.stdout
+    assert str(old) in apart.stderr
     lists.git("config", "cunwu.apart", "ssh://git@old.invalid/county.git")
     (lists.root / "late.txt").write_text("after the move", "utf-8")
     lists.commit("搬家以后")
@@ -215,9 +224,11 @@ def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository(tmp
     server.git(carrier, "update-ref", "-d", ref)
     min(server.work.glob("receipts/*/*.jpg")).unlink()
 
-    assert server.night().returncode == 1 and "票据不在这里" in alarm.read_text("utf-8")
+    assert server.night().returncode == 1
+    assert "票据不在这里" in alarm.read_text("utf-8")
     server.git(f"--git-dir={server.store}", "update-ref", "-d", "refs/heads/main")
-    assert server.night().returncode == 1 and "空了，或有损坏" in alarm.read_text("utf-8")
+    assert server.night().returncode == 1
+    assert "空了，或有损坏" in alarm.read_text("utf-8")
     assert cunwu("backup", server.store, "--to", server.disk).returncode == 3
 
 
@@ -234,7 +245,8 @@ def test_sync_fills_a_new_lists_repository_and_does_not_pass_a_site_that_is_gone
     assert server.git(f"--git-dir={carrier}", "for-each-ref", "refs/receipts")
     with without(server.www):
         done = cunwu("sync", cwd=server.root)
-    assert done.returncode == 1 and "里没有网站" in done.stderr
+    assert done.returncode == 1
+    assert "里没有网站" in done.stderr
 
 
 @pytest.mark.soak
@@ -260,7 +272,8 @@ def test_a_damaged_data_file_fails_the_backup_and_the_doctor_says_what_was_read(
 
     done = cunwu("backup", server.store)
 
-    assert done.returncode == 3 and "有损坏" in done.stderr
+    assert done.returncode == 3
+    assert "有损坏" in done.stderr
     assert backup_reading(state, now).state == "bad"
     with pytest.raises(SetupError, match="有损坏"):
         open_backups(server.store, str(server.disk)).read_back([pack.name])

@@ -37,7 +37,8 @@ def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(
 
     done = server.restore("--log", server.kept)
 
-    assert done.returncode == code and "2026Q2--elderly" in done.stdout + done.stderr
+    assert done.returncode == code
+    assert "2026Q2--elderly" in done.stdout + done.stderr
     assert not any("冉某戊" in page.read_text("utf-8") for page in server.www.glob(f"current/{PAGE}"))
     cunwu("sync", cwd=server.root)
     if not is_sealed:
@@ -57,7 +58,8 @@ def test_a_list_taken_off_after_the_backup_stops_the_restore(tmp_path_factory):
 
     done = server.restore("--log", server.kept)
 
-    assert done.returncode == 3 and "2026Q2--elderly" in done.stdout + done.stderr
+    assert done.returncode == 3
+    assert "2026Q2--elderly" in done.stdout + done.stderr
     assert not list(server.www.glob(f"current/{PAGE}"))
 
 
@@ -74,4 +76,6 @@ def test_sync_names_an_expired_list_that_it_drops_after_a_restore(tmp_path_facto
 
     done = cunwu("sync", cwd=server.root)
 
-    assert done.returncode == 1 and "2026Q2--elderly.csv" in done.stderr and "git checkout" in done.stderr
+    assert done.returncode == 1
+    assert "2026Q2--elderly.csv" in done.stderr
+    assert "git checkout" in done.stderr

@@ -18,7 +18,9 @@ def test_a_clone_that_is_off_the_main_branch_is_named(away, tmp_path_factory):
 
         done = cunwu("sync", cwd=server.root)
 
-        assert done.returncode and f"{folder} 不在 main 分支上" in done.stderr and "已同步" not in done.stdout
+        assert done.returncode
+        assert f"{folder} 不在 main 分支上" in done.stderr
+        assert "已同步" not in done.stdout
         clone.git("checkout", "--quiet", "main")
 
 
@@ -31,9 +33,11 @@ def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path_factory)
 
     done = cunwu("sync", cwd=server.root)
 
-    assert done.returncode == 1 and "钩子没有运行" in done.stderr
+    assert done.returncode == 1
+    assert "钩子没有运行" in done.stderr
     told = cunwu("doctor", server.store).stdout
-    assert "要改  钩子不在" in told and "要改  网站上的不是最新" in told
+    assert "要改  钩子不在" in told
+    assert "要改  网站上的不是最新" in told
 
 
 @pytest.mark.soak

@@ -49,7 +49,8 @@ def county(tmp_path_factory) -> SubsidyCounty:
 def test_two_periods_are_compared_without_names(county, form):
     printed = county.run(*PERIODS, "--format", form)
 
-    assert "437.00" in printed and "100.00" in printed
+    assert "437.00" in printed
+    assert "100.00" in printed
     assert "某" not in printed
 
 
@@ -58,7 +59,9 @@ def test_the_leaver_and_joiner_are_named_on_request_even_after_expiry(county):
 
     printed = county.run(*PERIODS, "--names")
 
-    assert "田某甲" in printed and "白某丁" in printed and "向某乙" not in printed
+    assert "田某甲" in printed
+    assert "白某丁" in printed
+    assert "向某乙" not in printed
 
 
 def test_two_versions_are_compared_by_the_private_commits(county):
@@ -66,7 +69,9 @@ def test_two_versions_are_compared_by_the_private_commits(county):
 
     printed = county.run("diff", "HEAD~1..HEAD", "../county-private", "--names")
 
-    assert "向某乙" in printed and "50.00 → 100.00" in printed and "白某丁" not in printed
+    assert "向某乙" in printed
+    assert "50.00 → 100.00" in printed
+    assert "白某丁" not in printed
 
 
 @pytest.mark.parametrize(
@@ -85,7 +90,8 @@ def test_expiry_names_the_open_flags_and_says_that_the_history_keeps_the_list(co
 
     printed = county.run("--lang", "en", "privacy", "expire")
 
-    assert f"Open flag {flag['id']}" in printed and "older versions still contain them" in printed
+    assert f"Open flag {flag['id']}" in printed
+    assert "older versions still contain them" in printed
     assert set(chinese_in(printed)) == {"青石村"}
 
 
@@ -123,7 +129,8 @@ def test_a_requests_comment_describes_a_new_list_as_the_commit_does(county, has_
     )
 
     assert "合计915元" in comment.replace(" ", "")
-    assert "保障人数" not in comment and "某" not in comment
+    assert "保障人数" not in comment
+    assert "某" not in comment
 
 
 def test_a_batch_of_only_one_period_is_reported_with_its_total(county):
@@ -133,6 +140,8 @@ def test_a_batch_of_only_one_period_is_reported_with_its_total(county):
 
     printed = county.run(*PERIODS).replace("−", "-")
 
-    assert "-380.00" in printed and "+200.00" in printed and "某" not in printed
+    assert "-380.00" in printed
+    assert "+200.00" in printed
+    assert "某" not in printed
     assert f"{100 - 437 - 380 + 200 - 30}.00" in printed
     assert "吴某山" in county.run(*PERIODS, "--names")

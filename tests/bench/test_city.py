@@ -54,7 +54,8 @@ def test_a_disk_that_is_too_small_is_refused_before_anything_is_written(
 
     told = capsys.readouterr()
     assert "900,000,000 villages × 40 pages need about" in told.out
-    assert "GB are needed" in told.err and "inodes are needed" in told.err
+    assert "GB are needed" in told.err
+    assert "inodes are needed" in told.err
     assert not place.exists()
 
 

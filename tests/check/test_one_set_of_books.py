@@ -353,14 +353,16 @@ def test_over_years_earnings_include_no_other_money_and_all_pages_give_one_balan
         url for url, left in years.balance_by_url.items() if f"有{left:,}" not in text_of(site, url)
     ] == []
     home = home_money(village, "finance")
-    assert home is not None and home.balance.value == last
+    assert home is not None
+    assert home.balance.value == last
     assert [books.closing for books in newest_books(village)] == [f"{last}.00"]
     line = balance_line(
         [village.summaries[one.path] for one in village.items["finance"]],
         village.covered_until,
         item_coverage(village, "finance"),
     )
-    assert line is not None and line.last[1] == rounded_amount(Decimal(last))
+    assert line is not None
+    assert line.last[1] == rounded_amount(Decimal(last))
     (in_bank,) = bank_ledger(Books(village.checked_village.package, village.config, TODAY)).values()
     closings = {period.text: month.closing for period, month in in_bank.items() if not month.is_undivided}
     assert closings == years.bank_by_month

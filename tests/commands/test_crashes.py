@@ -91,7 +91,8 @@ def test_a_server_whose_guard_crashes_says_by_its_status_that_it_has_not_judged(
 
     done = run(clone.root, broken(tmp_path, "click"), "git", "push", server.root, "HEAD:main")
 
-    assert done.returncode == 1 and Outcome.NOT_JUDGED.line in done.stderr
+    assert done.returncode == 1
+    assert Outcome.NOT_JUDGED.line in done.stderr
 
 
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):

@@ -148,5 +148,6 @@ def test_english_pages_have_english_titles_and_repeat_no_unit(root: Path):
     pages = [path.read_text(encoding="utf-8") for path in root.glob("site/en/**/index.html")]
     titles = [page.partition("<title>")[2].partition("</title>")[0] for page in pages]
     guides = [title for title in titles if title.startswith("Filing guide")]
-    assert guides and chinese_in("".join(guides)) == []
+    assert guides
+    assert chinese_in("".join(guides)) == []
     assert "Votes (votes)" not in (root / "site/en/qingshi/wells/2026/index.html").read_text(encoding="utf-8")

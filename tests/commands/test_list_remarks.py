@@ -41,4 +41,6 @@ def test_a_list_on_display_shows_the_name_and_not_the_welfare(tmp_path: Path):
     assert cunwu("build", "--root", root, "--workers", "1", "--as-of", first_day).returncode == 0
 
     page = (root / "site/xi/subsidy/2025Q4--elderly/index.html").read_text("utf-8")
-    assert row.split(",")[2] in page and NO_FACT in page and "低保户" not in page
+    assert row.split(",")[2] in page
+    assert NO_FACT in page
+    assert "低保户" not in page

@@ -49,7 +49,8 @@ def test_neither_the_setting_nor_the_option_as_of_prolongs_a_list(root: Path, tm
     exported += "".join(path.read_text("utf-8") for path in (tmp_path / "docs").rglob("*elderly.md"))
 
     for page in (by_option, by_setting, exported):
-        assert NAME not in page and "公示已结束" in page
+        assert NAME not in page
+        assert "公示已结束" in page
     assert cunwu("publish", tmp_path / "www", "--root", root).returncode == 0
 
 
@@ -63,7 +64,8 @@ def test_neither_the_setting_nor_the_option_as_of_ends_a_list_early(root: Path, 
     refused = cunwu("publish", tmp_path / "www", "--root", root)
     assert cunwu("privacy", "expire", "--root", root, "--as-of", day).returncode == 0
 
-    assert refused.returncode != 0 and "今天正在公示的名单" in refused.stderr
+    assert refused.returncode != 0
+    assert "今天正在公示的名单" in refused.stderr
     assert NAME in built(root)
     assert cunwu("publish", tmp_path / "www", "--root", root).returncode == 0
 
@@ -77,7 +79,8 @@ def test_a_list_on_display_is_downloaded_as_totals_and_called_missing_where_it_i
     shutil.rmtree(root / "content_private/dong")
     page = built(root)
 
-    assert "缺少它" in page and "公示已结束" not in page
+    assert "缺少它" in page
+    assert "公示已结束" not in page
     assert (root / DATA).read_text("utf-8") == totals
     assert "[list-missing]" in cunwu("check", "--root", root).stdout
 
@@ -89,11 +92,15 @@ def test_posters_with_names_are_cleared_away_and_not_printed_again(root: Path, t
     assert cunwu(*words, "--out", tmp_path / "out").returncode == 0
     (named,) = (tmp_path / "out").glob("*.pdf")
     unnoted = Path(shutil.copy(named, root / "build/posters"))
-    assert cunwu("privacy", "expire", "--root", root).returncode == 0 and named.exists() and unnoted.exists()
+    assert cunwu("privacy", "expire", "--root", root).returncode == 0
+    assert named.exists()
+    assert unnoted.exists()
     changed(root, REGISTER, (str(today + timedelta(days=3)), str(today - timedelta(days=1))))
 
     again = cunwu(*words, "--as-of", "2026-01-20")
 
-    assert not named.exists() and again.stderr.count("删去了印有名单的张贴页") == 2
+    assert not named.exists()
+    assert again.stderr.count("删去了印有名单的张贴页") == 2
     assert "只印户数和合计" in again.stdout
-    assert cunwu("privacy", "expire", "--root", root).returncode == 0 and unnoted.exists()
+    assert cunwu("privacy", "expire", "--root", root).returncode == 0
+    assert unnoted.exists()

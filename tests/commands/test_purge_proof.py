@@ -85,7 +85,8 @@ def test_a_record_that_the_erasure_breaks_is_named(county: Repo):
     done = erase(county, row.split(",")[1])
 
     assert done.returncode == 1
-    assert "会从网站上撤下" in done.stderr and "日期 [cell-type]" in done.stderr
+    assert "会从网站上撤下" in done.stderr
+    assert "日期 [cell-type]" in done.stderr
 
 
 def test_a_spelling_that_the_rewrite_misses_is_named_by_its_cell_and_its_page(county: Repo):
@@ -94,7 +95,8 @@ def test_a_spelling_that_the_rewrite_misses_is_named_by_its_cell_and_its_page(co
     done = erase(county)
 
     assert done.returncode == 1
-    assert f"{LEDGER}:" in done.stderr and "xi/finance/2026-02/index.html" in done.stderr
+    assert f"{LEDGER}:" in done.stderr
+    assert "xi/finance/2026-02/index.html" in done.stderr
 
 
 def test_a_list_on_display_that_this_machine_lacks_is_not_called_clean(county: Repo):
@@ -112,4 +114,5 @@ def test_a_list_on_display_that_this_machine_lacks_is_not_called_clean(county: R
 
     done = erase(county)
 
-    assert done.returncode == 1 and "这里没有这份名单" in done.stderr
+    assert done.returncode == 1
+    assert "这里没有这份名单" in done.stderr

@@ -83,7 +83,8 @@ def test_check_and_publishing_print_the_same_line_whatever_the_file_is_called(co
 def test_import_prints_the_line_and_does_not_doubt_a_balance_that_the_sheet_confirms(county: NewCounty):
     report = county.import_ledger(LEDGER + CLOSING)
 
-    assert LINE.partition("：")[2] in report and "结余是算出来的" not in report
+    assert LINE.partition("：")[2] in report
+    assert "结余是算出来的" not in report
 
 
 def test_the_page_of_an_import_does_not_deny_the_closing_balance_of_the_sheet(county: NewCounty):
@@ -92,7 +93,8 @@ def test_the_page_of_an_import_does_not_deny_the_closing_balance_of_the_sheet(co
 
     page = county.page("finance/2026-08")
 
-    assert "106,800" in page and "按收支算出" not in page
+    assert "106,800" in page
+    assert "按收支算出" not in page
 
 
 def test_the_json_of_import_has_the_reading_of_the_text_report(county: NewCounty, tmp_path: Path):
@@ -153,7 +155,8 @@ def test_a_list_gives_its_totals_and_no_name_even_in_a_warning(county: NewCounty
 
     report = staged(county)
 
-    assert "名单共 2 条，合计 1,000 元" in report and "提醒" in report
+    assert "名单共 2 条，合计 1,000 元" in report
+    assert "提醒" in report
     assert "张某" not in report
 
 
@@ -266,7 +269,8 @@ def test_a_commit_advises_on_unmapped_words_once_and_only_on_those_that_it_bring
     new_word = staged(county)
 
     assert (first.count("还没有归类"), first.count("finance,类别,塘口钱")) == (1, 1)
-    assert "2026年10月" in same_word and "还没有归类" not in same_word
+    assert "2026年10月" in same_word
+    assert "还没有归类" not in same_word
     assert "还没有归类的叫法：场地钱。" in new_word
 
 
@@ -300,7 +304,8 @@ def test_check_refuses_the_personal_data_that_a_commit_would_refuse_and_stages_n
 
     new = county.run("check", AUGUST, "--as-of", "2026-09-01", code=1)
 
-    assert "[private-health]" in new and "张大山" not in new
+    assert "[private-health]" in new
+    assert "张大山" not in new
     assert sorted((county.root / ".git/objects").rglob("*")) == objects
     assert county.git("diff", "--cached", "--name-only") == ""
 

@@ -170,7 +170,8 @@ def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_
         with_standby = said()
     without = said()
 
-    assert ", version " in with_standby and ", version " in without
+    assert ", version " in with_standby
+    assert ", version " in without
     assert ("click" in with_standby, "click" in without) == (False, True)
 
 
@@ -190,5 +191,6 @@ def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes
         said = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
 
     assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
-    assert "commands.standby" in said and "click" not in said
+    assert "commands.standby" in said
+    assert "click" not in said
     assert trace.read_text("utf-8").count("built-in: git") <= 136

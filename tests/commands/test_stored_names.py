@@ -57,9 +57,12 @@ def test_no_page_download_correction_or_export_shows_them_and_the_table_stays_up
     assert cunwu("export", tmp_path / "export", cwd=root).returncode == 0
 
     for folder in (root / "site", root / "site-audit", tmp_path / "www" / "current", tmp_path / "export"):
-        assert tree(folder) and names_below(folder) == set()
+        assert tree(folder)
+        assert names_below(folder) == set()
     page = (root / PAGE).read_text(encoding="utf-8")
-    assert "慰问某某癌症" in page and "有的字已遮住" in page and "漏记某某低保金" in page
+    assert "慰问某某癌症" in page
+    assert "有的字已遮住" in page
+    assert "漏记某某低保金" in page
     assert "同意某某纳入低保" in (root / "site/qingshi/data/meeting-2026-06-26.yaml").read_text("utf-8")
 
 

@@ -52,7 +52,9 @@ def test_publishing_a_sound_file_prints_at_most_six_lines_and_ends_with_its_page
     output = on_terminal(root, "sh ci/publish.sh ../www")
 
     lines, page = screen(output), "../www/current/qingshi/finance/2026-10/index.html"
-    assert len(lines) <= 6 and lines[-1].endswith(page) and (root / page).is_file()
+    assert len(lines) <= 6
+    assert lines[-1].endswith(page)
+    assert (root / page).is_file()
     assert "] 1/2" in output
     assert [words for words in ("校验值", "cunwu-status", "查了") if words in output] == []
     assert "校验值" in cunwu("verify", "--verbose", cwd=root).stdout
@@ -64,7 +66,8 @@ def test_a_hook_quotes_the_staged_line_once(root: Path):
 
     lines = screen(on_terminal(root, f"git add --all; echo later >{LEDGER}; {COMMIT}"))
 
-    assert len(lines) == 5 and lines[2] == "     3 | 2026-10-20,修水渠,,三千"
+    assert len(lines) == 5
+    assert lines[2] == "     3 | 2026-10-20,修水渠,,三千"
 
 
 @pytest.mark.soak
@@ -73,7 +76,8 @@ def test_an_error_is_red_unless_no_color_is_set(root: Path):
 
     coloured, plain = (on_terminal(root, f"NO_COLOR={value} cunwu check {LEDGER}") for value in ("", "1"))
 
-    assert "\x1b[31m" in coloured and "\x1b[0m" not in plain
+    assert "\x1b[31m" in coloured
+    assert "\x1b[0m" not in plain
     assert screen(coloured) == screen(plain)
 
 

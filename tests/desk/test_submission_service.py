@@ -253,7 +253,8 @@ def test_a_second_clerk_is_shown_the_difference_and_nothing_is_lost(county: Desk
 
     (clash,) = county.clashes(other, minutes=1)
     assert (clash.path, clash.who, clash.theirs) == (FINANCE, CLERK, county.table().content)
-    assert isinstance(clash.difference, RowsDiff) and len(clash.difference.added) == 2
+    assert isinstance(clash.difference, RowsDiff)
+    assert len(clash.difference.added) == 2
     second = county.hand_in(other, minutes=2, over=(FINANCE,))
 
     states = {one.name: one.state for one in county.office.submissions()}

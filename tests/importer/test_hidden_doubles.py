@@ -105,7 +105,8 @@ def test_claims_and_debts_are_read_back_apart_by_their_closing_balances():
 
     assert [sums.result for sums in report.placed[0].verdict.tallies] == [35000, 200000]
     figures = reading_in(report).figures
-    assert "欠别人 200,000 元" in figures and "欠我们 35,000 元" in figures
+    assert "欠别人 200,000 元" in figures
+    assert "欠我们 35,000 元" in figures
 
 
 def test_a_loan_whose_row_says_that_the_village_lent_it_is_asked_about():

@@ -105,7 +105,8 @@ def test_a_template_shows_every_column_with_a_note_and_lets_only_cells_be_writte
     assert [cell.value for cell in sheet[3]] == [column.name for column in columns]
     assert all(cell.comment is not None and cell.protection.locked for cell in sheet[3])
     assert sheet["A4"].value.startswith("示例：")
-    assert sheet.protection.sheet and not sheet.protection.password
+    assert sheet.protection.sheet
+    assert not sheet.protection.password
     assert not any(sheet.column_dimensions[cell.column_letter].protection.locked for cell in sheet[3])
     lists = {str(v.sqref).split("5:")[0] for v in sheet.data_validations.dataValidation if v.type == "list"}
     enums = {

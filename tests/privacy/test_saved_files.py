@@ -94,7 +94,8 @@ def test_a_person_is_known_under_an_alias(way):
 def test_a_purge_erases_the_value_and_no_other_byte(way, value: str):
     content, patterns = saved(way, "摘要", f"付{value}"), ValuePatterns.of([value])
 
-    assert is_text(content) and patterns.occur_in(content)
+    assert is_text(content)
+    assert patterns.occur_in(content)
     assert patterns.removed_from(content) == saved(way, "摘要", f"付{REMOVED}")
 
 

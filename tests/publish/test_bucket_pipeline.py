@@ -124,7 +124,8 @@ def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: S
     ledger = "qingshi/finance/2026-08/index.html"
 
     published = county.green_site()
-    assert LISTED[0] in published and NAME in published
+    assert LISTED[0] in published
+    assert NAME in published
 
     front.asked.clear()
     county.edit(AUGUST, "1000.00", "1200.00")
@@ -132,7 +133,9 @@ def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: S
     correction = county.git("rev-parse", "HEAD")
     county.green_site()
     uploads = " ".join(path for method, path in front.asked if method == "PUT")
-    assert "48,800" in county.page(ledger) and ledger in uploads and "/zhuyuan/" not in uploads
+    assert "48,800" in county.page(ledger)
+    assert ledger in uploads
+    assert "/zhuyuan/" not in uploads
 
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
     assert LISTED[0] not in county.green_site()
@@ -145,7 +148,8 @@ def test_the_bucket_equals_the_release_after_every_step(tmp_path: Path, store: S
         # GitHub keeps no releases, so the commit is reverted.
         county.git("revert", "--no-edit", correction)
         restored = county.green_site()
-    assert "49,000" in county.page(ledger) and LISTED[0] not in restored
+    assert "49,000" in county.page(ledger)
+    assert LISTED[0] not in restored
 
     (tmp_path / "name").write_text(NAME, "utf-8")
     reason = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", county.key, "--yes")
@@ -160,13 +164,16 @@ def test_wrong_keys_log_nothing_and_the_next_run_finishes_half_an_upload(
 
     refused = county.push_and_run()
 
-    assert refused.returncode == 1 and refused.stderr.count("请检查密钥") == 1
-    assert "cunwu-status: not-published" in refused.stdout and not (county.root / LOG).exists()
+    assert refused.returncode == 1
+    assert refused.stderr.count("请检查密钥") == 1
+    assert "cunwu-status: not-published" in refused.stdout
+    assert not (county.root / LOG).exists()
 
     county.settings["CUNWU_ENDPOINT"] = failing(lambda method, path, count: 403 * (count == 40)).address
     halfway = county.push_and_run()
 
-    assert halfway.returncode == 1 and "cunwu-status: unverified" in halfway.stdout
+    assert halfway.returncode == 1
+    assert "cunwu-status: unverified" in halfway.stdout
     assert LISTED[0] in county.green_site()
 
 
@@ -177,13 +184,15 @@ def test_a_refused_commit_finishes_the_upload_that_removes_an_expired_list(
     county.green_site()
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
     county.settings["CUNWU_ENDPOINT"] = failing(lambda method, path, count: 403 * (method == "PUT")).address
-    assert "cunwu-status: unverified" in county.push_and_run().stdout and store.has_text(LISTED[0])
+    assert "cunwu-status: unverified" in county.push_and_run().stdout
+    assert store.has_text(LISTED[0])
     county.settings["CUNWU_ENDPOINT"] = store.service
     county.append(COUNTY, "title: [\n")
 
     refused = county.push_and_run()
 
-    assert refused.returncode == 1 and "cunwu-status: not-published" in refused.stdout
+    assert refused.returncode == 1
+    assert "cunwu-status: not-published" in refused.stdout
     assert LISTED[0] not in county.site_text()
 
 

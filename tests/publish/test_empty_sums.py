@@ -26,7 +26,8 @@ def test_a_list_without_a_count_of_persons_states_none_and_still_agrees_with_its
 
     said = totals_sentence(resource, Totals(3, sums, {}, {}))
 
-    assert "保障人数" not in said and "金额合计 1,260.00 元" in said
+    assert "保障人数" not in said
+    assert "金额合计 1,260.00 元" in said
     commitment = ListCommitment(3, sums, "a" * 64)
     assert all(any(words in said for words in spellings) for spellings in commitment_values(commitment))
 

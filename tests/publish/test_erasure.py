@@ -47,7 +47,8 @@ def test_the_name_is_nowhere_on_the_server_nor_in_the_keeper_s_clone(erased: Ser
 def test_other_branches_and_tags_stay_on_the_server(erased: Server):
     listed = erased.clone.git("ls-remote", "origin")
 
-    assert "refs/heads/draft" in listed and "refs/tags/february" in listed
+    assert "refs/heads/draft" in listed
+    assert "refs/tags/february" in listed
 
 
 def test_the_log_has_a_line_for_the_erasure_and_verifies(erased: Server):
@@ -74,7 +75,8 @@ def test_the_corrections_tell_of_the_erasure_and_keep_what_else_was_corrected(er
 def test_a_site_from_before_an_erasure_does_not_verify(erased: Server):
     done = cunwu("verify", erased.folder / "copy", "--root", erased.work)
 
-    assert done.returncode == 1 and "[purge-unpublished]" in done.stdout
+    assert done.returncode == 1
+    assert "[purge-unpublished]" in done.stdout
 
 
 def test_an_unsigned_record_is_refused_before_it_can_stop_the_server(erased: Server, tmp_path: Path):
@@ -110,7 +112,9 @@ def test_an_old_line_cannot_be_copied_into_a_new_clone(erased: Server, tmp_path:
 
     done = new.attempt("push", "origin", "main")
 
-    assert done.returncode != 0 and "push-erased" in done.stderr and NAME not in done.stderr
+    assert done.returncode != 0
+    assert "push-erased" in done.stderr
+    assert NAME not in done.stderr
 
 
 @pytest.mark.soak
@@ -146,8 +150,10 @@ def test_a_mirror_out_of_reach_is_named_until_it_is_renewed(tmp_path: Path):
 
     done, night = server.erase(), server.night()
 
-    assert done.returncode == 1 and f"{tmp_path}/far 上还是清除以前的网站" in done.stdout
-    assert night.returncode == 1 and "purge-left" in night.stdout
+    assert done.returncode == 1
+    assert f"{tmp_path}/far 上还是清除以前的网站" in done.stdout
+    assert night.returncode == 1
+    assert "purge-left" in night.stdout
     assert holders(tmp_path / "srv") == []
 
 
@@ -203,13 +209,15 @@ def test_the_server_follows_an_erasure_in_the_repository_of_the_lists(
     lists.git("push", "--set-upstream", "origin", "main")
     monkeypatch.setenv("CUNWU_PRIVATE", str(hub.root))
     lists.git("clone", "--quiet", hub.root, tmp_path / "srv/county-work/lists")
-    assert "已发布" in server.push() and holders(tmp_path / "srv")
+    assert "已发布" in server.push()
+    assert holders(tmp_path / "srv")
 
     done, night = server.erase("--file", "old.csv", root=lists.root), server.night()
 
     # The hub has no hook, so the purge ends before the site is published anew and must not report success.
     assert (done.returncode, night.returncode) == (1, 0), done.stdout + done.stderr + night.stdout
-    assert "还没有看到重新发布" in done.stderr and holders(tmp_path / "srv") == []
+    assert "还没有看到重新发布" in done.stderr
+    assert holders(tmp_path / "srv") == []
 
 
 @pytest.mark.soak
@@ -222,7 +230,8 @@ def test_an_erasure_that_is_not_published_says_so_and_the_next_night_finishes_it
         patch.setenv("CUNWU_KEY", str(tmp_path / "no-such-key"))
         done = server.erase()
 
-    assert done.returncode == 1 and "正在公开的还是清除以前的网站" in done.stdout
+    assert done.returncode == 1
+    assert "正在公开的还是清除以前的网站" in done.stdout
     assert holders(tmp_path / "srv/county-work") == []
     assert server.night().returncode == 0
     assert holders(tmp_path / "srv") == []
@@ -235,4 +244,5 @@ def _but_signers(_folder: str, names: list[str]) -> list[str]:
 def test_the_same_command_once_more_asks_whether_the_server_has_published(erased: Server):
     done = erased.erase()
 
-    assert done.returncode == 0 and "公开日志记下了这次清除" in done.stdout
+    assert done.returncode == 0
+    assert "公开日志记下了这次清除" in done.stdout

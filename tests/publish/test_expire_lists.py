@@ -163,4 +163,5 @@ def test_a_list_expires_however_it_was_saved(root: Path):
     saved.write_bytes(("发放名单\n" + saved.read_text("utf-8").replace(",", "\t")).encode("utf-16"))
 
     assert len(expire(root, "2026-01-26")) == 1
-    assert not saved.exists() and not (root / SALT).exists()
+    assert not saved.exists()
+    assert not (root / SALT).exists()

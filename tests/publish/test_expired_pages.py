@@ -64,5 +64,6 @@ def test_the_closed_page_of_each_language_is_the_one_that_a_later_build_makes(pu
     ahead = built(".after")
     today_is(published, "2026-03-21")
 
-    assert ahead == built("") and "Xyz" in ahead[1]
+    assert ahead == built("")
+    assert "Xyz" in ahead[1]
     assert not list(root.glob("site/**/*.after"))

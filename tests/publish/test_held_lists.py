@@ -137,8 +137,10 @@ def test_after_50_quiet_days_on_github_a_long_list_is_offline_until_the_next_pus
     assert county.online() == [SHORT, LONG]
 
     told = county.deploy(50, NIGHT)
-    assert county.online() == [SHORT] and county.is_uncorrected()
-    assert f"qingshi/subsidy/{LONG}" in told and SHORT not in told
+    assert county.online() == [SHORT]
+    assert county.is_uncorrected()
+    assert f"qingshi/subsidy/{LONG}" in told
+    assert SHORT not in told
     assert "暂不显示姓名" in county.list_page(LONG)
     assert "Names are not shown for now" in county.list_page(LONG, "en/")
 
@@ -149,11 +151,13 @@ def test_after_50_quiet_days_on_github_a_long_list_is_offline_until_the_next_pus
     county.write("README.md", "新的说明\n")
     county.send(70)
     county.deploy(70, PUSH)
-    assert county.online() == [LONG] and county.is_uncorrected()
+    assert county.online() == [LONG]
+    assert county.is_uncorrected()
     assert f'data-until="{on(79)}"' in county.list_page(LONG)
 
     county.deploy(80, NIGHT)
-    assert county.online() == [] and county.is_uncorrected()
+    assert county.online() == []
+    assert county.is_uncorrected()
     assert "On display online from" not in county.list_page(LONG, "en/")
     assert "On display online from" in county.list_page(SHORT, "en/")
 
@@ -166,7 +170,8 @@ def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
 
     told = county.deploy(51, NIGHT)
 
-    assert county.online() == [SHORT] and county.is_uncorrected()
+    assert county.online() == [SHORT]
+    assert county.is_uncorrected()
     assert f"qingshi/subsidy/{LONG}" in told
 
 
@@ -176,7 +181,8 @@ def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(count
 
     county.deploy(50, NIGHT | {"CUNWU_PRIVATE": str(county.folder / "gone")})
 
-    assert county.online() == [] and county.is_uncorrected()
+    assert county.online() == []
+    assert county.is_uncorrected()
 
 
 @pytest.mark.soak
@@ -193,14 +199,16 @@ def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(co
     gitlab.refs = ["refs/heads/other"]
     told = county.deploy(0, gitlab.run())
     assert [name for name in LISTED if name in county.site_text()] == []
-    assert "Pipeline schedules" in told and "CUNWU_COMMENT" not in told
+    assert "Pipeline schedules" in told
+    assert "CUNWU_COMMENT" not in told
     assert "网上公示还没有开始" in county.list_page(SHORT)
     assert "online display has not begun" in county.list_page(SHORT, "en/")
     assert county.expiring(70) == []
 
     gitlab.refs = ["refs/heads/main"]
     told = county.deploy(70, gitlab.run())
-    assert county.online() == [SHORT, LONG] and county.is_uncorrected()
+    assert county.online() == [SHORT, LONG]
+    assert county.is_uncorrected()
     assert "cunwu register" not in told
 
     county.deploy(128, gitlab.run("schedule"))
@@ -208,7 +216,8 @@ def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(co
     assert county.expiring(128) == []
 
     county.deploy(129, gitlab.run("schedule"))
-    assert county.online() == [LONG] and county.is_uncorrected()
+    assert county.online() == [LONG]
+    assert county.is_uncorrected()
     assert county.expiring(129) == [SHORT]
 
     county.deploy(150, gitlab.run("schedule"))

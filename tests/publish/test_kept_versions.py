@@ -125,23 +125,27 @@ def left_behind(published: Path) -> Path:
 
 
 def test_a_month_left_behind_stays_with_the_difference_and_can_be_corrected(left_behind: Path):
-    assert BEHIND in served(left_behind, PAGE) and BEHIND in served(left_behind, "xi/index.html")
+    assert BEHIND in served(left_behind, PAGE)
+    assert BEHIND in served(left_behind, "xi/index.html")
 
     changed(left_behind / "county", LEDGER, ("慰问老人", "买米和油"))
     publish(left_behind)
 
-    assert "买米和油" in served(left_behind, DOWNLOAD) and BEHIND in served(left_behind, PAGE)
+    assert "买米和油" in served(left_behind, DOWNLOAD)
+    assert BEHIND in served(left_behind, PAGE)
 
 
 def test_an_opening_that_follows_later_is_no_correction_and_points_to_its_cause(left_behind: Path):
     before = corrections(left_behind)
-    assert (JANUARY, 20) in before and "data-followed" not in served(left_behind, PAGE)
+    assert (JANUARY, 20) in before
+    assert "data-followed" not in served(left_behind, PAGE)
 
     cunwu("carry", "--yes", cwd=left_behind / "county")
     publish(left_behind)
 
     assert corrections(left_behind) == before
-    assert "2026年1月的账更正过" in served(left_behind, PAGE) and BEHIND not in served(left_behind, PAGE)
+    assert "2026年1月的账更正过" in served(left_behind, PAGE)
+    assert BEHIND not in served(left_behind, PAGE)
 
 
 def test_a_mistyped_opening_waits(published: Path):

@@ -63,7 +63,8 @@ def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figu
 
     (told,) = changes_of(county, SEPTEMBER)
 
-    assert told["money"] == "40000.00" and "49000.00 → 9000.00" in "".join(told["changes"])
+    assert told["money"] == "40000.00"
+    assert "49000.00 → 9000.00" in "".join(told["changes"])
     assert "49,000元 → 9,000元" in county.served("corrections/index.html")
 
 
@@ -124,7 +125,8 @@ def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_record
     said = county.publish()
 
     assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
-    assert "找不到" not in county.served("corrections/index.html") and "撤下了" not in said
+    assert "找不到" not in county.served("corrections/index.html")
+    assert "撤下了" not in said
 
 
 @pytest.mark.soak
@@ -163,7 +165,8 @@ def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(coun
         one["reason"]: "".join(one["changes"]) for one in county.corrections() if one["money"] == "100.00"
     }
 
-    assert sorted(told) == ["第0次", "第1次", "第2次"] and "1100.00 → 1000.00" in told["第1次"]
+    assert sorted(told) == ["第0次", "第1次", "第2次"]
+    assert "1100.00 → 1000.00" in told["第1次"]
 
 
 def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: Path):

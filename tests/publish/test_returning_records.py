@@ -81,4 +81,6 @@ def test_a_list_without_a_last_day_is_not_called_expired(tmp_path):
         county.run("verify", county.www / "current"),
     )
 
-    assert "没有写这份名单公示到哪一天" in page and "期满" not in page + verified and "期已满" not in page
+    assert "没有写这份名单公示到哪一天" in page
+    assert "期满" not in page + verified
+    assert "期已满" not in page

@@ -75,7 +75,8 @@ def test_a_refusal_gives_the_size_and_the_limit():
     finding = after_a_year(SiteSize(1100 * MB), 1).refusal()
 
     assert finding.code == "site-too-large"
-    assert "1100" in finding.message and "1024" in finding.message
+    assert "1100" in finding.message
+    assert "1024" in finding.message
 
 
 def test_entries_are_files_folders_and_the_compressed_copies_of_longer_texts(tmp_path: Path):

@@ -38,7 +38,8 @@ def test_a_correction_waits_until_the_later_part_follows_it(county: ShownCounty)
     errors = [(one["code"], one["file"]) for one in findings if one["severity"] == "error"]
     assert errors == [("continuity", f"{FINANCE}/2026-03.csv")]
     page = county.served("finance/2026-03/index.html")
-    assert "9,300" in page and "19,150" not in page
+    assert "9,300" in page
+    assert "19,150" not in page
 
     county.edit(f"{FINANCE}/2026-03--2.csv", "9700", "9850")
     county.publish()

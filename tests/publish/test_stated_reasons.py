@@ -127,7 +127,9 @@ def test_the_right_ledger_says_nothing_of_the_misfiled_one_before_it(county: Edi
 
     assert county.reasons() == [({""}, False), ({"放错了"}, False)]
     page = words(county.content())
-    assert "整份换了" in page and "放错了" not in page and "清运费" not in page
+    assert "整份换了" in page
+    assert "放错了" not in page
+    assert "清运费" not in page
 
 
 def test_a_row_that_changed_while_its_table_was_gone_is_the_same_row(county: Edited):
@@ -147,7 +149,8 @@ def test_a_name_that_was_masked_stays_so_though_its_row_counts_as_another(county
         county.edit(old, new)
         county.publish(DAY)
 
-    assert "慰问张某" in county.list() and "建国" not in county.list()
+    assert "慰问张某" in county.list()
+    assert "建国" not in county.list()
 
 
 def test_the_reason_of_a_broken_version_explains_only_what_that_wrote(county: Edited):

@@ -98,7 +98,8 @@ def test_a_month_that_a_purge_drops_has_an_unknown_amount_and_the_purge_s_signer
 
     assert (gone["author"], gone["reason"]) == ("钥匙 admin 签名", "误写姓名")
     report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")
-    assert "金额不明" in report and "不涉及金额" not in report
+    assert "金额不明" in report
+    assert "不涉及金额" not in report
 
 
 def test_an_account_that_pushes_a_rewritten_history_is_the_author_of_nothing(tmp_path: Path):

@@ -110,7 +110,8 @@ def test_a_server_answers_a_push_in_the_language_of_its_pusher(tmp_path_factory:
     refused = server.attempt("-o", "lang=en", "origin", "main")
 
     assert "Published" in taken.stdout + taken.stderr
-    assert refused.returncode == 1 and "git rebase -i" in refused.stderr
+    assert refused.returncode == 1
+    assert "git rebase -i" in refused.stderr
     # The reading of the pushed ledger names its village, and names are not translated.
     assert chinese_in(taken.stdout + taken.stderr + refused.stderr) == ["青石村"]
 
@@ -126,5 +127,6 @@ def test_a_chinese_countys_server_answers_in_chinese_in_the_c_locale(tmp_path_fa
     examined = cunwu("doctor", store, cwd=tmp_path_factory.mktemp("elsewhere"))
 
     assert pushed.returncode == 0
-    assert chinese_in(pushed.stdout + pushed.stderr) and "Published" not in pushed.stdout + pushed.stderr
+    assert chinese_in(pushed.stdout + pushed.stderr)
+    assert "Published" not in pushed.stdout + pushed.stderr
     assert chinese_in(examined.stdout.splitlines()[0])

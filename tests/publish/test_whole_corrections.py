@@ -59,7 +59,9 @@ def test_an_account_that_pushed_while_its_village_was_kept_is_named(tmp_path: Pa
     (tmp_path / "name").write_text("first", "utf-8")
     why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
     done = cunwu("privacy", "purge", "--value-from", tmp_path / "name", *why, cwd=county.root)
-    assert done.returncode and "账号或密钥名称" in done.stderr and "写法不同" not in done.stderr
+    assert done.returncode
+    assert "账号或密钥名称" in done.stderr
+    assert "写法不同" not in done.stderr
 
 
 @pytest.mark.soak
@@ -91,7 +93,8 @@ def test_an_edited_first_opening_is_shown_with_both_figures(county: ShownCounty)
     page = county.served("corrections/index.html")
 
     assert "50000元 → 45000元" in page.replace(",", "")
-    assert "没有直接改动" not in page and "上期结余带来" not in page
+    assert "没有直接改动" not in page
+    assert "上期结余带来" not in page
     assert county.corrections()[0]["money"] == "5000.00"
 
 
@@ -111,7 +114,8 @@ def test_a_correction_whose_only_difference_is_erased_stays(county: ShownCounty)
 
     assert [one["kind"] for one in county.corrections()].count("改动") == 2
     assert page.count("改动的地方后来作为个人信息清除了") == 1
-    assert "赵德柱" not in page and "郑小龙" not in page
+    assert "赵德柱" not in page
+    assert "郑小龙" not in page
 
 
 @pytest.mark.soak
@@ -125,7 +129,8 @@ def test_a_name_in_the_reason_of_an_earlier_purge_is_reported_to_stay(county: Sh
         names.write_text(name, "utf-8")
         done = cunwu(*told, "--reason", reason, "--yes", cwd=county.root)
 
-    assert "再清除也去不掉" in done.stderr and "写法不同" not in done.stderr
+    assert "再清除也去不掉" in done.stderr
+    assert "写法不同" not in done.stderr
 
 
 @pytest.mark.soak
@@ -136,4 +141,5 @@ def test_a_record_that_is_edited_while_its_village_moves_is_not_called_withdrawn
 
     said = county.publish()
 
-    assert "1,001.00" in county.served("finance/2026-08/index.html") and "撤下了" not in said
+    assert "1,001.00" in county.served("finance/2026-08/index.html")
+    assert "撤下了" not in said

@@ -75,7 +75,8 @@ def test_a_clerk_sends_a_ledger_from_a_fresh_clone_and_is_told_to_open_a_request
 
     assert "没有记下" in import_ledger(clerk)
     assert "提合并请求" in said(clerk, "sync")
-    assert has_arrived(clerk, "september") and not has_arrived(clerk)
+    assert has_arrived(clerk, "september")
+    assert not has_arrived(clerk)
 
 
 @pytest.mark.soak
@@ -130,6 +131,8 @@ def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_
 
     report = said(owner.root, "sync", code=1)
 
-    assert "名单没有传送" in report and "票据图像没有传送" in report
-    assert "公开记录已送到" in report and has_arrived(owner.root)
+    assert "名单没有传送" in report
+    assert "票据图像没有传送" in report
+    assert "公开记录已送到" in report
+    assert has_arrived(owner.root)
     assert "没有传送" not in said(clerk, "sync")

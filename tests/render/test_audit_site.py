@@ -100,7 +100,8 @@ def test_the_board_names_a_village_that_lacks_what_has_no_deadline():
 
     text = board([packed(slug="a", name="甲村", township="qingxi", counts=counts, unpublished=lacking)]).text
 
-    assert "财务收支（2026年3月至2026年11月）" in text and "没有逾期" not in text
+    assert "财务收支（2026年3月至2026年11月）" in text
+    assert "没有逾期" not in text
 
 
 def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(summaries):

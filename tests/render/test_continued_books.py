@@ -43,7 +43,8 @@ def test_only_the_difference_is_told_also_a_month_later(county, before: str, aft
     for ledger in (second, third):
         assert [one.code for one in ledger.findings] == ["balance-regrouped"] * bool(lack)
         assert remarks_on(data, [ledger]) == [f"和前面的账接不上，照前面的算，结余应{lack} 元。"] * bool(lack)
-        assert is_complete(data, [ledger]) and not ledger.is_held_back
+        assert is_complete(data, [ledger])
+        assert not ledger.is_held_back
     assert newest_books(data)[0].left_out == ""
 
 

@@ -110,7 +110,8 @@ def test_a_large_committee_has_a_short_lead_and_loses_nobody(county: SmallCounty
 
     answer = item_answers(county.book(), "election")[0]
 
-    assert len(answer.sentence) <= 60 and "、".join(names) in answer.with_details
+    assert len(answer.sentence) <= 60
+    assert "、".join(names) in answer.with_details
 
 
 def test_the_home_page_s_fact_is_the_head_and_the_term(county: SmallCounty):
@@ -261,7 +262,8 @@ def test_deputies_have_one_name_in_tables_and_answers(county: SmallCounty, head:
     page = page_at(county.site(), "election/2026-06-06/").content
 
     assert f"：{voters}42人，参加投票40人" in turnout.sentence.replace(" ", "")
-    assert f"{voters}（人）" in page and "登记选民" not in page
+    assert f"{voters}（人）" in page
+    assert "登记选民" not in page
 
 
 def test_a_member_who_is_elected_deputy_holds_that_post(county: SmallCounty):
@@ -283,7 +285,8 @@ def test_a_count_in_a_sentence_is_not_said_to_be_absent(county: SmallCounty):
     page = page_at(county.site(), "election/2026-04-18/").content
 
     assert "登记选民100人" in page
-    assert "没有读到" not in page and "没有写登记选民" not in page
+    assert "没有读到" not in page
+    assert "没有写登记选民" not in page
 
 
 def test_a_tied_candidate_without_a_result_is_not_called_defeated(county: SmallCounty):
@@ -326,7 +329,8 @@ def test_a_candidate_without_a_result_for_one_post_is_not_said_to_have_lost(coun
 
     names = [one.name for one in item_answers(county.book(), "election")]
 
-    assert "elected" in names and "lost" not in names
+    assert "elected" in names
+    assert "lost" not in names
 
 
 def test_a_by_election_among_unknown_voters_is_given_no_quorum(county: SmallCounty):
@@ -390,7 +394,8 @@ def test_a_chair_from_a_vote_of_unstated_type_does_not_inherit_the_term(county: 
     titled_vote(county, "换届选举计票单", "主任")
 
     assert election_fact(county.book())[0] == "丁冬当选主任"
-    assert "乙夏" in lead(county) and "2031" not in lead(county)
+    assert "乙夏" in lead(county)
+    assert "2031" not in lead(county)
 
 
 @pytest.mark.parametrize(

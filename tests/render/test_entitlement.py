@@ -125,7 +125,8 @@ def test_a_wrong_declaration_is_one_set_up_error(
 def test_a_new_year_s_standards_name_what_only_the_last_year_has(county: SmallCounty):
     text = county_page(county, _2025=OLD, _2026=OLD.replace("地力补贴", "种粮补贴")).text
 
-    assert "只在2025年的表里的" in text and "2026年的表里没有：地力补贴。" in text
+    assert "只在2025年的表里的" in text
+    assert "2026年的表里没有：地力补贴。" in text
 
 
 def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county: SmallCounty, browser):
@@ -146,8 +147,10 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
             said[age] = page.locator(".typed p").all_inner_texts()
         total = page.locator("[data-bill] .big").inner_text()
 
-    assert len(said["64"]) == 1 and "163" in said["64"][0]
-    assert len(said["66"]) == 3 and "有 2 条标准都对得上，不要直接相加" in said["66"][0]
+    assert len(said["64"]) == 1
+    assert "163" in said["64"][0]
+    assert len(said["66"]) == 3
+    assert "有 2 条标准都对得上，不要直接相加" in said["66"][0]
     assert total == "—"
 
 

@@ -39,7 +39,8 @@ def test_a_page_says_what_its_figure_covers(sites, url: str, words: str):
 def test_a_lead_opens_with_what_was_asked(books, item: str, words: str):
     sentence = item_lead(books["qingshi"], item).sentence
 
-    assert words in sentence and "今年以来" not in sentence
+    assert words in sentence
+    assert "今年以来" not in sentence
 
 
 def test_contracts_lead_to_arrears_until_a_later_table_has_none(county: SmallCounty):

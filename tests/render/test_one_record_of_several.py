@@ -70,7 +70,8 @@ def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
     }
     assert book.thing_url(things["道路硬化工程"].id).endswith("/no-01/")
     assert {book.thing_url(one.id) for one in things.values()} <= {page.url for page in county.site().pages}
-    assert lead.sentence.startswith("2026年的情况：") and len(lead.lines) == 2
+    assert lead.sentence.startswith("2026年的情况：")
+    assert len(lead.lines) == 2
 
 
 def test_a_stalled_project_that_the_next_table_lacks_stays_on_the_home_page_and_in_the_year(
@@ -84,8 +85,10 @@ def test_a_stalled_project_that_the_next_table_lacks_stays_on_the_home_page_and_
     home, *others = county.site().pages
     year = next(page for page in others if page.url.endswith("year/2026/"))
 
-    assert "文化广场" in home.content and "以后的表里没有" in home.content
-    assert "文化广场" in year.content and "是停工，这一年的表里没有它" in year.content
+    assert "文化广场" in home.content
+    assert "以后的表里没有" in home.content
+    assert "文化广场" in year.content
+    assert "是停工，这一年的表里没有它" in year.content
 
 
 def test_a_payment_that_a_later_month_reverses_is_marked_in_what_is_passed_on(county: SmallCounty):
@@ -109,7 +112,8 @@ def test_a_renamed_post_has_no_sum_for_the_year(county: SmallCounty):
 
     said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
-    assert "这个岗位共领" not in said["post/村委会主任"] and "这个岗位共领 6,000 元" in said["post/会计"]
+    assert "这个岗位共领" not in said["post/村委会主任"]
+    assert "这个岗位共领 6,000 元" in said["post/会计"]
 
 
 def test_a_post_s_sum_names_only_the_months_in_which_it_stands(county: SmallCounty):
@@ -136,7 +140,8 @@ def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):
 
     sentence = item_answers(county.book(), "welfare_list")[0].with_details
 
-    assert "低保有 2 户" in sentence and sentence.count("元（只算单位是「月」的 1 户）。") == 1
+    assert "低保有 2 户" in sentence
+    assert sentence.count("元（只算单位是「月」的 1 户）。") == 1
 
 
 def test_spending_is_not_compared_with_a_month_of_refunds(county: SmallCounty):
@@ -148,4 +153,5 @@ def test_spending_is_not_compared_with_a_month_of_refunds(county: SmallCounty):
 
     month = next(one for one in item_answers(county.book(), "finance") if one.name == "month")
 
-    assert "支出 100 元" in month.with_details and "比上一期" not in month.with_details
+    assert "支出 100 元" in month.with_details
+    assert "比上一期" not in month.with_details

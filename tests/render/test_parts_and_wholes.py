@@ -158,7 +158,8 @@ def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(coun
     put(county, "debts/2026Q3", "W1,村委会,应付款,文印店,打印费,2000,0,500,1500,,")
     said, site = answers(county, "debts"), county.site()
 
-    assert "无法确定" in said["loans"].with_details and "上一期" not in said["owed"].with_details
+    assert "无法确定" in said["loans"].with_details
+    assert "上一期" not in said["owed"].with_details
     assert all("村集体借款 80,000 元" in answer.in_short for answer in said.values())
     for url in ("", "debts/", "debts/2026Q3/", "year/", "topics/finance/"):
         assert "2026年第一季度的表里还有村集体借款80,000元" in text_of(site, url)
@@ -182,7 +183,9 @@ def test_a_year_is_not_compared_with_one_that_lacks_a_book(county: SmallCounty):
 
     text = text_of(county.site(), "year/")
 
-    assert "村委会的账只有一年有，不作比较" in text and "同期比" not in text and "一样多" not in text
+    assert "村委会的账只有一年有，不作比较" in text
+    assert "同期比" not in text
+    assert "一样多" not in text
 
 
 def test_older_figures_say_in_their_own_card_that_newer_ones_are_held_back(county: SmallCounty):
@@ -193,7 +196,8 @@ def test_older_figures_say_in_their_own_card_that_newer_ones_are_held_back(count
 
     card = page_at(county.site(), "year/").content.rpartition("data-answer")[2].partition("</section>")[0]
 
-    assert "80,000" in card and "待更正" in card
+    assert "80,000" in card
+    assert "待更正" in card
     assert newest_books(county.book())[0].is_outdated
 
 

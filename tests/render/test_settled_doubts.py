@@ -45,7 +45,8 @@ def test_a_note_cites_the_other_entry_by_its_number(county: SmallCounty):
 
     [note] = notes_of(village.items["finance"][0])
 
-    assert "序号 003" in note and "第 002 行" in note
+    assert "序号 003" in note
+    assert "第 002 行" in note
 
 
 def test_a_note_cites_an_entry_of_an_earlier_month_by_its_number(county: SmallCounty):
@@ -70,7 +71,8 @@ def test_spending_an_earmarked_grant_is_not_called_a_deficit(county: SmallCounty
     page = text_of(county.site(), "year/")
 
     assert answers["income"].details == ("同期支出 76,000 元。",)
-    assert "收入9,000.00元" in page and "支出76,000.00元" in page
+    assert "收入9,000.00元" in page
+    assert "支出76,000.00元" in page
     assert "花的比收的多" not in page
 
 
@@ -82,4 +84,5 @@ def test_no_other_note_displaces_the_grant_beside_a_year_s_income(county: SmallC
 
     head = text_of(county.site(), "year/").partition("怎么算的")[0]
 
-    assert "算重" in head and "专项应付款80,000元" in head
+    assert "算重" in head
+    assert "专项应付款80,000元" in head

@@ -72,7 +72,8 @@ def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: 
 
     calendar = (root / "site/shan/calendar/index.html").read_text(encoding="utf-8")
     assert "该公开、还没公开" in calendar
-    assert "dictionary/finance/" in calendar and "dictionary/debts/" not in calendar
+    assert "dictionary/finance/" in calendar
+    assert "dictionary/debts/" not in calendar
 
 
 def test_a_clone_without_the_lists_is_opened(county: Path, tmp_path: Path):

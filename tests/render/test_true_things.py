@@ -37,7 +37,8 @@ def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):
 def test_a_year_leaves_out_what_was_finished_before_it(sites):
     built = text_of(sites["qingshi"], "year/2026/").partition("建了什么")[2].partition("进度和已付")[0]
 
-    assert "已验收2项" in built and "二组蓄水池" not in built
+    assert "已验收2项" in built
+    assert "二组蓄水池" not in built
 
 
 def test_a_day_that_the_state_rules_out_is_a_plan_and_a_failed_inspection_is_told(county: SmallCounty):
@@ -80,9 +81,8 @@ def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(cou
     put(county, "cadre_pay/2026Q3", clerk(1, "村委会"))
     rates, arrears = answers(county, "land_compensation"), answers(county, "contracts")["arrears"]
 
-    assert (
-        "表中信息不全，无法确定。「茶园」没有写「欠收」。" in arrears.with_details and arrears.value is None
-    )
+    assert "表中信息不全，无法确定。「茶园」没有写「欠收」。" in arrears.with_details
+    assert arrears.value is None
     assert "「本年应收」没有写，「已收」没有写。" in answers(county, "contracts")["contract/5"].with_details
     assert (rates["rate/青苗费"].value, rates["rate/土地补偿费"].value) == (40_000, None)
     assert "这一期的表里没有村集体的" in answers(county, "cadre_pay")["post/文书"].in_short
@@ -110,7 +110,9 @@ def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     index = answers_file(county.book()).content.decode()
     (closed,) = (one for one in latest_lists(county.book()) if "低保" in one.schemes)
 
-    assert closed.last is None and "不在公示期" in closed.closed and "777" not in index
+    assert closed.last is None
+    assert "不在公示期" in closed.closed
+    assert "777" not in index
 
 
 def test_a_dividend_of_nothing_is_not_announced(county: SmallCounty):
@@ -128,7 +130,8 @@ def test_blank_arrears_follow_from_what_was_due_and_paid_but_not_from_a_blank(co
 
     arrears = answers(county, "contracts")["arrears"]
 
-    assert arrears.value == 500 and "有 1 行没有写「欠收」" in arrears.in_short
+    assert arrears.value == 500
+    assert "有 1 行没有写「欠收」" in arrears.in_short
 
 
 def test_a_lease_s_answer_says_when_it_begins(county: SmallCounty):
@@ -208,7 +211,8 @@ def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county:
     said = answers(county, "contracts")["all"]
 
     assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in said.with_details
-    assert said.value == 1400 and "未计入" not in said.in_short
+    assert said.value == 1400
+    assert "未计入" not in said.in_short
 
 
 def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme(books):
@@ -217,7 +221,8 @@ def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme
 
     said = closed_answer(book, replace(resource, slug="dibao"), book.closed[resource.path])
 
-    assert "这份名单共" in said.with_details and "低保共" not in said.with_details
+    assert "这份名单共" in said.with_details
+    assert "低保共" not in said.with_details
     assert "各类救助的合计" in said.in_short
 
 

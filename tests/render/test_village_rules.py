@@ -76,7 +76,8 @@ def test_eighty_articles_keep_their_style_under_a_table_of_chapters(county: Smal
 
     html = page_at(county.site(TODAY), "village_rules/2026/").content
 
-    assert html.count("扫路。") == 80 and 'id="a80"' in html
+    assert html.count("扫路。") == 80
+    assert 'id="a80"' in html
     assert html.count("<span>10、</span>") == html.count('<li><a href="#a') == 8
 
 
@@ -119,7 +120,9 @@ def test_the_desks_message_quotes_the_first_three_articles(county: SmallCounty):
 
     text = group_message(book, book.items["village_rules"][0], "").text
 
-    assert "第一条\n扫路。" in text and "防火。" in text and "敬老。" not in text
+    assert "第一条\n扫路。" in text
+    assert "防火。" in text
+    assert "敬老。" not in text
 
 
 def test_no_edition_is_called_current_while_a_later_is_held_back(county: SmallCounty):
@@ -128,7 +131,8 @@ def test_no_edition_is_called_current_while_a_later_is_held_back(county: SmallCo
 
     lead = item_lead(county.book(TODAY), "village_rules")
 
-    assert "现行" not in lead.sentence and lead.remarks == ("另有2026年版，待更正。",)
+    assert "现行" not in lead.sentence
+    assert lead.remarks == ("另有2026年版，待更正。",)
 
 
 def test_a_countys_own_layout_still_shows_articles_and_warning(county: SmallCounty):
@@ -138,7 +142,8 @@ def test_a_countys_own_layout_still_shows_articles_and_warning(county: SmallCoun
 
     text = text_of(county.site(TODAY), "village_rules/2021/")
 
-    assert "扫路。" in text and "这是以前的版本" in text
+    assert "扫路。" in text
+    assert "这是以前的版本" in text
 
 
 def test_undated_markdown_is_shown_as_text_without_a_day(county: SmallCounty):
@@ -192,7 +197,8 @@ def test_running_text_is_not_said_to_omit_its_stages(county: SmallCounty):
 
     text = text_of(county.site(TODAY), "village_rules/2026/")
 
-    assert "已报镇里备案" in text and "记录未显示" not in text
+    assert "已报镇里备案" in text
+    assert "记录未显示" not in text
 
 
 @pytest.mark.parametrize("title", ["柳河村红白理事会章程", "柳河村一组村规民约"])
@@ -230,7 +236,8 @@ def test_neither_details_nor_answers_call_an_amendment_an_adoption(county: Small
 
     page = page_at(draw(book), "village_rules/2026/").content
 
-    assert "<dt>修订日期</dt>" in page and "村民会议通过" not in page
+    assert "<dt>修订日期</dt>" in page
+    assert "村民会议通过" not in page
     assert item_answers(book, "village_rules")[1].sentence.replace(" ", "").endswith("5月18日修订。")
 
 

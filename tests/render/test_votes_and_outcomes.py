@@ -35,12 +35,14 @@ def test_a_meeting_gives_each_vote_with_its_day_and_the_resolution(county: Small
     assert "2026年9月2日，村民小组会议实到 40 人，同意 25 人" in said
 
     said = meeting(county, "经过讨论，" * 30 + "未通过", 15)
-    assert "决议：请看原文" in said and "同意的没有过半" in said
+    assert "决议：请看原文" in said
+    assert "同意的没有过半" in said
 
     assert "王建国" not in meeting(county, "同意给村民王建国发补助", 30)
 
     said = meeting(county, "同意涨价", *[30] * 7)
-    assert "「表决」有 7 条" in said and "30 人" not in said
+    assert "「表决」有 7 条" in said
+    assert "30 人" not in said
 
 
 def test_a_county_s_own_sentence_on_the_latest_vote_gives_them_all(county: SmallCounty):
@@ -52,7 +54,8 @@ def test_a_county_s_own_sentence_on_the_latest_vote_gives_them_all(county: Small
 
     said = meeting(county, "同意涨价", 30, 25)
 
-    assert "同意 30 人" in said and "同意 25 人" in said
+    assert "同意 30 人" in said
+    assert "同意 25 人" in said
 
 
 def test_two_recalls_each_have_their_outcome(county: SmallCounty):
@@ -86,7 +89,8 @@ def test_a_welfare_list_gives_what_was_paid_and_no_monthly_rate(county: SmallCou
 
     said = answers(county, "welfare_list")["dibao"].with_details
 
-    assert "6,060 元" in said and "每月" not in said
+    assert "6,060 元" in said
+    assert "每月" not in said
 
 
 def test_no_loan_is_said_of_that_kind_only(county: SmallCounty):

@@ -46,7 +46,8 @@ def test_next_year_s_standard_holds_from_its_first_day(county: SmallCounty, as_o
 
     assert [one.value for one in offered if one.value] == [rate]
     assert NOT_YET not in repr(offered)
-    assert row.url.endswith(f"/{as_of.year}/") and str(as_of.year) in row.note
+    assert row.url.endswith(f"/{as_of.year}/")
+    assert str(as_of.year) in row.note
     assert {one.in_short.count(NOT_YET) for one in of_2027} == {int(as_of.year == 2026)}
 
 
@@ -65,7 +66,8 @@ def test_next_year_s_projects_do_not_replace_this_year_s(county: SmallCounty):
 
     [line] = item_things(county.book(), "projects")
 
-    assert line.title == "水塔" and "没有" not in line.note
+    assert line.title == "水塔"
+    assert "没有" not in line.note
 
 
 def test_a_renumbered_project_is_not_called_missing(county: SmallCounty):
@@ -77,7 +79,8 @@ def test_a_renumbered_project_is_not_called_missing(county: SmallCounty):
     year = page_at(county.site(), "year/2026/").content
 
     assert [one.title for one in item_things(book, "projects") if "没有" in one.note] == ["水塔"]
-    assert "「水塔」在" in year and "「文化广场」在" not in year
+    assert "「水塔」在" in year
+    assert "「文化广场」在" not in year
 
 
 @pytest.mark.parametrize("is_titled", [True, False])
@@ -93,7 +96,8 @@ def test_reminders_and_calculators_name_the_plan_or_its_only_group(county: Small
     home = Parsed(county.site().pages[0].content).text
 
     for card, group in zip(cards, ("三组", "五组"), strict=True):
-        assert card.title.endswith(group + end) and f"每份 50 元（{group}{end}" in home
+        assert card.title.endswith(group + end)
+        assert f"每份 50 元（{group}{end}" in home
 
 
 def lease(key: str, name: str, days: str, money: str = "900,900,0", state: str = "执行中") -> str:
@@ -131,14 +135,16 @@ def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
     assert [line.label for line in said["all"].lines] == labels
     assert said["contract/1"].heading == "年租金（2027年1月1日才开始）"
     assert next(name for name in said if "/" in name) == "contract/4"
-    assert notes["仓库"].startswith("2027年1月1日才开始") and "到期日已过" in notes["门面"]
+    assert notes["仓库"].startswith("2027年1月1日才开始")
+    assert "到期日已过" in notes["门面"]
 
 
 def test_a_lease_holds_from_its_first_day_and_its_pages_await_that_day(county: SmallCounty):
     put(county, "contracts/2026", lease("1", "仓库", "2026-12-01,2031-12-31"))
     before, then = county.book(date(2026, 11, 30)), county.book(date(2026, 12, 1))
 
-    assert NOT_YET in item_answers(before, "contracts")[0].in_short and date(2026, 12, 1) in before.awaited
+    assert NOT_YET in item_answers(before, "contracts")[0].in_short
+    assert date(2026, 12, 1) in before.awaited
     assert "才开始" not in repr(item_answers(then, "contracts"))
 
 
@@ -179,8 +185,11 @@ def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unb
     [(_url, make), searched] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
     text = Parsed(make().content).text.partition("没有按时公开的")[2]
 
-    assert "乙村" in text and doubt in text and "其余的村没有逾期或迟公开的。" in text
-    assert doubt in searched.content.decode() and "没有逾期" not in searched.content.decode()
+    assert "乙村" in text
+    assert doubt in text
+    assert "其余的村没有逾期或迟公开的。" in text
+    assert doubt in searched.content.decode()
+    assert "没有逾期" not in searched.content.decode()
 
 
 def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
@@ -195,7 +204,10 @@ def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
     [(_url, make_alone), _searched] = township_pages(township, villages[1:], renderer, {})
     text, answer = Parsed(make().content).text.partition("没有按时公开的")[2], json.loads(searched.content)[0]
 
-    assert "乙村" in text and "2026年3月" in text and "其余的村没有逾期" in text and "9" not in text
+    assert "乙村" in text
+    assert "2026年3月" in text
+    assert "其余的村没有逾期" in text
+    assert "9" not in text
     assert answer["sentence"] == "云溪镇各村里，有该公开、还没公开的是乙村。"
     assert answer["lines"][0][3] == "../b/calendar/"
     assert "没有逾期" not in make_alone().content

@@ -20,7 +20,8 @@ def test_neither_an_older_balance_nor_one_from_zero_takes_its_place(county: Smal
 
     for url in ("", "finance/2026-03/"):
         html = page_at(site, url).content
-        assert html.count("算不出结余") == 1 and "4,000" in html
+        assert html.count("算不出结余") == 1
+        assert "4,000" in html
         assert not any(figure in html for figure in ("9,100", "3,950", "13,050"))
     assert {one.value for one in item_answers(book, "finance") if "balance" in one.name} == {None}
     assert balance_of(newest_books(book)) == ""

@@ -78,7 +78,8 @@ def test_a_page_of_persons_is_known_as_one_in_every_language():
     assert all(
         pattern.match(path) for path in ("/qs/subsidy/2026/", "/en/qs/subsidy/2026/", "/zh-Hant/qs/subsidy/")
     )
-    assert not pattern.match("/en/qs/finance/2026/") and not pattern.match("/x/qs/subsidy/2026/")
+    assert not pattern.match("/en/qs/finance/2026/")
+    assert not pattern.match("/x/qs/subsidy/2026/")
 
 
 def test_a_range_of_months_is_named():

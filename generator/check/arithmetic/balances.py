@@ -68,7 +68,8 @@ class RunningBalance(Check, Bookkeeping):
         balance = ledger.balance
         for series, index, before in ledger.breaks():
             stated, last = balance[index], balance[before]
-            assert stated is not None and last is not None
+            assert stated is not None
+            assert last is not None
             yield Finding.of(
                 "running-balance",
                 Place(rows.resource.path, table.lines[index], table.schema.name_of("balance")),

@@ -313,7 +313,9 @@ def _purge_request(
                 options=_(", ").join(missing)
             )
         )
-    assert kind and role and reason
+    assert kind
+    assert role
+    assert reason
     statement = f"{role}\n{reason}"
     if patterns.occur_in_text(statement) or any(leak.is_error for leak in scan_message(statement)):
         raise PurgeRefusedError(

@@ -63,7 +63,8 @@ def _is_newly_late(posting: Publication, changes: _Changes) -> bool:
 def _notice(slug: str, posting: Publication, *, today: date, is_newest: bool) -> str:
     """Return the notice, with the command that gives the list all its days from ``today``."""
     start, end = posting.posted_from, posting.posted_to
-    assert start and end
+    assert start
+    assert end
     record = f"{slug} {posting.item} {posting.stem}"
     delay: timedelta = min(today - start, date.max - end)
     command = f"cunwu register {record} --posted-to {end + delay}"

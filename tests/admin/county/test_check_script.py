@@ -70,7 +70,8 @@ def test_a_sound_proposal_passes_with_a_preview_of_its_village_whatever_main_has
     done, comment = checked(county)
 
     assert done.returncode == 0, done.stdout + done.stderr
-    assert comment.startswith(MARKER) and "2026-02.csv" not in comment
+    assert comment.startswith(MARKER)
+    assert "2026-02.csv" not in comment
     assert not (county.root / "site/he").exists()
     page = (county.root / "site/xi/notice/2026-02-20/index.html").read_text(encoding="utf-8")
     assert "三组停水改到周五" in page
@@ -118,7 +119,8 @@ def test_a_proposal_that_oversteps_fails_and_one_comment_says_both(county: Repo)
     assert f"::error file={NOTICE}" in done.stdout
     assert "change-setup" in done.stdout
     assert comment.count(MARKER) == 1
-    assert "change-setup" in comment and "notice/2026-02-20.yaml" in comment
+    assert "change-setup" in comment
+    assert "notice/2026-02-20.yaml" in comment
     assert not (county.root / "site").exists()
 
 

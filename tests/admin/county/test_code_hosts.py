@@ -156,7 +156,8 @@ def test_a_key_as_the_host_hands_it_over_signs_the_log(host: CodeHost, name: str
 def test_the_checkout_takes_the_tip_with_a_credential_that_a_protection_can_let_by():
     given, clone = step_of("github", "actions/checkout")["with"], step_of("gitea", "git clone")
 
-    assert given["ref"] == "main" and "--branch main" in clone["run"]
+    assert given["ref"] == "main"
+    assert "--branch main" in clone["run"]
     assert "secrets.CUNWU_DEPLOY_KEY" in given["ssh-key"]
     assert "secrets.CUNWU_TOKEN" in step_of("gitea", "ci/publish.sh")["env"]["TOKEN"]
 

@@ -76,5 +76,6 @@ def test_github_s_step_after_deploying(
             check=False,
         )
 
-    assert done.returncode == expected[0] and expected[1] in done.stdout + done.stderr
+    assert done.returncode == expected[0]
+    assert expected[1] in done.stdout + done.stderr
     assert next(answers, None) is None

@@ -26,7 +26,8 @@ def test_several_parts_follow_the_remark_of_their_row(tmp_path: Path):
     (row,) = folded(tmp_path, "cadre_pay/2026Q1", PAY + parts).decode().splitlines()[1:]
 
     assert row.startswith("B01,村委会,村干部,4,100.00,月,3,1200.00,,按季发；其中：文书（")
-    assert "发放金额 300 元）；其中委员（" in row and row.endswith("发放金额 600 元，备注 兼任）")
+    assert "发放金额 300 元）；其中委员（" in row
+    assert row.endswith("发放金额 600 元，备注 兼任）")
 
 
 def test_a_row_that_is_larger_than_the_one_above_is_no_part_of_it(tmp_path: Path):

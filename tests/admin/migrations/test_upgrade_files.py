@@ -147,7 +147,8 @@ def test_the_unedited_pipelines_of_every_release_get_the_clean_up(release: str, 
     apply_upgrade(root, plan)
 
     pipelines = [root / path for host in plan.old.hosts for path in PIPELINES[host].values()]
-    assert pipelines and plan.adds_clean_up
+    assert pipelines
+    assert plan.adds_clean_up
     assert [path for path in pipelines if "sh ci/clean.sh" not in path.read_text("utf-8")] == []
     assert (root / "ci/clean.sh").is_file()
     assert list(plan.pipelines_without_clean_up()) == []

@@ -36,7 +36,8 @@ def test_one_push_brings_a_list_and_a_receipt_to_the_page_and_to_another_clone(o
     done = cunwu("sync", cwd=other)
 
     assert "向某甲" in office.page(LISTED)
-    assert stored.name in office.page(MONTH) and "票据图像暂缺" not in office.page(MONTH)
+    assert stored.name in office.page(MONTH)
+    assert "票据图像暂缺" not in office.page(MONTH)
     assert done.returncode == 0, done.stderr
     assert (other / stored.relative_to(office.root)).read_bytes() == stored.read_bytes()
     assert (office.folder / "other/county-private" / LIST).read_text("utf-8") == PERSONS
@@ -55,7 +56,8 @@ def test_a_later_push_brings_the_receipt_of_a_ledger_saved_as_utf_16(office: Off
 
     git(office.root, "push")
 
-    assert stored.name in office.page(MONTH) and "票据图像暂缺" not in office.page(MONTH)
+    assert stored.name in office.page(MONTH)
+    assert "票据图像暂缺" not in office.page(MONTH)
 
 
 @pytest.mark.soak
@@ -73,10 +75,10 @@ def test_the_desk_sends_lists_and_receipts_and_another_desk_fetches_them(office:
     SubmissionService(other / "county", other / "home").push()
 
     assert said.endswith("已送到县里")
-    assert "向某甲" in office.page(LISTED) and stored.name in office.page(MONTH)
-    assert (other / stored.relative_to(office.folder)).is_file() and (
-        other / "county-private" / LIST
-    ).is_file()
+    assert "向某甲" in office.page(LISTED)
+    assert stored.name in office.page(MONTH)
+    assert (other / stored.relative_to(office.folder)).is_file()
+    assert (other / "county-private" / LIST).is_file()
 
 
 @pytest.mark.soak
@@ -86,10 +88,12 @@ def test_a_push_without_the_hook_is_reported_and_a_sync_makes_it_good(office: Of
     commit(office.root)
 
     said = git(office.root, "push", "--no-verify", "origin", "main")
-    assert "1 张票据图像不在这台机器上" in said and "票据图像暂缺" in office.page(MONTH)
+    assert "1 张票据图像不在这台机器上" in said
+    assert "票据图像暂缺" in office.page(MONTH)
     office.run("sync")
 
-    assert "向某甲" in office.page(LISTED) and "票据图像暂缺" not in office.page(MONTH)
+    assert "向某甲" in office.page(LISTED)
+    assert "票据图像暂缺" not in office.page(MONTH)
 
 
 @pytest.mark.soak
@@ -129,7 +133,8 @@ def test_a_purged_list_leaves_the_server_and_no_stale_clone_merges_it_back(offic
 
     assert "清除以前的名单" in git(stale, "push", may_fail=True)
     kept = [path for path in (office.folder / "srv").rglob("index.html") if path.is_file()]
-    assert kept and not [path for path in kept if "向某甲" in path.read_text("utf-8")]
+    assert kept
+    assert not [path for path in kept if "向某甲" in path.read_text("utf-8")]
     for folder in (office.carrier, office.folder / "srv/county-work/county-private"):
         git(folder, "cat-file", "-e", blob, may_fail=True)
 
@@ -149,7 +154,8 @@ def test_a_pipeline_in_a_fresh_clone_gets_lists_and_receipts_from_a_plain_host(o
 
     subprocess.run(["sh", "ci/publish.sh", office.www], cwd=job, env=left_alone() | variables, check=True)
 
-    assert "向某甲" in office.page(LISTED) and stored.name in office.page(MONTH)
+    assert "向某甲" in office.page(LISTED)
+    assert stored.name in office.page(MONTH)
 
 
 @pytest.mark.soak
@@ -182,8 +188,10 @@ def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(office: 
 
     done = cunwu("attach", *pictures, *WHERE, cwd=office.root)
 
-    assert done.returncode == 1 and "70 张票据" in done.stderr
-    assert (office.root / REGISTER).read_bytes() == before and not list(office.root.glob("receipts/*"))
+    assert done.returncode == 1
+    assert "70 张票据" in done.stderr
+    assert (office.root / REGISTER).read_bytes() == before
+    assert not list(office.root.glob("receipts/*"))
 
 
 def test_the_night_s_unit_quotes_its_script_and_has_a_name_that_systemd_takes():

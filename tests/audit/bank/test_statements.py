@@ -194,7 +194,8 @@ def test_a_bad_export_is_refused_with_its_cause_and_no_personal_value(village, c
     with pytest.raises(BankError, match=words) as refusal:
         village.bring(content)
 
-    assert PERSON not in str(refusal.value) and NUMBER[-6:] not in str(refusal.value)
+    assert PERSON not in str(refusal.value)
+    assert NUMBER[-6:] not in str(refusal.value)
 
 
 @pytest.mark.parametrize(
@@ -356,7 +357,8 @@ def test_every_missing_or_invented_line_is_found_and_few_honest_ones_are_left(tm
     left = Counter(village.left(truth.moves))
 
     planted = Counter(truth.missing + truth.invented)
-    assert planted and not planted - left
+    assert planted
+    assert not planted - left
     assert (left - planted).total() <= 0.02 * (len(truth.entries) + len(truth.moves))
 
 

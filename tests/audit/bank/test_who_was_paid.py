@@ -28,7 +28,8 @@ def looked_at(root, entries, moves=(), *, payee="", end="2026-03", since="2021-0
     if moves:
         village.left(moves)
     found = village_flags(village.books())
-    assert not found.failures and OFFICER not in repr((found.flags, found.not_compared))
+    assert not found.failures
+    assert OFFICER not in repr((found.flags, found.not_compared))
     return {flag.name: flag for flag in found.flags}, found.not_compared
 
 
@@ -73,7 +74,8 @@ def test_a_flag_keeps_its_id_when_the_bank_gives_another_party(tmp_path):
         for name in ("孙丽", "周大海")
     )
 
-    assert first.id == second.id and first.digest != second.digest
+    assert first.id == second.id
+    assert first.digest != second.digest
 
 
 def test_a_large_sum_that_an_officer_had_overnight_is_asked_about_though_called_a_reversal(tmp_path):

@@ -33,7 +33,8 @@ def test_a_shared_receipts_flag_opens_again_when_a_row_or_its_payee_changes(tmp_
 
     before, after = (together(village(tmp_path, "xi", **one), other).flags[-1] for one in ({}, change))
 
-    assert before.id == after.id and (before.digest == after.digest) == is_same
+    assert before.id == after.id
+    assert (before.digest == after.digest) == is_same
     assert [dict(row.cells) for row in after.rows] == [{"日期": "2026-10-08", "支出": "2210.00"}] * 2
 
 
@@ -52,4 +53,5 @@ def test_a_flag_that_is_gone_names_the_unasked_ones_of_its_rule(tmp_path):
 
     [gone] = log.gone([changed, other])
 
-    assert changed.id in gone.sentence and other.id not in gone.sentence
+    assert changed.id in gone.sentence
+    assert other.id not in gone.sentence

@@ -77,7 +77,8 @@ def test_a_row_inserted_above_changes_neither_id_nor_digest(tmp_path: Path):
 def test_a_changed_amount_keeps_the_id_and_changes_the_digest(tmp_path: Path):
     (before,), (after,) = flags_of(tmp_path, PIPES), flags_of(tmp_path, PIPES.replace("1200", "1300"))
 
-    assert after.id == before.id and after.digest != before.digest
+    assert after.id == before.id
+    assert after.digest != before.digest
 
 
 def test_equal_rows_and_equal_subjects_get_ids_of_their_own(tmp_path: Path):
@@ -92,8 +93,10 @@ def test_a_name_with_an_illness_and_a_telephone_stay_out_of_message_and_cells(tm
     )
     said = repr(flags_of(tmp_path, *entries))
 
-    assert "慰问" in said and "运费" in said
-    assert "张建国" not in said and phone not in said
+    assert "慰问" in said
+    assert "运费" in said
+    assert "张建国" not in said
+    assert phone not in said
 
 
 def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Path):
@@ -112,8 +115,10 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
 
     one, other = flag_with("a" * 64), flag_with("b" * 64)
 
-    assert "田" not in repr(one) and ("金额", "550.00") in one.rows[0].cells
-    assert one.id == other.id == flag_with("", "李小四").id and one.digest != other.digest
+    assert "田" not in repr(one)
+    assert ("金额", "550.00") in one.rows[0].cells
+    assert one.id == other.id == flag_with("", "李小四").id
+    assert one.digest != other.digest
 
 
 def test_a_red_flag_that_cannot_run_says_why_and_stops_no_other(tmp_path: Path):
@@ -125,7 +130,8 @@ def test_a_red_flag_that_cannot_run_says_why_and_stops_no_other(tmp_path: Path):
         "of-contracts": "没有承包租赁合同，没有比对",
     }
     assert len(found.flags) == 2
-    assert "KeyError" in found.failures[0] and "买水管" not in found.failures[0]
+    assert "KeyError" in found.failures[0]
+    assert "买水管" not in found.failures[0]
 
 
 def test_a_field_takes_the_county_s_threshold_and_says_whose_it_is(tmp_path: Path):

@@ -45,7 +45,8 @@ def test_the_steps_give_the_state_and_the_age(kinds: tuple[StepKind, ...], state
 def test_a_closed_flag_opens_when_its_rows_change_and_keeps_the_old_answer():
     status = parse_flag_log(written(ASK, ANSWER, CLOSE)).status(CHANGED)
 
-    assert status.state == "open" and "后来改过" in status.note
+    assert status.state == "open"
+    assert "后来改过" in status.note
     assert [step.kind for step in status.old_steps] == [ANSWER, CLOSE]
 
 
@@ -53,7 +54,8 @@ def test_a_line_without_a_digest_speaks_of_the_rows_that_were_asked_about():
     log = parse_flag_log(written(ASK) + f"{FLAG.id},了结,2026-10-05,审计,看过了\n".encode())
 
     assert (log.status(FLAG).state, log.status(FLAG).note) == ("closed", "")
-    assert log.status(CHANGED).state == "open" and CHANGED.digest in log.status(CHANGED).note
+    assert log.status(CHANGED).state == "open"
+    assert CHANGED.digest in log.status(CHANGED).note
 
 
 def test_an_answer_that_is_written_in_later_counts_on_its_day():
@@ -61,7 +63,8 @@ def test_an_answer_that_is_written_in_later_counts_on_its_day():
     status = log.status(FLAG)
 
     assert [step.kind for step in status.all_steps] == [ASK, REMIND, ANSWER, CLOSE]
-    assert status.state == "closed" and "第 5 行的日期 2026-10-02 比它上面的早" in status.note
+    assert status.state == "closed"
+    assert "第 5 行的日期 2026-10-02 比它上面的早" in status.note
 
 
 def test_a_day_that_is_still_to_come_is_named_gives_no_age_and_blocks_no_closing():
@@ -69,7 +72,8 @@ def test_a_day_that_is_still_to_come_is_named_gives_no_age_and_blocks_no_closing
     status = parse_flag_log(ahead, today=TODAY).status(FLAG)
     closed = with_step(ahead, Step.on(FLAG, CLOSE, TODAY, "审计", "属实"))
 
-    assert (status.state, status.age(TODAY)) == ("asked", None) and "2027-10-01 还没有到" in status.note
+    assert (status.state, status.age(TODAY)) == ("asked", None)
+    assert "2027-10-01 还没有到" in status.note
     assert parse_flag_log(closed, today=TODAY).status(FLAG).state == "closed"
 
 
@@ -77,7 +81,8 @@ def test_a_line_closes_nothing_where_no_line_has_a_digest():
     status = parse_flag_log(f"编号,步骤,日期,内容\n{FLAG.id},了结,2026-10-05,看过了\n".encode()).status(FLAG)
 
     assert status.state == "answered"
-    assert "第 2 行没有写校验值" in status.note and FLAG.digest in status.note
+    assert "第 2 行没有写校验值" in status.note
+    assert FLAG.digest in status.note
 
 
 @pytest.mark.parametrize(("encoding", "separator"), [("gbk", ","), ("utf-16", "\t"), ("utf-8", ";")])
@@ -92,7 +97,8 @@ def test_a_file_as_people_save_it_is_read_and_continued(encoding: str, separator
 
     assert (log.status(FLAG).state, log.problems) == ("closed", ())
     assert [step.text for step in log.status(FLAG).steps] == ["开过会", "属实"]
-    assert "留着" in content.decode() and "疑点台账" in content.decode()
+    assert "留着" in content.decode()
+    assert "疑点台账" in content.decode()
 
 
 @pytest.mark.parametrize(
@@ -108,7 +114,8 @@ def test_a_file_as_people_save_it_is_read_and_continued(encoding: str, separator
 def test_a_wrong_line_is_named_and_does_not_count(line: str, column: str):
     log = parse_flag_log(f"编号,步骤,日期,内容\n{line}\n".encode())
 
-    assert not log.steps and log.problems[0].startswith(f"flags.csv 第 2 行「{column}」：")
+    assert not log.steps
+    assert log.problems[0].startswith(f"flags.csv 第 2 行「{column}」：")
 
 
 def test_a_file_that_cannot_be_read_is_reported_and_not_written_over():
@@ -150,7 +157,8 @@ def test_a_line_whose_digest_is_none_is_reported_and_invents_no_change(rest):
         f"编号,步骤,日期,经办,内容,校验值\nrecmfbkmmg,答复,2026-12-05,报账员,吃饭,{rest}\n".encode()
     )
 
-    assert not log.steps and "第 2 行「校验值」" in log.problems[0]
+    assert not log.steps
+    assert "第 2 行「校验值」" in log.problems[0]
 
 
 @pytest.mark.parametrize(("digest", "state"), [("", "open"), ("gone", "closed")])

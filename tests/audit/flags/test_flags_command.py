@@ -71,7 +71,9 @@ def test_a_village_with_only_a_ledger_raises_nothing_and_is_not_called_clean(roo
     text = said(root, "qingshi")
 
     assert listed(root) == []
-    assert "列出疑点 0 个" in text and "不能作为证明" in text and "没有发现问题" not in text
+    assert "列出疑点 0 个" in text
+    assert "不能作为证明" in text
+    assert "没有发现问题" not in text
 
 
 @pytest.mark.parametrize(
@@ -156,7 +158,8 @@ def test_an_older_correction_keeps_its_row_id_and_digest_or_says_that_the_row_is
     correct(root, *later, day="2026-10-17")
     (flag,) = (one for one in api.flags(root) if one["id"] == before["id"])
 
-    assert [row["line"] for row in flag["rows"]] == lines and flag["digest"] == before["digest"]
+    assert [row["line"] for row in flag["rows"]] == lines
+    assert flag["digest"] == before["digest"]
     assert ("没有找到" in flag["message"]) == (lines == [None])
 
 
@@ -166,7 +169,8 @@ def test_a_deleted_row_is_named_and_an_edited_one_is_not_taken_for_it(root: Path
 
     assert (flag["flag"], flag["amount"]) == ("vanished-rows", "350.00")
     assert [(row["line"], row["cells"]["摘要"]) for row in flag["rows"]] == [(None, "买纸"), (3, "买水管")]
-    assert "删去的：原第 3 行（2026-09-03，买纸" in flag["message"] and "买水管" not in flag["message"]
+    assert "删去的：原第 3 行（2026-09-03，买纸" in flag["message"]
+    assert "买水管" not in flag["message"]
     assert "第 002 号是同时改过或添上的" in flag["message"]
 
 
@@ -183,7 +187,8 @@ def test_a_deleted_row_is_named_without_what_is_personal(root: Path):
     correct(root, PAPER, PIPES, day="2026-10-17")
     flags = json.dumps(api.flags(root), ensure_ascii=False)
 
-    assert "删去的" in flags and "张建国" not in flags
+    assert "删去的" in flags
+    assert "张建国" not in flags
 
 
 def test_a_period_has_the_flags_of_tables_that_overlap_it_and_counts_the_others(root: Path):
@@ -232,7 +237,8 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
     assert cunwu("flags", "--close", name, cwd=root).returncode == 2
     said(root, "--close", name, "--text", "看过凭证")
 
-    assert listed(root)[0]["state"] == "closed" and listed(root, "--open") == []
+    assert listed(root)[0]["state"] == "closed"
+    assert listed(root, "--open") == []
     assert "报账员 答复：记重了" in said(root)
     assert "另有 1 个已办结的疑点没有列出" in said(root, "--open")
     assert Records(root).git("status", "--porcelain", "--untracked-files=all") == f"?? {LOG}"
@@ -260,7 +266,9 @@ def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
 
     text = said(root)
 
-    assert "答复过，重新打开（编号" in text and "：重新打开 1" in text and "还没有问" not in text
+    assert "答复过，重新打开（编号" in text
+    assert "：重新打开 1" in text
+    assert "还没有问" not in text
 
 
 @pytest.mark.parametrize(
@@ -276,7 +284,9 @@ def test_a_flag_that_was_settled_while_it_was_gone_opens_when_it_is_back(root: P
 
     text = said(root, "--open")
 
-    assert f"{title}（编号 {name}" in text and "现在又列出来了" in text and "没有写校验值" not in text
+    assert f"{title}（编号 {name}" in text
+    assert "现在又列出来了" in text
+    assert "没有写校验值" not in text
     assert "已办结" in said(root, "--close", name, "--text", "看过凭证")
 
 
@@ -286,7 +296,9 @@ def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     assert "--village" in cunwu("flags", *answer, cwd=root).stderr
     assert "现在不再出现" in said(root, *answer, "--village", "qingshi")
     done = cunwu("flags", "--format", "json", cwd=root)
-    assert done.stdout == "[]\n" and "abcdefghjk 现在不再出现" in done.stderr and "已经改正" in done.stderr
+    assert done.stdout == "[]\n"
+    assert "abcdefghjk 现在不再出现" in done.stderr
+    assert "已经改正" in done.stderr
 
 
 def test_a_gap_is_listed_apart_until_the_auditor_asks_about_it(root: Path):
@@ -307,7 +319,8 @@ def test_what_is_held_back_or_missing_is_said(root: Path):
     text = said(root, "qingshi")
 
     assert f"{FILE} 有错，暂不公开，没有比对" in text
-    assert "这里没有不公开的目录" in text and "公开以后的改动没有比对" in text
+    assert "这里没有不公开的目录" in text
+    assert "公开以后的改动没有比对" in text
     assert "记不了" in cunwu("flags", "qingshi", "--ask", "abcdefghjk", cwd=root).stderr
     with pytest.warns(api.RecordsWarning):
         assert "公开以后的改动没有比对" in "".join(api.flags(root, village="qingshi").notes)
@@ -344,7 +357,8 @@ def test_small_corrections_of_one_record_are_added_up(root: Path):
 
     (flag,) = api.flags(root)
 
-    assert flag["flag"] == "repeated-correction" and "1,200.00" in flag["message"]
+    assert flag["flag"] == "repeated-correction"
+    assert "1,200.00" in flag["message"]
     assert flag["amount"] == "1200.00"
 
 
@@ -365,7 +379,8 @@ def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: 
 
     (line,) = (one for one in said(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in one)
 
-    assert "现在不再出现" in line and "2026-09.parties.csv 里有对不上账的行" in line
+    assert "现在不再出现" in line
+    assert "2026-09.parties.csv 里有对不上账的行" in line
     assert not any(cause in line for cause in ("有错或者还缺", "暂不公开", "编号写错"))
 
 
@@ -376,4 +391,5 @@ def test_closing_a_flag_says_that_its_rows_changed_since_the_answer(root: Path):
 
     first, second = (said(root, "--close", name, "--by", "审计", "--text", "看过") for _turn in range(2))
 
-    assert "有关的行后来改过" in first and "有关的行后来改过" not in second
+    assert "有关的行后来改过" in first
+    assert "有关的行后来改过" not in second

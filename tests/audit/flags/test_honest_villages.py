@@ -26,4 +26,5 @@ def test_honest_villages_are_asked_only_about_exceptions_and_twice_a_year_on_ave
     raised = [flag.name for result in results for flag in result.flags]
 
     assert [failure for result in results for failure in result.failures] == []
-    assert set(raised) <= EXCEPTIONS and len(raised) <= 2 * len(villages)
+    assert set(raised) <= EXCEPTIONS
+    assert len(raised) <= 2 * len(villages)

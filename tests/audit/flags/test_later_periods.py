@@ -71,7 +71,8 @@ def test_only_a_matter_that_is_carried_on_keeps_its_closing_in_the_next_year_s_t
     newer = [flag for flag in found[1].flags if any(row.stem.startswith("2026") for row in flag.rows)]
     kept = {(flag.name, flag.rows[0].item) for flag in newer if (flag.id, flag.digest) in closed}
 
-    assert kept <= CARRIED_ON and len(kept) > 6
+    assert kept <= CARRIED_ON
+    assert len(kept) > 6
     assert {"unpaid-rent", "income-not-booked", "fund-not-booked", "pay-above-table", "large-area"} <= {
         flag.name for flag in newer if (flag.id, flag.digest) not in closed
     }
@@ -107,7 +108,8 @@ def test_a_visit_counts_no_flag_as_open_whose_state_is_unknown(tmp_path: Path):
     worklist = gather_worklist(books.config, county, {"xi": examine(books)}, AS_OF, "")
     [visit] = next_visits(worklist, [books.village], worklist.questions)
 
-    assert visit.reason.startswith("共列出 2 件事") and "没有办结" not in visit.reason
+    assert visit.reason.startswith("共列出 2 件事")
+    assert "没有办结" not in visit.reason
 
 
 def test_an_emptied_file_of_steps_is_pointed_out(tmp_path: Path):

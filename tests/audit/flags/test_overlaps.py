@@ -130,7 +130,8 @@ def test_all_payments_under_a_meeting_are_counted_beside_a_flag_on_one_of_them(t
 def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
     field = table("resources/2026", {"名称": "机动地", "种类": "耕地", "面积": 36})
     [flag] = flags_of(tmp_path, large_area(36_000, 0) | field | roster())[-1:]
-    assert flag.name == "collective-field-area" and flag.joined == ("large-area",)
+    assert flag.name == "collective-field-area"
+    assert flag.joined == ("large-area",)
     assert flag.digest != replace(flag, joined=()).digest
 
 
@@ -141,7 +142,8 @@ def test_a_shared_receipt_leaves_the_question_of_a_double_payment(tmp_path, day,
     rest = f"维修养护,,4360,,收据 sha256:{'a' * 64}"
     flags = flags_of(tmp_path, paid(f"10,付村部屋顶维修费,{rest}", f"{day},付村部{words},{rest}"))
     [flag] = (one for one in flags if one.name != "split-spending")
-    assert (flag.name, flag.joined) == ("receipt-twice", (name,)) and "4,360.00" in flag.details[0]
+    assert (flag.name, flag.joined) == ("receipt-twice", (name,))
+    assert "4,360.00" in flag.details[0]
 
 
 def test_a_large_round_sum_is_asked_about_with_its_missing_meeting(tmp_path):
@@ -149,11 +151,13 @@ def test_a_large_round_sum_is_asked_about_with_its_missing_meeting(tmp_path):
         tmp_path,
         DECIDED | paid("10,购办公家具,其他支出,,90000", f"11,购纸,办公费,,90,,发票 sha256:{'a' * 64}"),
     )
-    assert flag.joined == ("round-sum",) and "整整 90,000.00 元" in flag.details[0]
+    assert flag.joined == ("round-sum",)
+    assert "整整 90,000.00 元" in flag.details[0]
 
 
 def test_a_due_day_does_not_date_rent_that_was_not_booked(tmp_path):
     row = {"标的": "五组鱼塘", "年租金": 12000, "已收": 12000, "约定付款日": "2026-06-30"}
     row |= {"承包方": "某农户"}
     [flag] = IncomeNotBooked().find(books_of(tmp_path, ledger() | table("contracts/2026", row)))
-    assert not flag.is_dated and flag.day.month > 6
+    assert not flag.is_dated
+    assert flag.day.month > 6

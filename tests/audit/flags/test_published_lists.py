@@ -30,7 +30,8 @@ def test_a_commitment_that_was_removed_is_asked_about(county: ShownCounty):
 
     (message,) = asked(county)
 
-    assert "高龄津贴" in message and "金额不明" in message
+    assert "高龄津贴" in message
+    assert "金额不明" in message
 
 
 def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(county: ShownCounty):
@@ -38,7 +39,8 @@ def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(county:
     county.run("privacy", "expire")
     county.publish()
 
-    assert not (county.root / LIST).exists() and not asked(county)
+    assert not (county.root / LIST).exists()
+    assert not asked(county)
 
 
 @pytest.mark.soak
@@ -50,7 +52,8 @@ def test_a_list_that_was_purged_from_the_history_is_not_asked_about(county: Show
     county.write(LIST, PERSONS)  # still posted, and kept outside the history
     county.publish()
 
-    assert not county.git("log", "--all", "--", LIST) and not asked(county)
+    assert not county.git("log", "--all", "--", LIST)
+    assert not asked(county)
 
 
 def test_a_county_with_a_publication_log_is_not_told_that_it_has_none(county: ShownCounty):

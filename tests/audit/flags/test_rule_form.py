@@ -20,7 +20,8 @@ def test_no_rule_has_a_pattern_or_reads_a_summary_or_remark():
         or (isinstance(node, ast.Attribute) and node.attr in ("summary", "remark"))
     ]
 
-    assert RULES and found == []
+    assert RULES
+    assert found == []
 
 
 def test_every_rule_has_an_example_and_three_sentences_at_most():

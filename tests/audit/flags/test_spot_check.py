@@ -50,7 +50,8 @@ def test_a_spot_check_counts_every_payment_and_names_twenty(tmp_path):
     said = village_flags(booked(tmp_path, {}, *entries)).spot_check
 
     assert "25 笔支出（共 2,275.00 元" in said.sentence
-    assert len(said.largest) == 20 and said.largest[-1].endswith("（42.00 元） 购第6种用品")
+    assert len(said.largest) == 20
+    assert said.largest[-1].endswith("（42.00 元） 购第6种用品")
 
 
 def test_one_village_s_report_has_its_spot_check_and_the_county_s_has_none(tmp_path):
@@ -61,7 +62,8 @@ def test_one_village_s_report_has_its_spot_check_and_the_county_s_has_none(tmp_p
         for slugs in (["qingshi"], None)
     )
 
-    assert "金额最大的" in one and "只写一个村名可以看到要抽查" not in one
+    assert "金额最大的" in one
+    assert "只写一个村名可以看到要抽查" not in one
     assert "金额最大的" not in both
 
 
@@ -78,7 +80,9 @@ def test_a_monthly_payment_takes_one_place_in_a_spot_check(tmp_path):
 
     said = village_flags(booked(tmp_path, {}, *wages, "2026-03-05,购打印纸,办公费,,215,")).spot_check
 
-    assert "13 笔支出" in said.sentence and len(said.largest) == 2 and "共 12 笔" in said.largest[0]
+    assert "13 笔支出" in said.sentence
+    assert len(said.largest) == 2
+    assert "共 12 笔" in said.largest[0]
 
 
 def test_a_payment_stays_in_the_spot_check_when_only_its_correction_is_asked_about(tmp_path):

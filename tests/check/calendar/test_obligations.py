@@ -112,7 +112,8 @@ def test_a_rule_that_was_not_yet_in_force_makes_nobody_late(tmp_path: Path):
 
     first, second = (duty_of(root, "finance", period, on="2026-03-10") for period in ("2026-01", "2026-02"))
 
-    assert first is not None and second is not None
+    assert first is not None
+    assert second is not None
     assert (first.state, second.state) == ("posted", "on-time")
 
 
@@ -198,7 +199,8 @@ def test_a_display_runs_both_ends_included(
 
     obligation = duty_of(root, "finance", "2026-01", on=on)
 
-    assert obligation is not None and obligation.display is not None
+    assert obligation is not None
+    assert obligation.display is not None
     display = obligation.display
     assert (display.days, display.least, display.is_short, display.is_running) == (
         days,
@@ -237,7 +239,8 @@ def test_a_list_of_relief_is_displayed_for_seven_working_days(
 
     obligation = duty_of(root, "welfare_list", day, on="2031-05-01")
 
-    assert obligation is not None and obligation.display is not None
+    assert obligation is not None
+    assert obligation.display is not None
     assert (obligation.display.least, obligation.display.is_short) == (least, is_short)
 
 
@@ -247,7 +250,8 @@ def test_before_2026_no_national_law_set_a_shortest_display(tmp_path: Path):
 
     obligation = duty_of(root, "finance_summary", "2025Q4", on="2026-03-10")
 
-    assert obligation is not None and obligation.display is not None
+    assert obligation is not None
+    assert obligation.display is not None
     assert (obligation.display.least, obligation.display.is_short) == (0, False)
 
 
@@ -258,7 +262,8 @@ def test_the_latest_posting_counts_and_its_line_is_named(tmp_path: Path):
 
     assert verdict_on(root).lines == [f"{REGISTER}:9:张贴止:display-short"]
     obligation = duty_of(root, "finance", "2026-01", on="2026-02-27")
-    assert obligation is not None and obligation.display is not None
+    assert obligation is not None
+    assert obligation.display is not None
     assert (obligation.display.end, len(obligation.corrections)) == (date(2026, 2, 25), 1)
 
 

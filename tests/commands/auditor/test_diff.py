@@ -143,7 +143,9 @@ def test_a_merge_request_is_summarised_in_a_table_that_holds_no_markup_of_its_ow
 
     assert told.startswith("<!-- cunwu-diff -->\n")
     assert "|---|---|---|---|" in told
-    assert "[纸](x)" not in told and "<b>" not in told and "@all" not in told
+    assert "[纸](x)" not in told
+    assert "<b>" not in told
+    assert "@all" not in told
 
 
 def test_a_page_shows_old_and_new_and_loads_nothing(records: Records, tmp_path: Path):
@@ -153,8 +155,10 @@ def test_a_page_shows_old_and_new_and_loads_nothing(records: Records, tmp_path: 
 
     text = page.read_text(encoding="utf-8")
     assert done.stdout == ""
-    assert "<del>" in text and "<ins>" in text
-    assert "http" not in text and "<script" not in text
+    assert "<del>" in text
+    assert "<ins>" in text
+    assert "http" not in text
+    assert "<script" not in text
 
 
 def test_the_highlighter_format_holds_one_table_and_asks_where_there_are_two(records: Records):
@@ -318,4 +322,5 @@ def test_a_new_file_that_is_too_large_to_compare_is_named(records: Records):
 
     done = run(records, "first..")
 
-    assert done.returncode == 1 and "太大" in done.stdout
+    assert done.returncode == 1
+    assert "太大" in done.stdout

@@ -42,7 +42,8 @@ def test_a_clerk_attaches_lists_and_detaches(root: Path, photo: Path):
 
     assert cunwu("check", "--root", root, LEDGER).returncode == 0
     rowless = cunwu("attach", "--root", root, *WHERE, "--detach", digest[:8])
-    assert rowless.returncode == 2 and " ".join(ROW) in rowless.stderr
+    assert rowless.returncode == 2
+    assert " ".join(ROW) in rowless.stderr
     gone = cunwu("attach", "--root", root, *WHERE, *ROW, "--detach", digest[:8].upper())
     assert gone.returncode == 0, gone.stderr
     assert (root / LEDGER).read_bytes() == before

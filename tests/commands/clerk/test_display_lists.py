@@ -61,8 +61,10 @@ def test_the_page_names_the_subsidy_claims_no_posting_and_loses_its_names(county
     after = county.page("subsidy/2026Q3--farmland")
 
     assert all(words in during for words in ("耕地地力保护补贴", "850元", "张大山", "网上公示"))
-    assert "张贴" not in during and "没有登记审核" not in during
-    assert "合计850" in after and "张大山" not in after
+    assert "张贴" not in during
+    assert "没有登记审核" not in during
+    assert "合计850" in after
+    assert "张大山" not in after
 
 
 @pytest.mark.parametrize(

@@ -157,9 +157,12 @@ def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(pl
         (county / "site" / page / "index.html").read_text(encoding="utf-8")
         for page in ("wangcun/finance/2023-10", "zhuyuan", "zhuyuan/calendar")
     )
-    assert "原表没有写谁审核" in old and "原表未注明" not in old
-    assert "这里还没有公开任何内容" in home and "该公开、还没公开" in home
-    assert "dictionary/finance/" in calendar and "dictionary/debts/" not in calendar
+    assert "原表没有写谁审核" in old
+    assert "原表未注明" not in old
+    assert "这里还没有公开任何内容" in home
+    assert "该公开、还没公开" in home
+    assert "dictionary/finance/" in calendar
+    assert "dictionary/debts/" not in calendar
 
 
 @pytest.mark.parametrize(
@@ -206,7 +209,8 @@ def test_the_folders_below_a_village_tell_its_subsidies_apart(place: Path, tmp_p
 
     lists = [path.read_text("utf-8") for path in tmp_path.glob("county-private/**/subsidy/*.csv")]
     assert [text.count("某") for text in lists if "冉某戊" in text] == [1], done.stdout
-    assert "向某丙" not in "".join(lists) and "sheet-other-list" in done.stdout
+    assert "向某丙" not in "".join(lists)
+    assert "sheet-other-list" in done.stdout
 
 
 # The path, the title, the day of the entry, and where the ledger is filed or why it is not.

@@ -50,13 +50,16 @@ def test_a_successful_import_prints_two_lines_a_file_and_each_reason_once(county
 
     lines = report.splitlines()
     outcomes, remarks = lines[:12], lines[12:]
-    assert all("新写" in line for line in outcomes[::2]) and all("已核对" in line for line in outcomes[1::2])
+    assert all("新写" in line for line in outcomes[::2])
+    assert all("已核对" in line for line in outcomes[1::2])
     assert "1,000 + 进账 500 − 出账 200 = 1,300" in outcomes[1]
     (payees,) = (line for line in remarks if "2026-06.csv" in line)
     assert payees.startswith("未收 2026-01.csv、2026-02.csv")
     (guesses,) = (line for line in remarks if "租赁收入" in line)
-    assert "3,000.00" in guesses and "1,200.00" in guesses
-    assert len(remarks) <= 4 and remarks[-1] == "没有发现问题"
+    assert "3,000.00" in guesses
+    assert "1,200.00" in guesses
+    assert len(remarks) <= 4
+    assert remarks[-1] == "没有发现问题"
 
 
 def test_a_dry_run_accounts_for_every_cell(county: NewCounty):

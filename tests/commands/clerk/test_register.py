@@ -66,7 +66,9 @@ def test_a_changed_amount_is_a_correction_and_a_review_that_comes_later_is_none(
     county.run("build", "--workers", "1")
 
     corrections = county.page("corrections")
-    assert "共1次" in corrections and "300元→310元" in corrections and "登记簿" not in corrections
+    assert "共1次" in corrections
+    assert "300元→310元" in corrections
+    assert "登记簿" not in corrections
 
 
 def test_a_row_slipped_into_a_published_month_is_flagged_without_a_register(county: NewCounty):

@@ -152,7 +152,8 @@ def test_old_and_new_villages_lead_to_each_other(county: Path):
     assert listed("shiqiao") == []
     office = next(village for village in walked.villages if village.folder == "qingxi/_township")
     notes = {line.title: line.note for line in relatives_of(walked, office)}
-    assert "撤销" in notes["青石村"] and notes["青竹村"] == ""
+    assert "撤销" in notes["青石村"]
+    assert notes["青竹村"] == ""
 
 
 @pytest.mark.parametrize(

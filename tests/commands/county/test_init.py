@@ -115,7 +115,8 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     lock.write_text(json.dumps(facts), encoding="utf-8")
 
     told = run(installed, "upgrade", cwd=county)
-    assert "ci/check.sh" in told.stdout and "加上 --apply 才改" in told.stdout
+    assert "ci/check.sh" in told.stdout
+    assert "加上 --apply 才改" in told.stdout
     assert stale.read_bytes() == b"# old\n"
     done = run(installed, "upgrade", "--apply", cwd=county)
 
@@ -123,7 +124,8 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     assert stale.read_bytes() == content
     assert own.read_bytes().endswith(b"# ours\n")
     assert "保留本县的" in done.stdout
-    assert "仍是 " in done.stdout and "升级到" not in done.stdout
+    assert "仍是 " in done.stdout
+    assert "升级到" not in done.stdout
 
 
 @pytest.mark.soak
@@ -138,8 +140,10 @@ def test_a_kept_file_is_not_called_up_to_date_after_the_upgrade(installed: Path,
 
     report = run(installed, "upgrade", cwd=county).stdout
 
-    assert "ci/check.sh" in report and "不会自动合并" in report
-    assert "程序没有变" not in report and "没有要改的" not in report
+    assert "ci/check.sh" in report
+    assert "不会自动合并" in report
+    assert "程序没有变" not in report
+    assert "没有要改的" not in report
 
 
 @pytest.mark.soak
@@ -153,7 +157,8 @@ def test_a_county_is_made_from_options(tmp_path: Path):
     county = tmp_path / "county"
     assert cunwu("check", cwd=county).returncode == 0
     settings = (county / "site_config/county.yaml").read_text(encoding="utf-8")
-    assert 'code: "500199000000"' in settings and "profile: chongqing" in settings
+    assert 'code: "500199000000"' in settings
+    assert "profile: chongqing" in settings
     assert (tmp_path / "county-private/.git").is_dir()
     assert (county / "content/qingxi/township.yaml").is_file()
     assert not (county / ".github").exists()

@@ -19,7 +19,8 @@ def test_a_village_has_its_reviewer_and_no_section(county: Path):
     done = cunwu("owners", "--format", "gitlab", "--root", county)
 
     assert done.returncode == 0
-    assert "\n/content/qingxi/qingshi/ @qs\n" in done.stdout and "[" not in done.stdout
+    assert "\n/content/qingxi/qingshi/ @qs\n" in done.stdout
+    assert "[" not in done.stdout
 
 
 def test_a_place_that_is_nowhere_is_reported(county: Path):

@@ -45,7 +45,8 @@ def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
     first = sheet.read_text(encoding="utf-8")
     result = cunwu("words", "bo", cwd=small)
 
-    assert "ལོ་ཐོ།" in first and "已译 1 条" in result.stdout
+    assert "ལོ་ཐོ།" in first
+    assert "已译 1 条" in result.stdout
     assert sheet.read_text(encoding="utf-8").count("ལོ་ཐོ།") == 1
 
 
@@ -65,7 +66,8 @@ def test_missing_translations_are_listed_and_set_the_exit_code(county: Path):
     result = cunwu("words", "en", "--missing", cwd=county)
 
     assert result.returncode == 1
-    assert len(result.stdout.splitlines()) == 1 and result.stdout.startswith("又")
+    assert len(result.stdout.splitlines()) == 1
+    assert result.stdout.startswith("又")
 
 
 def test_a_message_that_nobody_says_is_named(small: Path):
@@ -89,7 +91,8 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
     county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
     for workers in ("1", "2"):
         told = asked("en", "check", "--workers", workers, cwd=county)
-        assert "is missing for September 2026" in told.stdout and "3 places" in told.stdout
+        assert "is missing for September 2026" in told.stdout
+        assert "3 places" in told.stdout
         assert "逾期" not in told.stdout
 
 
@@ -117,7 +120,8 @@ def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tm
     comment = html.unescape(asked("en", "check", str(rules), "--format", "markdown", cwd=small).stdout)
     rules.write_text(text % "Drafting", "utf-8")
 
-    assert "“stage”" in comment and ", Drafting," in comment
+    assert "“stage”" in comment
+    assert ", Drafting," in comment
     assert asked("en", "check", str(rules), cwd=small).returncode == 0
 
 
@@ -129,7 +133,8 @@ def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
     doubt = asked("en", "check", str(ledger), cwd=small).stdout
     ledger.write_text(text % "Internal transfer", "utf-8")
 
-    assert "“Internal transfer”" in doubt and '--map "category:WORD=CATEGORY"' in doubt
+    assert "“Internal transfer”" in doubt
+    assert '--map "category:WORD=CATEGORY"' in doubt
     assert "word-doubt" not in asked("en", "check", str(ledger), cwd=small).stdout
 
 
@@ -145,7 +150,8 @@ def test_a_language_that_does_not_exist_is_one_message(small: Path):
     result = asked("xx", "items", cwd=small)
 
     assert result.returncode == 3
-    assert "xx" in result.stderr and "Traceback" not in result.stderr
+    assert "xx" in result.stderr
+    assert "Traceback" not in result.stderr
 
 
 def test_an_annotation_names_the_column_in_the_user_s_language(small: Path):

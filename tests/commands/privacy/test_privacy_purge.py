@@ -34,7 +34,8 @@ def test_with_yes_it_removes_the_value_and_leaves_a_signed_record(repository: Re
     assert PHONE.encode() not in repository.stored()
     assert verify_record(path, allowed).holds
     assert read_purge_record(path).role == "县农经科管理员"
-    assert "签名人 县管理员" in done.output and "git push --force --all origin" in done.output
+    assert "签名人 县管理员" in done.output
+    assert "git push --force --all origin" in done.output
     assert PHONE not in done.output
     assert repository.git("status", "--porcelain") == ""
 
@@ -108,8 +109,10 @@ def test_a_dirty_folder_is_refused_though_explained(repository: Repo):
     explained = run(repository)
     done = run(repository, *DONE)
 
-    assert explained.exit_code == 0 and "现在还不能执行：有没提交的改动" in explained.output
-    assert done.exit_code == 1 and "没有执行，什么也没有改" in done.output
+    assert explained.exit_code == 0
+    assert "现在还不能执行：有没提交的改动" in explained.output
+    assert done.exit_code == 1
+    assert "没有执行，什么也没有改" in done.output
 
 
 def test_files_alone_need_no_value(repository: Repo):
@@ -124,7 +127,8 @@ def test_a_folder_in_no_repository_is_refused(tmp_path: Path):
 
     done = CliRunner().invoke(purge, ["--root", str(tmp_path / "plain")], input=PHONE)
 
-    assert done.exit_code == 1 and "不是 git 的工作文件夹" in done.output
+    assert done.exit_code == 1
+    assert "不是 git 的工作文件夹" in done.output
 
 
 @pytest.mark.parametrize("path", ["/etc/passwd", "../a.csv", "."])
@@ -139,5 +143,6 @@ def test_installing_hooks_says_where_they_are_and_what_became_of_others(reposito
     first = CliRunner().invoke(install_hook, [str(repository.root)])
     second = CliRunner().invoke(install_hook, [str(repository.root)])
 
-    assert "pre-commit.chained，仍会先运行" in first.output and "commit-msg" in first.output
+    assert "pre-commit.chained，仍会先运行" in first.output
+    assert "commit-msg" in first.output
     assert second.output.count("已经装好，没有变化") == 4

@@ -107,7 +107,8 @@ def test_a_push_lands_on_the_page(hub: Hub):
 
     assert done.returncode == 0
     assert "三组停水改到周五" in hub.page()
-    assert "已发布" in done.stderr and Outcome.PUBLISHED.line in done.stderr
+    assert "已发布" in done.stderr
+    assert Outcome.PUBLISHED.line in done.stderr
     assert "有变动的网站 1 个：xi" in done.stderr
     hub.follow()
     assert cunwu("verify", hub.www / "current", "--root", hub.clone.root).returncode == 0

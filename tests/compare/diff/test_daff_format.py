@@ -10,7 +10,8 @@ from tests.support.keyed_table import KEYED
 
 def told(before: str, after: str) -> list[str]:
     old, new = parse_text_table(before), parse_text_table(after)
-    assert isinstance(old, TextTable) and isinstance(new, TextTable)
+    assert isinstance(old, TextTable)
+    assert isinstance(new, TextTable)
     difference = compare_tables(old, new, KEYED)
     assert isinstance(difference, TableDiff)
     return highlight(difference, new).splitlines()

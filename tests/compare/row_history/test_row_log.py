@@ -285,7 +285,8 @@ def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path
     county.publish()
 
     page = county.served("finance/2026-08/index.html")
-    assert "付【已清除】修渠" in told and "<del>付【已清除】修渠</del>" in page
+    assert "付【已清除】修渠" in told
+    assert "<del>付【已清除】修渠</del>" in page
     assert name not in told + everything_told(county) + page
 
 
@@ -301,11 +302,14 @@ def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path: Path)
         county.publish()
 
         told, page = everything_told(county), county.served("subsidy/2026Q2--elderly/index.html")
-        assert "250.00 → 300.00" in told and not re.findall("某戊|某壬|某丁", told)
+        assert "250.00 → 300.00" in told
+        assert not re.findall("某戊|某壬|某丁", told)
         assert ("孙某丁" in page) is is_on_display
-        assert "某戊" not in page and 'class="life"' not in page
+        assert "某戊" not in page
+        assert 'class="life"' not in page
         refused = cunwu("log", "青石村", "subsidy", "001", cwd=county.root)
-        assert refused.returncode == 2 and "名单不逐行留历史" in refused.stderr
+        assert refused.returncode == 2
+        assert "名单不逐行留历史" in refused.stderr
 
 
 def test_the_command_tells_a_deleted_row_a_missing_one_and_a_shallow_clone(county: Logged, tmp_path: Path):

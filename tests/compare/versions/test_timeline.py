@@ -111,7 +111,8 @@ def test_a_merge_is_one_change_with_the_reasons_of_its_branch(records: Records):
     versions = timeline(records).of(LEDGER)
     assert [version.commit.id for version in versions][1:] == [merge]
     assert told(versions)[1:] == [("2026-02-05", "文书", "抄错")]
-    assert versions[1].source is not None and versions[1].source.id == brought
+    assert versions[1].source is not None
+    assert versions[1].source.id == brought
 
 
 def test_a_merge_s_own_reason_goes_before_its_branch_s(records: Records):

@@ -70,4 +70,5 @@ def test_a_balance_that_is_computed_from_an_unfinished_month_says_so(tmp_path: P
 
     county.run("build", "--workers", "1", "--as-of", "2026-10-20")
 
-    assert "51,600" in county.page("") and "2026年8月（截至8月5日）" in county.page("")
+    assert "51,600" in county.page("")
+    assert "2026年8月（截至8月5日）" in county.page("")

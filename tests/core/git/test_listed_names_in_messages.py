@@ -46,7 +46,9 @@ def test_the_commit_hook_refuses_a_name_that_the_correction_has_removed(county: 
 
     refused = county.attempt("commit", "--allow-empty", "--message", NAMED)
 
-    assert refused.returncode == 1 and "listed-name" in refused.stderr and "沈月娥" not in refused.stderr
+    assert refused.returncode == 1
+    assert "listed-name" in refused.stderr
+    assert "沈月娥" not in refused.stderr
 
 
 def test_a_name_is_found_in_a_message_in_gbk(county: NewCounty, tmp_path: Path):
@@ -77,7 +79,8 @@ def test_a_server_compares_a_push_with_its_own_lists(county: NewCounty, tmp_path
 
     refused = county.attempt("push", hub.root, "main")
 
-    assert refused.returncode == 1 and "listed-name" in refused.stderr
+    assert refused.returncode == 1
+    assert "listed-name" in refused.stderr
 
 
 def test_the_desk_refuses_a_name_from_a_list_outside_the_submission(county: NewCounty):

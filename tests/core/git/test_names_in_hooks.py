@@ -24,7 +24,8 @@ def test_a_refused_commit_passes_after_one_command(tmp_path: Path):
 
     refused = here.attempt("commit", "-m", "九月")
     assert refused.returncode == 1
-    assert "cunwu privacy mask" in refused.stderr and "李四" not in refused.stderr
+    assert "cunwu privacy mask" in refused.stderr
+    assert "李四" not in refused.stderr
 
     assert cunwu("privacy", "mask", path).returncode == 0
     here.git("add", "--all")
@@ -48,7 +49,8 @@ def test_a_server_takes_a_history_with_such_a_name_and_later_changes_but_no_new_
     here.write("content/b.csv", NAMED + "付张三低保金,420\n")
     here.git("commit", "--no-verify", "--all", "--message", "十月")
     refused = here.attempt("push", "--no-verify", "origin", "main")
-    assert refused.returncode == 1 and "错误：可能写明了谁在领低保" in refused.stderr
+    assert refused.returncode == 1
+    assert "错误：可能写明了谁在领低保" in refused.stderr
     assert hub.git("rev-parse", "main") == stored
     # A code host has no hook: what it took in is published, masked.
     assert cunwu("privacy", "scan", "--range", f"{stored}..HEAD", here.root).returncode == 0

@@ -43,7 +43,8 @@ def test_a_commit_holds_what_stood_before_and_the_new_bytes_as_they_are(repo: Re
     assert repo.git("rev-parse", "HEAD") == head
     assert repo.git("status", "--porcelain") == ""
     blob = repository.changes(head, commit)[CHINESE]
-    assert isinstance(blob, Blob) and blob.is_plain
+    assert isinstance(blob, Blob)
+    assert blob.is_plain
     (note,) = list_notes(repo.root, "-n", "1", commit)
     assert (note.author, note.text, note.parents) == ("报账员", "题目\n\n正文: 一\n", (head,))
     assert note.moment == MAKER.moment

@@ -112,10 +112,12 @@ def test_an_invitation_survives_a_change_of_language_but_enters_no_address_or_co
 
     english = in_english(administrator, invited)
 
-    assert "Give the invitation to" in english.text and secret in english.html
+    assert "Give the invitation to" in english.text
+    assert secret in english.html
     assert secret not in f"{language_link(invited)} {english.onward} {invited.headers} {english.headers}"
     with administrator.client.session_transaction(base_url=desk.county_desk.address) as session:
-        assert session and secret not in repr(session)
+        assert session
+        assert secret not in repr(session)
 
 
 def test_a_kept_page_opens_only_in_its_session_and_for_half_an_hour(desk: Desk):

@@ -80,7 +80,9 @@ def test_the_demonstration_s_site_moves_with_the_desk_s_port(tmp_path: Path):
         site, _desk = addresses(said)
         page = Visitor(site).get("/qingshi/").text
 
-    assert site != before and f"{site}/" in page and f"{before}/" not in page
+    assert site != before
+    assert f"{site}/" in page
+    assert f"{before}/" not in page
 
 
 def test_the_demonstration_leaves_a_real_desk_s_folder_alone(tmp_path: Path):

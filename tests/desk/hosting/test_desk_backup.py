@@ -77,13 +77,16 @@ def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_
 
     done = server.restore("--log", server.kept)
 
-    assert "填报台的账号" in saved and "另有 1 份等待审核的名单" in saved
-    assert done.returncode == 0 and "备份以后停用的账号又能登录了" in done.stdout
+    assert "填报台的账号" in saved
+    assert "另有 1 份等待审核的名单" in saved
+    assert done.returncode == 0
+    assert "备份以后停用的账号又能登录了" in done.stdout
     assert exchange_accounts(paths.gate_command(), paths.home)
     assert not exchange_accounts(paths.gate_command(), paths.home)
     desk = CountyDesk.open(ADDRESS, paths.home)
     assert desk.accounts.authenticate("报账", PASSWORD, "", NOW) == clerk
-    assert desk.sessions.account_of(session, NOW) is None and desk.accounts.named("admin") is None
+    assert desk.sessions.account_of(session, NOW) is None
+    assert desk.accounts.named("admin") is None
     with pytest.raises(AccountError, match="没有这份邀请"):
         desk.accounts.invitation(invitation.token, NOW)
     assert (paths.home / "keys/qingshi-0a1b").read_text("utf-8") == "keys/qingshi-0a1b"
@@ -106,4 +109,5 @@ def test_a_backup_names_the_receipt_that_it_leaves_out(tmp_path_factory):
     done = cunwu("backup", server.store)
 
     assert "票据 0 张" in done.stdout
-    assert "1 张票据图像损坏了，没有进这次的备份" in done.stderr and name in done.stderr
+    assert "1 张票据图像损坏了，没有进这次的备份" in done.stderr
+    assert name in done.stderr

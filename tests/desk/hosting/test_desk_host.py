@@ -89,8 +89,10 @@ def test_a_huge_file_and_a_stopped_desk_are_answered_in_chinese_and_no_log_has_a
             plain.sendall(f"GET /invitation/{TOKEN} HTTP/1.0\r\nHost: {DESK}\r\n\r\n".encode())
             assert b" 400 " in plain.recv(100)
 
-    assert huge[0] == 413 and "一次最多放 320 MB" in huge[1]
-    assert stopped[0] == 502 and "填报台暂时没有回应" in stopped[1]
+    assert huge[0] == 413
+    assert "一次最多放 320 MB" in huge[1]
+    assert stopped[0] == 502
+    assert "填报台暂时没有回应" in stopped[1]
     logs = "".join(path.read_text("utf-8") for path in (*server.logs.glob("*.log"), server.logs / "said"))
     assert TOKEN not in logs
     assert kind == "caddy" or logs.count('" 502 ') == 2
@@ -101,7 +103,8 @@ def test_a_huge_file_and_a_stopped_desk_are_answered_in_chinese_and_no_log_has_a
 def test_the_desk_may_not_have_the_name_of_a_public_site(name: str):
     done = cunwu("server-config", "caddy", "--name", NAME, "--desk", name)
 
-    assert done.returncode == 3 and "填报台要有自己的域名" in done.stderr
+    assert done.returncode == 3
+    assert "填报台要有自己的域名" in done.stderr
 
 
 @pytest.mark.parametrize(
@@ -111,4 +114,5 @@ def test_the_desk_may_not_have_the_name_of_a_public_site(name: str):
 def test_nginx_gets_no_desk_without_tls_or_with_a_malformed_name(name: str):
     done = cunwu("server-config", "nginx", "--name", NAME, "--desk", name)
 
-    assert done.returncode in (2, 3) and done.stdout == ""
+    assert done.returncode in (2, 3)
+    assert done.stdout == ""

@@ -50,8 +50,10 @@ def test_a_second_installation_keeps_the_desk_and_resets_nobody(tmp_path: Path):
 
     second = install(tmp_path).stdout
 
-    assert "https://tianbao.test/invitation/" in first and "它读得到日志的密钥" in first
-    assert "/invitation/" not in second and printed_commands(second) == printed_commands(first)
+    assert "https://tianbao.test/invitation/" in first
+    assert "它读得到日志的密钥" in first
+    assert "/invitation/" not in second
+    assert printed_commands(second) == printed_commands(first)
     assert (tmp_path / "srv/county-desk/accounts.sqlite").read_bytes() == accounts
 
 

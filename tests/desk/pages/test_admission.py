@@ -87,7 +87,9 @@ def test_a_clerk_alone_gets_no_reviewer_and_publishes_nothing(clerk, county, has
     own = {"reviewer": request.person.name, "passphrase": OWN, "code": request.code, "act": "pass"}
     answers = [clerk.post(url, own).status for url in ("/reviewers/request", address)]
 
-    assert "等批准" in page.text and request.code in page.text and request.check_number in page.text
+    assert "等批准" in page.text
+    assert request.code in page.text
+    assert request.check_number in page.text
     assert answers == [409, 409]
     assert git(county, "rev-parse", "main") == head
 
@@ -111,7 +113,8 @@ def test_the_administrator_admits_the_first_reviewer_who_then_approves(clerk, co
 
     assert f"{COMMITTEE}申请审核青石村，核对号 {request.check_number}" in printed
     assert "批准: 县管理员" in git(county, "log", "-1", "--format=%B")
-    assert "已批准" in clerk.get(page.onward).text and "等批准" not in clerk.get("/reviewers/new").text
+    assert "已批准" in clerk.get(page.onward).text
+    assert "等批准" not in clerk.get("/reviewers/new").text
     clerk.post(waiting(clerk), {"reviewer": request.person.name, "passphrase": OWN, "act": "pass"})
     assert (county / TARGET).is_file()
     assert cunwu("admit", request.code, "--root", county, "--yes").returncode == 1

@@ -73,9 +73,11 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
     page.get_by_text("已说明（审计人员").wait_for()
 
     public = b"".join(tree(county / "site").values()) + (git(county, "log", "-p") + page.content()).encode()
-    assert NUMBER.encode() not in public and PERSON.encode() not in public
+    assert NUMBER.encode() not in public
+    assert PERSON.encode() not in public
     marks = git(county, "show", "HEAD:content/qingxi/qingshi/reconciled.csv")
-    assert "2026-07,村集体" in marks and "2026-08,村集体" not in marks
+    assert "2026-07,村集体" in marks
+    assert "2026-08,村集体" not in marks
 
 
 def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records(tmp_path_factory):

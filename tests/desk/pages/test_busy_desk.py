@@ -131,7 +131,8 @@ def test_a_server_that_cannot_be_reached_is_on_the_board_in_plain_words(desk: De
     desk.context.office.publish_round(desk.now)
 
     board = clerk.get("/").text
-    assert "网站暂时更新不了" in board and not TECHNICAL.search(board)
+    assert "网站暂时更新不了" in board
+    assert not TECHNICAL.search(board)
 
 
 def test_broken_settings_are_named_in_the_log_and_not_on_the_page(
@@ -155,7 +156,8 @@ def test_what_git_refuses_is_in_the_log_and_not_on_the_page(
 
     page = hand_in(clerk, sheet)
 
-    assert "技术人员" in page.text and not TECHNICAL.search(page.text)
+    assert "技术人员" in page.text
+    assert not TECHNICAL.search(page.text)
     assert "git switch" in capsys.readouterr().err
 
 

@@ -47,8 +47,10 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
 
     send(township, asked, step="ASK", text="请拿出台班单")
     form = clerk.get(own)
-    assert own in clerk.get("/").html and "请拿出台班单" in form.text
-    assert "/flags/rules" not in form.html and "/close" not in form.html + township.get(asked).html
+    assert own in clerk.get("/").html
+    assert "请拿出台班单" in form.text
+    assert "/flags/rules" not in form.html
+    assert "/close" not in form.html + township.get(asked).html
     private = send(clerk, own, form, text="司机电话 13812345678")
     pay_twice(county, "4388.00")
     stale = send(clerk, own, form, text="两台挖机")
@@ -167,7 +169,8 @@ def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go
     assert clerk.get(own).status == 404
     send(clerk, asked, step="ASK", text="退到哪个账户")
     again = clerk.get(own).text
-    assert "退到哪个账户" in again and "看过退款单" not in again
+    assert "退到哪个账户" in again
+    assert "看过退款单" not in again
 
 
 @pytest.mark.parametrize(

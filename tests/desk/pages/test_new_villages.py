@@ -33,7 +33,8 @@ def test_a_new_village_passes_the_servers_rules_and_its_people_are_invited_at_on
 
     form = administrator.follow(administrator.post("/villages", YANGLIU))
 
-    assert "已新增杨柳村" in form.text and "要用区划代码作网址" in form.text
+    assert "已新增杨柳村" in form.text
+    assert "要用区划代码作网址" in form.text
     assert re.findall(r'value="([^"]+)" selected', form.html) == ["clerk", FOLDER]
     assert git(county, "diff", "--name-status", start, "main").split() == [
         *("A", f"content/{FOLDER}/publications.csv", "A", f"content/{FOLDER}/village.yaml")
@@ -65,9 +66,12 @@ def test_a_village_owes_nothing_before_its_first_month(desk):
 
     new, older = (desk.person("clerk", f"qingxi/{slug}").get("/").text for slug in ("yangliu", "huaishu"))
 
-    assert "杨柳村 10 月的事" in new and "这个月没有要交的" in new and "逾期" not in new
+    assert "杨柳村 10 月的事" in new
+    assert "这个月没有要交的" in new
+    assert "逾期" not in new
     owed = older.partition("该您办")[2]
-    assert "2026年9月" in owed and "2026年8月" not in owed
+    assert "2026年9月" in owed
+    assert "2026年8月" not in owed
 
 
 @in_county(lean_git_county)
@@ -92,7 +96,8 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
     ):
         page = administrator.post("/villages", YANGLIU | wrong)
         (refusal,) = re.findall(r'role="alert">(.*?)<', page.html)
-        assert page.status == 422 and said in refusal
+        assert page.status == 422
+        assert said in refusal
         assert page.field("name") == (YANGLIU | wrong)["name"]
     assert (git(county, "rev-parse", "main"), git(county, "status", "--porcelain")) == (before, "")
 
@@ -124,5 +129,6 @@ def test_where_every_change_needs_a_reviewer_the_desk_adds_no_village_and_says_w
     administrator = desk.person("administrator")
 
     for page in (administrator.get("/villages"), administrator.post("/villages", YANGLIU)):
-        assert "由县里的技术人员办理" in page.text and not page.has_field("code")
+        assert "由县里的技术人员办理" in page.text
+        assert not page.has_field("code")
     assert git(county, "rev-parse", "main").strip() == start

@@ -250,7 +250,9 @@ def test_a_submission_with_personal_data_is_not_taken_from_a_bundle(
 
     said = township.office.receive(carried)
 
-    assert "收到 0 份" in said and "2026-09.csv" in said and phone not in said
+    assert "收到 0 份" in said
+    assert "2026-09.csv" in said
+    assert phone not in said
     assert township.office.submissions() == []
 
 
@@ -274,5 +276,6 @@ def test_a_private_repository_travels_in_a_bundle_of_its_own(tmp_path: Path):
         there.receive(path)
 
     landed = there.sign_off(handed.name, reviewer.name, PASSPHRASE, after(4))
-    assert not isinstance(landed, tuple) and landed.state is SubmissionStatus.LANDED
+    assert not isinstance(landed, tuple)
+    assert landed.state is SubmissionStatus.LANDED
     assert (other / "名单" / NEW).is_file()

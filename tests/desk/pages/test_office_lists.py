@@ -138,7 +138,8 @@ def test_a_list_changed_since_in_a_folder_without_git_clashes(tmp_path: Path):
 
     found = county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
 
-    assert isinstance(found, tuple) and [clash.path for clash in found] == [LIST]
+    assert isinstance(found, tuple)
+    assert [clash.path for clash in found] == [LIST]
     assert path.read_bytes().endswith(b"\n\n")
 
 

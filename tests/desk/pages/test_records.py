@@ -99,7 +99,8 @@ def test_a_question_about_a_spot_check_is_answered_and_closed_as_a_flag(desk: De
 
     (own,) = re.findall(r"/questions/qingshi/\w+", clerk.get("/").html)
     assert asked in auditor.get("/flags").html
-    assert "&lt;b&gt;发票呢" in clerk.get(own).html and "/records" not in clerk.get(own).html
+    assert "&lt;b&gt;发票呢" in clerk.get(own).html
+    assert "/records" not in clerk.get(own).html
     assert "那一次没有问到" not in auditor.get(asked).text
     send(clerk, own, "下周补开")
     send(auditor, f"{asked}/close", "看过发票")

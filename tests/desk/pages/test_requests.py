@@ -93,8 +93,10 @@ def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismis
 
     village.supervisor.post(asked, SIGNED | {"act": "return", "reason": "<b>账没有错"})
 
-    assert asked in clerk.get("/").html and "已退回：&lt;b&gt;账没有错" in clerk.get(asked).html
-    assert village.supervisor.post(asked, SIGNED).status == 409 and (county / TARGET).exists()
+    assert asked in clerk.get("/").html
+    assert "已退回：&lt;b&gt;账没有错" in clerk.get(asked).html
+    assert village.supervisor.post(asked, SIGNED).status == 409
+    assert (county / TARGET).exists()
     clerk.post(f"/done/{asked[-16:]}/dismiss", {})
     assert asked not in clerk.get("/").html
 

@@ -107,7 +107,8 @@ def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(cle
     both = [(BytesIO(group_list(*one)), f"{one[0]}.csv") for one in (("一组", "田"), ("二组", "冉"))]
     sheet = clerk.follow(clerk.post("/works", {"files": both}))
     clash = hand_in(clerk, sheet)
-    assert "加 3 行" in clash.text and "您的表里没有" not in clash.text
+    assert "加 3 行" in clash.text
+    assert "您的表里没有" not in clash.text
 
     reviewed(clerk, hand_in(clerk, sheet, over=clash.field("over")).onward)
     assert 'value="pass"' not in clerk.get(first).html

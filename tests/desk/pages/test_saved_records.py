@@ -68,7 +68,8 @@ def test_a_book_without_a_name_is_given_none(county: Path, folder: Path, desk: D
     review = supervisor.get(waiting(supervisor))
 
     for shown in (review.text, imported(county, text, "--replace")):
-        assert "900.00" in shown and "未分账户" not in shown
+        assert "900.00" in shown
+        assert "未分账户" not in shown
 
 
 def test_the_same_sheet_again_changes_nothing(county: Path, folder: Path):

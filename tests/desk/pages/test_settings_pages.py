@@ -75,7 +75,8 @@ def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(adminis
         ("finance",),
     )
     assert [category for category in words if "修路" in words[category]] == ["工程建设"]
-    assert settings.thresholds["cash_limit"] == 1 and "2 张表上给村民看的提醒会变" in limit
+    assert settings.thresholds["cash_limit"] == 1
+    assert "2 张表上给村民看的提醒会变" in limit
     assert re.findall("#.*", (county / FILE).read_text("utf-8")) == re.findall("#.*", before)
     assert (git(county, "diff", "--name-only", start).split(), git(county, "status", "-s")) == ([FILE], "")
     assert check_push(county, start, "main", "desk", is_desk=True) == []
@@ -134,7 +135,8 @@ def test_two_administrators_meet_only_in_the_same_box(desk, administrator, count
     save(other, form, {"county.name": "青禾县"})
     refused = send(other, preview, {"act": "save"})
 
-    assert "别人刚改过" in refusal(refused) and "别人改成了：甲的网站" in refused.text
+    assert "别人刚改过" in refusal(refused)
+    assert "别人改成了：甲的网站" in refused.text
     assert "原来 甲的网站 改成 乙的网站" in save(other, refused, {})
     assert load_config(county).settings.county_name == "青禾县"
 

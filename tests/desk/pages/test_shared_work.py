@@ -53,9 +53,8 @@ def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Des
     asked(township, "水管漏水")
     township.post(f"/done/{asked(township, '填错了村')}/undo", {"reason": "填错"})
     review = waiting(clerk)
-    assert (
-        "提交账号：王秀英、刘会计" in auditor.get(review).text and "审核账号" not in auditor.get(review).text
-    )
+    assert "提交账号：王秀英、刘会计" in auditor.get(review).text
+    assert "审核账号" not in auditor.get(review).text
 
     supervisor.post(review, APPROVE)
 

@@ -31,7 +31,8 @@ FILE = "content/qingxi/qingshi/finance/2026-10.csv"
 
 def test_one_click_masks_a_sheet_and_the_name_never_reaches_git(clerk: Clerk, county: Path):
     page = clerk.put_in("账.csv", SHEET)
-    assert "遮住姓名" in page.text and "下一步" not in page.text
+    assert "遮住姓名" in page.text
+    assert "下一步" not in page.text
 
     form = {"version": page.field("version"), "act": "mask"}
     page = clerk.follow(clerk.post(f"{work_of(page)}/names", form))
@@ -57,10 +58,12 @@ def test_one_click_masks_a_document(tmp_path: Path):
     address = f"{work_of(page)}/document"
 
     page = clerk.follow(clerk.post(address, {"version": page.field("version"), **form}))
-    assert "遮住姓名" in page.text and "都填好了" not in page.text
+    assert "遮住姓名" in page.text
+    assert "都填好了" not in page.text
     page = clerk.follow(clerk.post(address, {"version": page.field("version"), **form, "act": "mask"}))
 
-    assert "同意某某的申请。" in page.text and "都填好了" in page.text
+    assert "同意某某的申请。" in page.text
+    assert "都填好了" in page.text
 
 
 def test_an_import_writes_nothing_until_it_is_asked_to_mask(county: Path, tmp_path: Path):
@@ -69,7 +72,8 @@ def test_an_import_writes_nothing_until_it_is_asked_to_mask(county: Path, tmp_pa
 
     refused = cunwu("import", sheet, "--root", county)
     assert (refused.returncode, (county / FILE).exists()) == (1, False)
-    assert "--mask-names" in refused.stdout and "王秀英" not in refused.stdout
+    assert "--mask-names" in refused.stdout
+    assert "王秀英" not in refused.stdout
 
     assert cunwu("import", sheet, "--root", county, "--mask-names").returncode == 0
     assert "中秋慰问五保户某某" in (county / FILE).read_text(encoding="utf-8")
@@ -78,9 +82,11 @@ def test_an_import_writes_nothing_until_it_is_asked_to_mask(county: Path, tmp_pa
 def test_one_click_masks_a_payee_below_a_sensitive_title(clerk: Clerk):
     sheet = ledger(OPENING, INCOME, EXPENSE.replace(_SUMMARY, "付杨秀芝", 1))
     page = clerk.put_in("残疾人补贴专户.csv", sheet)
-    assert "遮住姓名" in page.text and "下一步" not in page.text
+    assert "遮住姓名" in page.text
+    assert "下一步" not in page.text
 
     form = {"version": page.field("version"), "act": "mask"}
     page = clerk.follow(clerk.post(f"{work_of(page)}/names", form))
 
-    assert "公开的写法是「付某某」" in page.text and "下一步" in page.text
+    assert "公开的写法是「付某某」" in page.text
+    assert "下一步" in page.text

@@ -113,7 +113,8 @@ def test_a_reviewer_is_not_asked_to_look_at_a_picture_that_is_not_there(clerk: C
 
     review = clerk.get(re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)[0])
 
-    assert "在这台电脑上看不到" in review.text and "请点开每一张" not in review.text
+    assert "在这台电脑上看不到" in review.text
+    assert "请点开每一张" not in review.text
 
 
 @pytest.mark.soak
@@ -197,7 +198,8 @@ def test_a_receipt_follows_its_row_when_an_earlier_one_is_left_out(clerk: Clerk,
 
     page = leave_out(clerk, work, "4")
 
-    assert "同一笔" not in page.text and "原来附了票据" not in page.text
+    assert "同一笔" not in page.text
+    assert "原来附了票据" not in page.text
     summary, now = {"003": ("修水渠", "002"), "004": ("付机械费", "003")}[number]
     assert f"{summary} · 1200.00 序号 {now} 票据 1 张" in clerk.get(f"{work}/receipts").text
 
@@ -398,7 +400,8 @@ def test_a_refused_receipt_is_reported_and_nothing_is_stored(
 
     assert page.status == 422
     assert "没有附上，一张也没有存" in page.text
-    assert words in page.text and "我已看过" not in page.text
+    assert words in page.text
+    assert "我已看过" not in page.text
     assert "139" + "12345678" not in page.html
     assert stored(county) == []
     assert kept(clerk.get(f"{work}/receipts?key_=003")) == []
@@ -415,7 +418,9 @@ def test_the_tick_is_asked_only_beside_the_receipt(clerk: Clerk, county: Path, n
     page = attach(clerk, work, "003", (name, content, "发票"), looked=False)
 
     (address,) = re.findall(r'"(/works/[^"]+/pictures/[0-9a-f]+)"', page.html)
-    assert page.has_field("looked") and clerk.get(address).status == 200 and stored(county) == []
+    assert page.has_field("looked")
+    assert clerk.get(address).status == 200
+    assert stored(county) == []
     form = {"table": TARGET, "key_": "003", "picture.0": address[-64:], "file.0": name, "caption.0": "发票"}
     assert clerk.post(f"{work}/receipts/cover", form).status == 422
     assert len(kept(clerk.follow(clerk.post(f"{work}/receipts/cover", form | {"looked": "1"})))) == 1

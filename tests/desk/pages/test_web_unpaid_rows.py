@@ -30,7 +30,8 @@ def test_a_struck_out_row_and_a_hidden_column_are_answered_at_the_desk(clerk: Cl
     lines = (TITLE, f"{HEADING},备注", f"{ROWS[0]},补签", f"{ROWS[1]},")
     page = clerk.put_in("账.xlsx", xlsx([line.split(",") for line in lines], after=change))
     sheet = {"file": "账.xlsx", "sheet": "Sheet1"}
-    assert "是隐藏的" in page.text and page.field("heading.0") == "备注"
+    assert "是隐藏的" in page.text
+    assert page.field("heading.0") == "备注"
 
     page = answer(clerk, page, "words", **sheet, **{"heading.0": "备注", "column.0": "备注"})
     assert 'value="A4=记录"' in page.html

@@ -122,7 +122,8 @@ def test_a_full_queue_keeps_the_upload_and_the_form(office: Office):
     assert result_of(clerk, waiting).status == 200
 
     assert [(page.status, "再试" in page.text) for page in (upload, form, decision)] == [(503, True)] * 3
-    assert "修水渠" in clerk.get(work_of(upload)).html and work_of(upload) != work_of(sheet)
+    assert "修水渠" in clerk.get(work_of(upload)).html
+    assert work_of(upload) != work_of(sheet)
     assert form.field("cell.D5") == "修东渠"
     assert PASSWORD not in decision.html
     assert clerk.get(ticket_url(waiting)).onward == work_of(sheet)

@@ -38,7 +38,9 @@ def test_a_correction_is_counted_once_with_its_reason_and_todays_date(tmp_path: 
     assert alone == {page: whole[page]}
     assert whole[page].decode().count("原因：金额抄错了") == 1
     told = whole["qingshi/corrections/index.html"].decode()
-    assert "金额抄错了" in told and "未说明原因" not in told and not re.search(r"(?<!\d)1年1月1日", told)
+    assert "金额抄错了" in told
+    assert "未说明原因" not in told
+    assert not re.search(r"(?<!\d)1年1月1日", told)
 
 
 def test_a_preview_has_the_scripts_that_a_subsidys_page_loads(county: Path):

@@ -82,7 +82,8 @@ def test_an_approval_of_a_list_is_whole_or_has_not_happened(
     if state is SubmissionStatus.WAITING:
         assert county.lists.output("show", f"main:{LIST_NAME}") == before
         county.desk.sign_off(handed.name, reviewer)
-    assert county.settle() == "" and county.is_in_step()
+    assert county.settle() == ""
+    assert county.is_in_step()
     assert county.server_lists.output("show", f"main:{LIST_NAME}") == table.content
 
 
@@ -132,7 +133,8 @@ def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again(tmp_path
     killed(county.settle)
     reopened(county)
 
-    assert county.settle() == "" and county.is_in_step()
+    assert county.settle() == ""
+    assert county.is_in_step()
     assert (county.folder / "asked").read_text().split() == ["publish"]
 
 
@@ -145,7 +147,8 @@ def test_one_pc_writes_an_approved_list_that_lies_outside_git(tmp_path: Path):
     killed(lambda: county.sign_off(handed.name, reviewer))
     SubmissionService(county.root, county.home).recover()
 
-    assert listing(lists) == table.content and county.is_clean()
+    assert listing(lists) == table.content
+    assert county.is_clean()
 
 
 def test_one_pc_keeps_what_somebody_has_edited_since_the_kill(tmp_path: Path):

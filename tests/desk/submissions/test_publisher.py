@@ -64,7 +64,8 @@ def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
     assert county.settle() == ""
 
     assert (on_server(county.server, FINANCE), county.desk.read(NEIGHBOUR)) == (table.content, theirs)
-    assert county.office.unsent() == frozenset() and county.is_in_step()
+    assert county.office.unsent() == frozenset()
+    assert county.is_in_step()
 
 
 @pytest.mark.soak
@@ -92,7 +93,8 @@ def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Pu
 
     assert county.settle() == ""
 
-    assert on_server(county.server, FINANCE) == theirs and county.is_in_step()
+    assert on_server(county.server, FINANCE) == theirs
+    assert county.is_in_step()
     states = [county.submission(one.name).state for one in (earlier, clashing, later)]
     assert states == [SubmissionStatus.LANDED, SubmissionStatus.STALE, SubmissionStatus.WAITING]
     assert "县里也改了这张表" in county.submission(clashing.name).answer
@@ -100,7 +102,8 @@ def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Pu
     assert county.office.tables_of(clashing.name) == ((FINANCE, theirs, table.content),)
     county.desk.sign_off(later.name, reviewer, minutes=20)
     county.settle()
-    assert county.is_in_step() and county.submission(later.name).answer == ""
+    assert county.is_in_step()
+    assert county.submission(later.name).answer == ""
     assert clashing.commit not in county.server.git("rev-list", "--all")
 
 
@@ -113,7 +116,8 @@ def test_a_list_that_both_sides_changed_is_reviewed_again(county: Publishing):
 
     assert county.submission(landed.name).state is SubmissionStatus.STALE
     assert on_server(county.server_lists, LIST_NAME) == theirs
-    assert on_server(county.server, REGISTER) == register and county.is_in_step()
+    assert on_server(county.server, REGISTER) == register
+    assert county.is_in_step()
 
 
 @pytest.mark.soak
@@ -125,13 +129,16 @@ def test_a_refused_approval_blocks_nothing_and_takes_its_list_back(county: Publi
 
     assert county.settle() == ""
 
-    assert earlier.commit in county.server.git("rev-list", "main") and county.is_in_step()
+    assert earlier.commit in county.server.git("rev-list", "main")
+    assert county.is_in_step()
     assert on_server(county.server_lists, LIST_NAME) == before
     again = county.submission(refused.name)
-    assert again.state is SubmissionStatus.WAITING and "没有放行" in again.answer
+    assert again.state is SubmissionStatus.WAITING
+    assert "没有放行" in again.answer
     county.desk.sign_off(refused.name, county.office.reviewers()[0], minutes=20)
     county.settle()
-    assert on_server(county.server_lists, LIST_NAME) == table.content and county.is_in_step()
+    assert on_server(county.server_lists, LIST_NAME) == table.content
+    assert county.is_in_step()
 
 
 def test_a_new_village_and_its_first_ledger_outlive_a_refused_approval_before_them(county: Publishing):
@@ -160,11 +167,13 @@ def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(cou
 
     problem = county.settle()
 
-    assert "会自己再试" in problem and not TECHNICAL.search(problem)
+    assert "会自己再试" in problem
+    assert not TECHNICAL.search(problem)
     assert county.submission(landed.name).state is SubmissionStatus.LANDED
     assert landed.commit in (county.office.unsent() or ())
     hook.unlink()
-    assert county.settle() == "" and county.is_in_step()
+    assert county.settle() == ""
+    assert county.is_in_step()
 
 
 def test_a_server_that_hangs_is_given_up_and_tried_again(county: Publishing, monkeypatch: pytest.MonkeyPatch):
@@ -179,9 +188,11 @@ def test_a_server_that_hangs_is_given_up_and_tried_again(county: Publishing, mon
         hook.unlink()
         may_end.unlink()
 
-    assert "会自己再试" in problem and not TECHNICAL.search(problem)
+    assert "会自己再试" in problem
+    assert not TECHNICAL.search(problem)
     assert county.submission(landed.name).state is SubmissionStatus.LANDED
-    assert county.settle() == "" and county.is_in_step()
+    assert county.settle() == ""
+    assert county.is_in_step()
 
 
 @pytest.mark.soak
@@ -196,9 +207,11 @@ def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(c
     county.settle()
     county.restart()
 
-    assert "没有更新成" in county.office.unpublished() and not TECHNICAL.search(county.office.unpublished())
+    assert "没有更新成" in county.office.unpublished()
+    assert not TECHNICAL.search(county.office.unpublished())
     assert not asked.exists()
-    assert county.settle() == "" and asked.read_text().split() == ["publish"]
+    assert county.settle() == ""
+    assert asked.read_text().split() == ["publish"]
 
 
 def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(county: Publishing):
@@ -261,16 +274,19 @@ def test_a_purge_leaves_nothing_in_the_desks_clone_and_the_value_does_not_come_b
 
     assert county.settle() == ""
 
-    assert not holds_value(county.desk.repo) and county.is_in_step()
+    assert not holds_value(county.desk.repo)
+    assert county.is_in_step()
     assert VALUE not in county.server.git("log", "--patch", "--all")
     returned = county.submission(with_it.name)
-    assert returned.state is SubmissionStatus.RETURNED and "再交一次" in returned.answer
+    assert returned.state is SubmissionStatus.RETURNED
+    assert "再交一次" in returned.answer
     assert "请再审核一次" in county.submission(unsent.name).answer
     for name in (waiting.name, unsent.name):
         county.desk.sign_off(name, reviewer, minutes=20)
     with pytest.raises(GitRefusedError, match="清除过的个人信息"):
         county.desk.hand_in(county.desk.table(content=leaked), minutes=30)
-    assert county.settle() == "" and county.is_in_step()
+    assert county.settle() == ""
+    assert county.is_in_step()
 
 
 def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishing):
@@ -281,7 +297,8 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
 
     assert county.settle() == ""
 
-    assert not holds_value(county.lists) and county.is_in_step()
+    assert not holds_value(county.lists)
+    assert county.is_in_step()
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
 
 
@@ -308,8 +325,10 @@ def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
     assert county.settle() == ""
 
     returned = county.submission(handed.name)
-    assert returned.state is SubmissionStatus.RETURNED and "再交一次" in returned.answer
-    assert VALUE not in server.git("log", "--patch", "--all") and not holds_value(clone)
+    assert returned.state is SubmissionStatus.RETURNED
+    assert "再交一次" in returned.answer
+    assert VALUE not in server.git("log", "--patch", "--all")
+    assert not holds_value(clone)
     desk = Desk(county.desk.root, county.desk.home)
     assert desk.person("clerk").get(f"/done/{submission_slug(handed.name)}").status == 200
 
@@ -332,7 +351,8 @@ def test_a_list_that_a_purge_changed_is_shown_again_once_it_is_handed_in_unchang
     supervisor.post(address, {"act": "pass", "passphrase": PASSWORD})
     settled(desk)
 
-    assert "待更正" not in clerk.get("/").text and county.is_in_step()
+    assert "待更正" not in clerk.get("/").text
+    assert county.is_in_step()
     assert "不用再交" in clerk.follow(clerk.post("/works/correction", which)).text
 
 
@@ -429,7 +449,8 @@ def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing
     assert len(list(desk.context.home.glob("originals/*/draft"))) == is_raced
     if is_raced:
         page = supervisor.follow(supervisor.get(onward)).text
-        assert "上次的「通过」没有生效" in page and "才算办完" not in page
+        assert "上次的「通过」没有生效" in page
+        assert "才算办完" not in page
         assert "先办这一件 青石村 2026年10月 财务收支：通过没生效" in supervisor.get("/").text
         assert "修水渠" in supervisor.get(f"{address}/original").text
 
@@ -571,5 +592,6 @@ def test_a_purge_says_in_words_that_the_server_dropped_a_branch(county: Publishi
 
     done = cunwu("privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *told)
 
-    assert "删去了清除以前的 refs/heads/desk/one" in done.stdout and "不要删它的克隆" in done.stdout
+    assert "删去了清除以前的 refs/heads/desk/one" in done.stdout
+    assert "不要删它的克隆" in done.stdout
     assert "rejected" not in done.stdout + done.stderr

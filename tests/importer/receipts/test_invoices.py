@@ -201,18 +201,22 @@ def test_a_folder_is_proposed_and_attached_only_when_confirmed(root: Path, tmp_p
     shown = attach(root, folder)
     assert shown.returncode == 0, shown.stderr
     assert "→ 004 · 2026-02-12 · 修三组路灯 · 320.50 (金额相同、销售方没有比对、相隔 1 天)" in shown.stdout
-    assert SELLER in shown.stdout and "b.xml" in shown.stdout
+    assert SELLER in shown.stdout
+    assert "b.xml" in shown.stdout
     assert attach(root, folder, "--yes").returncode == 2
-    assert (root / LEDGER).read_bytes() == before and not (root / "receipts").exists()
+    assert (root / LEDGER).read_bytes() == before
+    assert not (root / "receipts").exists()
 
     done = attach(root, folder, "--yes", "--looked-at")
     assert "附好 2 张，0 张没有附" in done.stdout, done.stderr
     assert (root / KEPT).read_text("utf-8").count(SELLER) == 2
     stored = [path.read_bytes() for path in (root / "receipts").rglob("*.*")]
-    assert len(stored) == 2 and not any(b"EInvoice" in one or b"5550123" in one for one in stored)
+    assert len(stored) == 2
+    assert not any(b"EInvoice" in one or b"5550123" in one for one in stored)
     assert attach(root, folder).stdout.count("已经附在") == 2
     checked = cunwu("check", "--root", root)
-    assert checked.returncode == 0 and "_invoices" not in checked.stdout + checked.stderr
+    assert checked.returncode == 0
+    assert "_invoices" not in checked.stdout + checked.stderr
 
 
 def shown_text(root: Path) -> str:
@@ -230,7 +234,8 @@ def test_a_shops_invoice_is_attached_at_once_without_its_telephone(root: Path, t
 
     assert done.returncode == 0, done.stderr
     assert ("invoice-excerpt" in done.stderr) == (suffix == "pdf")
-    assert "113.00" in shown_text(root) and str(MOBILE) not in shown_text(root)
+    assert "113.00" in shown_text(root)
+    assert str(MOBILE) not in shown_text(root)
     assert SELLER in (root / KEPT).read_text("utf-8")
 
 
@@ -250,11 +255,15 @@ def test_a_private_persons_invoice_is_one_question_and_never_shown(root: Path, t
     before = (root / LEDGER).read_bytes()
 
     asked = attach(root, file, *ROW)
-    assert asked.returncode == 1 and "invoice-of-person" in asked.stderr and "*5678.pdf" in asked.stderr
-    assert (root / LEDGER).read_bytes() == before and not (root / "receipts").exists()
+    assert asked.returncode == 1
+    assert "invoice-of-person" in asked.stderr
+    assert "*5678.pdf" in asked.stderr
+    assert (root / LEDGER).read_bytes() == before
+    assert not (root / "receipts").exists()
 
     assert attach(root, file, *ROW, "--yes").returncode == 0
-    assert "113.00" in shown_text(root) and "田桂香" not in shown_text(root)
+    assert "113.00" in shown_text(root)
+    assert "田桂香" not in shown_text(root)
 
 
 @pytest.mark.soak
@@ -265,7 +274,8 @@ def test_a_page_that_is_no_invoice_is_not_lost_to_an_excerpt(root: Path, tmp_pat
 
     refused = attach(root, *written(tmp_path / "in", a_pdf=content.getvalue()), *ROW)
 
-    assert refused.returncode == 1 and "private-citizen-id-15" in refused.stderr
+    assert refused.returncode == 1
+    assert "private-citizen-id-15" in refused.stderr
 
 
 @pytest.mark.soak
@@ -275,10 +285,13 @@ def test_a_red_invoice_changes_nothing_and_a_doubtful_one_is_pointed_out(root: P
     )
 
     refused = attach(root, red, *ROW)
-    assert refused.returncode == 1 and "红字发票" in refused.stderr
+    assert refused.returncode == 1
+    assert "红字发票" in refused.stderr
     assert "红字发票" in attach(root, red, *(word.replace("004", "003") for word in ROW)).stderr
-    assert "r.xml" in refused.stderr and "pdf" not in refused.stderr.lower()
-    assert not (root / "receipts").exists() and not (root / KEPT).exists()
+    assert "r.xml" in refused.stderr
+    assert "pdf" not in refused.stderr.lower()
+    assert not (root / "receipts").exists()
+    assert not (root / KEPT).exists()
 
     assert "invoice-in-doubt" in attach(root, *differing, *ROW).stderr
 

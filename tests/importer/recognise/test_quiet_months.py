@@ -62,7 +62,8 @@ def test_the_balance_of_a_month_without_entries_is_not_called_stated(county):
 def test_a_month_that_no_later_balance_proves_stays_missing(county):
     import_year(county, RUNNING.replace("1400", "1700"))
 
-    assert 1 in balances(county) and 2 not in balances(county)
+    assert 1 in balances(county)
+    assert 2 not in balances(county)
 
 
 def test_a_sheet_with_a_gap_and_no_later_balance_claims_no_balance_after_the_gap(county):

@@ -112,7 +112,8 @@ def test_a_kind_is_reported_alone_with_what_to_do(kind: str, tmp_path: Path):
     with_it = {"masked-mixed"} if kind == "masked-recombined" else set()
     assert {leak.kind for leak in leaks} == {kind} | with_it
     found = finding_of(leaks[0])
-    assert found.message and found.hint
+    assert found.message
+    assert found.hint
     assert "{" not in found.message + found.hint
 
 

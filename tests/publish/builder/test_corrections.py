@@ -45,7 +45,8 @@ def page(records: Records, pattern: str) -> str:
 def test_a_correction_stands_on_the_page_and_on_the_village_s_list(records: Records):
     report = build(records)
 
-    assert not report.failures and not report.withheld
+    assert not report.failures
+    assert not report.withheld
     assert "<del>买办公用纸</del> → <b>买办公用纸和笔</b>" in page(records, "finance/2026-01/index.html")
     assert "漏写" in page(records, "xi*/corrections/index.html")
 

@@ -172,7 +172,8 @@ def test_a_file_in_the_place_of_a_folder_is_named_and_nothing_else_is_touched(co
     done = cunwu(*command(copied)[3:])
 
     assert done.returncode == 3
-    assert "site/xi" in done.stderr and "应当是文件夹" in done.stderr
+    assert "site/xi" in done.stderr
+    assert "应当是文件夹" in done.stderr
     assert (copied / "site/xi").read_text(encoding="utf-8") == "mine"
 
 
@@ -188,7 +189,8 @@ def lock_held(root: Path) -> Iterator[subprocess.Popen[bytes]]:
         [sys.executable, "-c", program, root / "build/state"], cwd=ROOT, stdout=subprocess.PIPE
     )
     try:
-        assert process.stdout is not None and process.stdout.readline() == b"held\n"
+        assert process.stdout is not None
+        assert process.stdout.readline() == b"held\n"
         yield process
     finally:
         process.kill()

@@ -58,7 +58,8 @@ def test_a_county_of_one_language_is_the_same_with_and_without_saying_so(chinese
     build(small)
 
     assert tree(small / "site") == before
-    assert b"cw-tongues" not in before["index.html"] and b"hreflang" not in before["index.html"]
+    assert b"cw-tongues" not in before["index.html"]
+    assert b"hreflang" not in before["index.html"]
 
 
 def test_each_language_has_every_page_and_no_file_twice(files: dict[str, bytes]):
@@ -68,7 +69,8 @@ def test_each_language_has_every_page_and_no_file_twice(files: dict[str, bytes])
     endings = (".html", ".html.after", "/sitemap.xml")
     assert all(path.endswith(endings) or "/search/" in path for path in english)
     home = files["en/qingshi/index.html"].decode()
-    assert '<html lang="en"' in home and "As of 30 September 2026: the balance was ¥669,029.07." in home
+    assert '<html lang="en"' in home
+    assert "As of 30 September 2026: the balance was ¥669,029.07." in home
     for page in ("qingshi/index.html", "en/qingshi/index.html"):
         assert b'hreflang="zh-Hans" href="https://cunwu.example/qingshi/"' in files[page]
         assert b'hreflang="en" href="https://cunwu.example/en/qingshi/"' in files[page]
@@ -134,7 +136,8 @@ def test_a_changed_word_is_on_the_pages_and_an_unchanged_catalogue_costs_nothing
     assert (again.built, again.changed, again.removed) == (0, 0, 0)
     assert changed.built == 2
     page = (small / "site/ii/qingshi/index.html").read_text(encoding="utf-8")
-    assert "ꌋ" in page and "ꋠ" not in page
+    assert "ꌋ" in page
+    assert "ꋠ" not in page
 
 
 @pytest.mark.soak
@@ -156,7 +159,8 @@ def test_another_main_language_stands_at_the_top(small: Path):
 
     assert '<html lang="en"' in (small / "site/qingshi/index.html").read_text(encoding="utf-8")
     below = (small / "site/zh-Hans/qingshi/index.html").read_text(encoding="utf-8")
-    assert '<html lang="zh-CN"' in below and "<span data-heading>账上还有</span>" in below
+    assert '<html lang="zh-CN"' in below
+    assert "<span data-heading>账上还有</span>" in below
 
 
 def test_a_village_cannot_take_the_folder_of_a_language(small: Path):

@@ -115,7 +115,8 @@ def test_a_full_disk_is_named_and_the_build_goes_on_when_there_is_room(tmp_path,
             )
 
         assert done.returncode == 3, done.stderr
-        assert "磁盘满了" in done.stderr and "腾出空间以后再运行一次" in done.stderr
+        assert "磁盘满了" in done.stderr
+        assert "腾出空间以后再运行一次" in done.stderr
         assert "Traceback" not in done.stderr
         left = {name: page for name, page in pages(root).items() if not name.startswith("audit/")}
         assert {name for name, page in left.items() if noted.get(name) != page} == set()
@@ -151,7 +152,8 @@ def test_a_folder_that_must_not_be_written_is_named_and_nothing_changes(copied, 
         done = cunwu(*command(copied)[3:])
 
     assert done.returncode == 3, done.stderr
-    assert str(copied / name) in done.stderr and "只读的盘" in done.stderr
+    assert str(copied / name) in done.stderr
+    assert "只读的盘" in done.stderr
     assert "Traceback" not in done.stderr
     assert pages(copied) == before
     build(copied)

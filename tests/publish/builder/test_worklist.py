@@ -51,14 +51,16 @@ def test_the_audit_site_follows_answers_days_and_rows_and_the_public_side_knows_
 
     message = flag.message.replace("2026-10-11", "2026年10月11日")
     assert page.index("还没问清") < page.index(message) < page.index("没列出来，不等于没问题")
-    assert "逾期未公开" in page and "逾期未公开" in (root / "site-audit/timeliness.html").read_text("utf-8")
+    assert "逾期未公开" in page
+    assert "逾期未公开" in (root / "site-audit/timeliness.html").read_text("utf-8")
     assert f'href="flags/village-qingshi.html#{flag.id}-1"' in page
     assert (root / f"site-audit/flags/receipts/qingshi/{RECEIPT}.jpg").is_file()
 
     log = f"编号,步骤,日期,经办,内容,校验值\n{flag.id},询问,2026-10-17,审计,,{flag.digest}\n"
     written(root, LOG, log + f"{flag.id},答复,2026-10-19,村里,{ANSWER},{flag.digest}\n")
     assert build(root).built == 0
-    assert ANSWER in front(root) and "问了 3 天" in front(root)
+    assert ANSWER in front(root)
+    assert "问了 3 天" in front(root)
     assert tree(root / "site") == public
     secrets = (flag.id, flag.name, flag.message, ANSWER, PAYEE, "village-qingshi")
     kept = kept_by_pipelines(root)

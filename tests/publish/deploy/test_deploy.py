@@ -64,7 +64,8 @@ class Deployed(HookedServer):
 
     def must_catch_up(self) -> None:
         assert self.deploy()[1] == 0
-        assert NEW in self.page(MONTH) and self.is_logged()
+        assert NEW in self.page(MONTH)
+        assert self.is_logged()
         self.verify()
 
 
@@ -87,7 +88,9 @@ def test_a_correction_is_served_and_logged_once(county):
     county.correct()
 
     assert [county.deploy(), county.deploy()] == [(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)]
-    assert NEW in county.page(MONTH) and county.is_logged() and county.page(LOG).count("\n") == 2
+    assert NEW in county.page(MONTH)
+    assert county.is_logged()
+    assert county.page(LOG).count("\n") == 2
 
 
 @pytest.mark.parametrize("is_pipeline", [False, True])
@@ -134,7 +137,8 @@ def test_a_pipeline_without_a_branch_pushes_its_log_and_says_so(county, capsys):
     county.git("update-ref", "refs/remotes/origin/main", "HEAD~1")
 
     assert county.deploy(is_pipeline=True) == (Outcome.PUBLISHED, 0)
-    assert county.is_logged() and "已推送到 origin 的 main 分支" in capsys.readouterr().out
+    assert county.is_logged()
+    assert "已推送到 origin 的 main 分支" in capsys.readouterr().out
 
 
 @pytest.mark.soak
@@ -153,13 +157,15 @@ def test_the_audit_site_follows_the_public_page_and_cannot_keep_it_back(county, 
         return any("青石村" in page.read_text("utf-8") for page in corrections.rglob("*.html"))
 
     corrections = county.root / "site-audit/corrections"
-    assert corrections.is_dir() and not is_audited()
+    assert corrections.is_dir()
+    assert not is_audited()
     shutil.rmtree(corrections)
     corrections.touch()
     county.correct()
 
     assert county.deploy() == (Outcome.PUBLISHED, 1)
-    assert NEW in county.page(MONTH) and "审计页没有更新" in capsys.readouterr().err
+    assert NEW in county.page(MONTH)
+    assert "审计页没有更新" in capsys.readouterr().err
 
     corrections.unlink()
     assert county.deploy() == (Outcome.UNCHANGED, 0)
@@ -183,7 +189,8 @@ def test_a_change_with_an_error_waits_and_the_rest_is_published(county, capsys):
     county.correct()
 
     assert county.deploy() == (Outcome.PUBLISHED, 0)
-    assert NEW in county.page(MONTH) and "data-waiting" in county.page("zhuyuan/finance/2026-08/index.html")
+    assert NEW in county.page(MONTH)
+    assert "data-waiting" in county.page("zhuyuan/finance/2026-08/index.html")
     assert ledger in capsys.readouterr().err
 
 
@@ -193,7 +200,8 @@ def test_personal_data_stops_everything(county, capsys, is_pipeline):
     county.correct(f"电话 {number}")
 
     assert county.deploy(is_pipeline=is_pipeline) == (Outcome.NOT_PUBLISHED, 1)
-    assert OLD in county.page(MONTH) and number not in "".join(capsys.readouterr())
+    assert OLD in county.page(MONTH)
+    assert number not in "".join(capsys.readouterr())
 
 
 def test_broken_settings_stop_everything(county):
@@ -264,7 +272,8 @@ def test_a_log_that_cannot_be_stored_is_told_and_stored_next_time(county, lock, 
     (county.folder / lock).touch()
 
     assert county.deploy(is_staged=is_staged) == (outcome, 1)
-    assert NEW in county.page(MONTH) and not county.is_logged()
+    assert NEW in county.page(MONTH)
+    assert not county.is_logged()
     (county.folder / lock).unlink()
     county.git("reset", "--quiet", "--hard")
     county.must_catch_up()
@@ -280,7 +289,8 @@ def test_a_damaged_log_that_is_committed_is_restored_from_the_served_one(county,
 
     county.must_catch_up()
 
-    assert county.page(LOG).startswith(before) and "补回来" in capsys.readouterr().err
+    assert county.page(LOG).startswith(before)
+    assert "补回来" in capsys.readouterr().err
 
 
 def test_the_night_repairs_a_damaged_page_and_raises_the_alarm(county):
@@ -322,7 +332,8 @@ def test_the_night_repairs_a_cut_log_and_raises_the_alarm(county):
     whole = cut_served_log(county)
 
     assert county.deploy(is_night=True) == (Outcome.PUBLISHED, 1)
-    assert county.page(LOG).startswith(whole) and county.is_logged()
+    assert county.page(LOG).startswith(whole)
+    assert county.is_logged()
     county.verify()
 
 
@@ -332,7 +343,8 @@ def test_a_cut_line_that_the_repository_lacks_is_not_replaced(county):
     county.correct()
 
     assert county.deploy() == (Outcome.NOT_PUBLISHED, 1)
-    assert county.page(LOG) == cut and not county.git("status", "--porcelain")
+    assert county.page(LOG) == cut
+    assert not county.git("status", "--porcelain")
 
 
 @pytest.mark.soak
@@ -345,7 +357,8 @@ def test_of_two_at_once_one_publishes_and_the_other_finds_it_done(county):
     ends = {(read_outcome(process.communicate()[0].splitlines()), process.returncode) for process in both}
 
     assert ends == {(Outcome.PUBLISHED, 0), (Outcome.UNCHANGED, 0)}
-    assert county.page(LOG).count("\n") == 2 and county.is_logged()
+    assert county.page(LOG).count("\n") == 2
+    assert county.is_logged()
 
 
 _KILLED = """import os, unittest.mock, generator.cli
@@ -380,7 +393,8 @@ def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path,
     said = process.communicate()[0]
 
     assert (read_outcome(said.splitlines()), process.returncode) == (outcome, 1)
-    assert words in county.page(MONTH) and ("没有发布" in said) == (words == OLD)
+    assert words in county.page(MONTH)
+    assert ("没有发布" in said) == (words == OLD)
     county.git("reset", "--quiet", "--hard")  # as the hook does
     county.verify()
     county.must_catch_up()
@@ -429,4 +443,5 @@ def test_a_code_host_makes_no_red_flags_and_a_server_tells_of_their_crash(county
 
     assert county.deploy(is_pipeline=True, is_staged=True) == (Outcome.PUBLISHED, 0)
     assert county.deploy()[1] == 70
-    assert NEW in county.page(MONTH) and "ZeroDivisionError" in capsys.readouterr().err
+    assert NEW in county.page(MONTH)
+    assert "ZeroDivisionError" in capsys.readouterr().err

@@ -133,15 +133,19 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
 
     county.deploy(road, 6, int(road != "staged"))
 
-    assert county.shows() == (False, True, True) and "修剪" in county.page(PAGE)
-    assert county.is_uncorrected() and county.page(LOG) == (county.root / LOG).read_text("utf-8")
+    assert county.shows() == (False, True, True)
+    assert "修剪" in county.page(PAGE)
+    assert county.is_uncorrected()
+    assert county.page(LOG) == (county.root / LOG).read_text("utf-8")
     if road == "staged":
-        assert (county.work / PROBLEMS_NOTE).is_file() and not (county.work / "site").exists()
+        assert (county.work / PROBLEMS_NOTE).is_file()
+        assert not (county.work / "site").exists()
 
     county.git("restore", "--source", "sound", "--", ".", f":!{LOG}")
     county.send()
     county.deploy(road, 7, 0)
-    assert county.shows() == (False, True, True) and county.is_uncorrected()
+    assert county.shows() == (False, True, True)
+    assert county.is_uncorrected()
 
 
 @pytest.mark.soak
@@ -214,7 +218,8 @@ def test_a_code_host_deploys_from_the_first_expiry_on(county: Host):
     county.deploy("staged", 6, 0)
     assert county.page(LOG).count("\n") == 2
     county.deploy("staged", 26, 0)
-    assert county.shows() == (False, False, True) and county.is_uncorrected()
+    assert county.shows() == (False, False, True)
+    assert county.is_uncorrected()
 
 
 def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
@@ -227,7 +232,8 @@ def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
 
     county.deploy("staged", 6, 0)
 
-    assert county.shows() == (False, True, True) and county.is_uncorrected()
+    assert county.shows() == (False, True, True)
+    assert county.is_uncorrected()
     assert "200.00" not in county.page(LATER)
 
 
@@ -245,7 +251,8 @@ def test_what_was_erased_meanwhile_is_not_published_again(county: Host, road):
 
     county.deploy(road, 6, int(road != "staged"))
 
-    assert county.shows() == (False, road == "staged", False) and "赵德柱" not in county.page(PAGE)
+    assert county.shows() == (False, road == "staged", False)
+    assert "赵德柱" not in county.page(PAGE)
     assert "purge" in [entry.kind for entry in read_log((county.root / LOG).read_bytes())[0]]
 
 
@@ -271,7 +278,8 @@ def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Ho
     county.send()
 
     assert "流水线到这里停下" in county.deploy("staged", 6, 0)
-    assert county.shows() == (False, True, True) and county.page(LOG).count("\n") == 2
+    assert county.shows() == (False, True, True)
+    assert county.page(LOG).count("\n") == 2
 
 
 @pytest.mark.parametrize("is_refused", [True, False])

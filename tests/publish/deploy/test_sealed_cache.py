@@ -396,7 +396,8 @@ def test_a_runner_that_serves_the_site_packs_the_lists_alone(pipeline):
     pipeline.edit(OTHER, "1000.00", "900.00")
     pipeline.send()
 
-    assert packed and all("subsidy" in path for path in packed)
+    assert packed
+    assert all("subsidy" in path for path in packed)
     assert work_done(pipeline)[1] == {"zhuyuan"}
     assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
 

@@ -102,7 +102,8 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 
     assert county.deploy(road, address) == (Outcome.KEPT, code)
-    assert county.shows() == (False, stays, stays) and "公示已结束" in county.page(EARLIER)
+    assert county.shows() == (False, stays, stays)
+    assert "公示已结束" in county.page(EARLIER)
     assert stays or "姓名暂时显示不了" in county.page(LATER)
     assert ("令牌过期" if address else "没有 CUNWU_PRIVATE") in capsys.readouterr().err
     assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")
@@ -110,8 +111,10 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.verify()
 
     assert county.deploy(road)[1] == 0
-    assert county.shows() == (False, True, True) and not (county.root / PROBLEMS_NOTE).exists()
-    assert county.told() == [] and "暂无更正" in county.page("qingshi/corrections/index.html")
+    assert county.shows() == (False, True, True)
+    assert not (county.root / PROBLEMS_NOTE).exists()
+    assert county.told() == []
+    assert "暂无更正" in county.page("qingshi/corrections/index.html")
     county.verify()
 
 
@@ -162,7 +165,8 @@ def test_a_broken_commitment_turns_only_the_scheduled_run_red(county: Publisher,
     assert "核对没有通过" in note.read_text("utf-8")
 
     shutil.rmtree(county.root / "build/state")
-    assert county.deploy(road) == (Outcome.UNVERIFIED, 0) and not note.exists()
+    assert county.deploy(road) == (Outcome.UNVERIFIED, 0)
+    assert not note.exists()
 
 
 @pytest.mark.parametrize("lost", ["private", "county/receipts"])
@@ -212,7 +216,8 @@ def test_a_county_that_never_showed_any_and_has_none_due_needs_no_address(tmp_pa
         (Outcome.PUBLISHED, 0),
         (Outcome.UNCHANGED, 0),
     ]
-    assert not (county.root / PROBLEMS_NOTE).exists() and "取不到" not in capsys.readouterr().err
+    assert not (county.root / PROBLEMS_NOTE).exists()
+    assert "取不到" not in capsys.readouterr().err
 
 
 @pytest.mark.soak
@@ -222,7 +227,8 @@ def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publish
     county.deploy("staged")
 
     said = capsys.readouterr().out
-    assert "备好（日志第 2 条）" in said and "校验值" not in said
+    assert "备好（日志第 2 条）" in said
+    assert "校验值" not in said
     assert [words for words in ("新增", "有变动的网站", "根目录") if words in said] == []
 
 

@@ -50,7 +50,8 @@ def test_the_night_restores_a_file_that_was_deleted_from_the_bucket(tmp_path: Pa
 
     verify_bucket(job, bucket, [], Console(print, warnings.append))
 
-    assert "hekou/index.html" in warnings[0] and store.site() == release_files(job.target)
+    assert "hekou/index.html" in warnings[0]
+    assert store.site() == release_files(job.target)
 
 
 def test_successive_nights_read_every_file_once_and_the_lists_each_time():

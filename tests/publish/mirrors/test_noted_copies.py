@@ -75,7 +75,8 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
     with ssh_server(tmp_path / "ssh") as (who, ssh):
         machine = KnownMirror(machine=f"{who}:{tmp_path}/far", ssh=ssh)
         assert update(county, bucket_of(store), machine, KnownMirror(branch="pages", forgets=True)) == []
-        assert store.has_text(LISTED[0]) and branch_has_names(county)
+        assert store.has_text(LISTED[0])
+        assert branch_has_names(county)
         county.run("copies", county.www, "--store-keys", f"s3://{store.name}")
         drop_keys(monkeypatch)
         county.edit(COUNTY, "2026-09-25", "2026-10-06")
@@ -84,7 +85,8 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
 
         assert night.returncode == 0, night.stderr
         assert [reading.state for reading in examine_mirrors(county.root)] == [Health.GOOD] * 3
-    assert not store.has_text(LISTED[0]) and not branch_has_names(county)
+    assert not store.has_text(LISTED[0])
+    assert not branch_has_names(county)
     assert store.site() == release_files(county.www) == release_files(tmp_path / "far")
 
 
@@ -104,7 +106,8 @@ def test_a_refused_bucket_is_not_noted(county, store):
 
     (warning,) = update(county, bucket_of(store))
 
-    assert "budget.xlsx" in warning and not known_mirrors(county.www)
+    assert "budget.xlsx" in warning
+    assert not known_mirrors(county.www)
 
 
 def test_a_bucket_that_began_to_keep_versions_loses_expired_lists_and_gets_no_new_ones(county, store):
@@ -114,8 +117,10 @@ def test_a_bucket_that_began_to_keep_versions_loses_expired_lists_and_gets_no_ne
 
     expired = deploy(county, CUNWU_NIGHT="1")
 
-    assert expired.returncode == 1 and "旧版本" in expired.stderr
-    assert store.site() == release_files(county.www) and not store.has_text(LISTED[0])
+    assert expired.returncode == 1
+    assert "旧版本" in expired.stderr
+    assert store.site() == release_files(county.www)
+    assert not store.has_text(LISTED[0])
     county.edit(COUNTY, "2026-10-06", "2026-09-25")
     deploy(county)
     assert any(LISTED[0].encode() in content for content in release_files(county.www).values())
@@ -139,8 +144,10 @@ def test_any_other_branch_gets_the_site_without_its_lists(county):
 
     held = county.git("ls-tree", "-r", "--name-only", "pages").split("\n")
     missing = set(files_below(county.www / "current")) - set(held)
-    assert "--forget" in notices and not branch_has_names(county)
-    assert missing and all("subsidy" in path for path in missing)
+    assert "--forget" in notices
+    assert not branch_has_names(county)
+    assert missing
+    assert all("subsidy" in path for path in missing)
     assert county.git("rev-list", "--count", "pages") == "2"
 
 
@@ -151,7 +158,8 @@ def test_forget_is_remembered(county):
 
     county.publish("--branch", "pages")
 
-    assert branch_has_names(county) and county.git("rev-list", "--count", "pages") == "1"
+    assert branch_has_names(county)
+    assert county.git("rev-list", "--count", "pages") == "1"
 
 
 @pytest.mark.soak
@@ -164,7 +172,8 @@ def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy
     done = deploy(county, CUNWU_NIGHT=night)
 
     assert (done.returncode, done.stdout.splitlines()[-1]) == (code, "cunwu-status: unverified")
-    assert done.stderr.count("没有这个存储桶") == 1 and "--forget s3://gone" in done.stderr
+    assert done.stderr.count("没有这个存储桶") == 1
+    assert "--forget s3://gone" in done.stderr
     assert not branch_has_names(county)
 
 
@@ -177,8 +186,10 @@ def test_a_deleted_branch_or_folder_is_reported_and_not_made_again(county, tmp_p
 
         branch, machine = update(county)
 
-    assert "分支没有了" in branch and "网站没有了" in machine
-    assert not county.git("branch", "--list", "pages") and not (tmp_path / "far").exists()
+    assert "分支没有了" in branch
+    assert "网站没有了" in machine
+    assert not county.git("branch", "--list", "pages")
+    assert not (tmp_path / "far").exists()
 
 
 @pytest.mark.soak
@@ -187,7 +198,8 @@ def test_the_next_run_finishes_a_first_upload_that_failed_halfway(county, store,
 
     (warning,) = update(county, bucket_of(store, front.address))
 
-    assert store.name in warning and 0 < len(store.site()) < len(release_files(county.www))
+    assert store.name in warning
+    assert 0 < len(store.site()) < len(release_files(county.www))
     assert update(county) == []
     assert store.site() == release_files(county.www)
 
@@ -210,7 +222,9 @@ def test_bad_keys_get_a_message_without_them_and_are_not_stored(county, store, m
         note_mirror(county.www, bucket_of(store, address), 2)
         done = cunwu("copies", county.www, "--store-keys", f"s3://{store.name}", cwd=county.root)
 
-    assert done.returncode == 3 and "请检查密钥" in done.stderr and SECRET not in done.stderr
+    assert done.returncode == 3
+    assert "请检查密钥" in done.stderr
+    assert SECRET not in done.stderr
     assert "没有存下密钥" in county.run("copies", county.www)
 
 
@@ -221,7 +235,8 @@ def test_missing_keys_are_not_fetched_from_a_metadata_service(county, store, fai
 
     (warning,) = update(county, bucket_of(store))
 
-    assert "没有密钥" in warning and stand_in.asked == []
+    assert "没有密钥" in warning
+    assert stand_in.asked == []
 
 
 def test_upgrade_and_doctor_name_a_bucket_without_stored_keys(county, store, monkeypatch):
@@ -240,11 +255,13 @@ def test_forgetting_a_copy_deletes_its_note_and_its_private_keys(county, store, 
     note_mirror(county.www, bucket_of(store), 2)
     county.run("copies", county.www, "--store-keys", f"s3://{store.name}")
     keys = county.root / ".git/cunwu-buckets/keys.json"
-    assert SECRET in keys.read_text() and keys.stat().st_mode & 0o077 == 0
+    assert SECRET in keys.read_text()
+    assert keys.stat().st_mode & 0o077 == 0
 
     county.run("copies", county.www, "--forget", f"s3://{store.name}")
 
-    assert SECRET not in keys.read_text() and known_mirrors(county.www) == {}
+    assert SECRET not in keys.read_text()
+    assert known_mirrors(county.www) == {}
 
 
 def test_a_token_in_the_address_of_a_remote_is_not_printed(county):
@@ -255,7 +272,8 @@ def test_a_token_in_the_address_of_a_remote_is_not_printed(county):
         (warning,) = update(county)
         listing = county.run("copies", county.www)
 
-    assert "连不上" in warning and "连不上" in listing
+    assert "连不上" in warning
+    assert "连不上" in listing
     assert SECRET not in warning + listing
 
 
@@ -267,7 +285,8 @@ def test_a_remote_that_never_answers_does_not_stop_the_next_copy(county, monkeyp
 
         (warning,) = update(county, hanging, KnownMirror(branch="pages", forgets=True))
 
-    assert "没有回应" in warning and branch_has_names(county)
+    assert "没有回应" in warning
+    assert branch_has_names(county)
 
 
 @pytest.mark.soak
@@ -301,7 +320,8 @@ def test_the_doctor_tells_a_failed_copy_from_a_night_that_did_not_publish(tmp_pa
 
     reading = _last_night(tmp_path, datetime.now(UTC))
 
-    assert reading.state is Health.BAD and words in reading.message
+    assert reading.state is Health.BAD
+    assert words in reading.message
 
 
 def test_copies_says_when_it_runs_in_a_clone_that_does_not_publish(county, tmp_path):

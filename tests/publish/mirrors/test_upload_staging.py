@@ -93,7 +93,10 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
 
     assert f"其中 {report.staged} 个工作机早已传好" in told
     expected, came = held(store, "here"), held(store, "there")
-    assert expected.pop(LOG) and came.pop(LOG) and expected.pop(INDEX) and came.pop(INDEX)
+    assert expected.pop(LOG)
+    assert came.pop(LOG)
+    assert expected.pop(INDEX)
+    assert came.pop(INDEX)
     assert came == expected
 
 

@@ -90,7 +90,8 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
 
     assert county.git("rev-parse", "HEAD") == head
     assert files_with(site, "crowther") == {"disclosure-log.jsonl", "qingshi/corrections/replaced.json"}
-    assert "disclosure-log.jsonl" in report and "corrections/replaced.json" in report
+    assert "disclosure-log.jsonl" in report
+    assert "corrections/replaced.json" in report
 
 
 @pytest.mark.soak

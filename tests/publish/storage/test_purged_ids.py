@@ -89,7 +89,8 @@ def test_a_purge_fails_until_the_host_has_dropped_the_old_commits(county: Repo, 
     (id_list,) = county.root.parent.glob("cunwu-purge-*.txt")
     assert id_list.read_text("ascii").splitlines() == [f"{leaked} first-changed", tip]
     for expected in (SERVED, id_list.name, "GitHub", "GitLab", "Gitea", "git gc --prune=now"):
-        assert expected in done.stderr and expected in repeated.stderr
+        assert expected in done.stderr
+        assert expected in repeated.stderr
     assert leaked not in object_ids(county)
 
 
@@ -115,7 +116,8 @@ def test_a_host_that_will_not_answer_proves_nothing_but_a_county_s_server_answer
     make_repository(host.root, {})
     answered = purge(county.root, "--push")
 
-    assert refused.returncode == 1 and UNCHECKED in refused.stderr
+    assert refused.returncode == 1
+    assert UNCHECKED in refused.stderr
     assert answered.returncode == 0, answered.stderr
 
 
@@ -148,8 +150,10 @@ def test_an_earlier_record_with_ids_is_kept_and_reported_until_the_host_drops_th
     finished = purge(county.root, "--push", value=SECOND)
 
     assert json.loads(earlier)["format"] == "cunwu-purge/1"
-    assert asked.returncode == 1 and SERVED in asked.stderr
-    assert second.returncode == 1 and f"：purges/{path.name}" in second.stdout
+    assert asked.returncode == 1
+    assert SERVED in asked.stderr
+    assert second.returncode == 1
+    assert f"：purges/{path.name}" in second.stdout
     assert finished.returncode == 0, finished.stderr
     assert path.read_bytes() == earlier
     assert f"Source: {county.git('rev-parse', 'HEAD~2')}" in county.git("log", "-1", "--format=%B", "HEAD^")
@@ -196,10 +200,12 @@ def test_two_purges_after_a_pipeline_leave_no_replaced_id_in_public(tmp_path: Pa
     reader = fresh_clone(host, tmp_path / "reader.git")
     replaced = object_ids(host) - object_ids(reader)
     site = b"\n".join(path.read_bytes() for path in (county.www / "current").rglob("*") if path.is_file())
-    assert leaked in replaced and reader.git("branch", "--list", "gh-pages")
+    assert leaked in replaced
+    assert reader.git("branch", "--list", "gh-pages")
     assert cited(replaced, reader.stored() + site) == set()
     sources = re.findall("^Source: (.*)", reader.git("log", "--format=%B", "main"), re.MULTILINE)
-    assert len(sources) == 3 and set(sources) <= object_ids(reader)
+    assert len(sources) == 3
+    assert set(sources) <= object_ids(reader)
     county.verify()
     forget(host)
     assert purge(county.root, "--push", value=SECOND).returncode == 0

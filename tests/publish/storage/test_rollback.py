@@ -87,7 +87,8 @@ def test_masked_names_come_back_only_while_the_county_keeps_them(published: Path
     page = served(published, LIST)
     assert shown_in(published / "www/current") == []
     assert ("田**" in page) == (today == "mask")
-    assert "公示至" not in page and "有异议，最晚" not in page
+    assert "公示至" not in page
+    assert "有异议，最晚" not in page
     assert "全部相符" in verified(published)
 
 

@@ -71,7 +71,9 @@ def test_an_erasure_is_in_step_once_it_is_committed_and_the_doctor_does_not_ask_
     early = cunwu("sync", cwd=office.root)
     commit(office.root)
 
-    assert early.returncode == 1 and "site_config" in early.stderr and "已同步" not in early.stdout
+    assert early.returncode == 1
+    assert "site_config" in early.stderr
+    assert "已同步" not in early.stdout
     assert "已同步" in office.run("sync")
     assert "好  记录里写的票据，除了清除了的，一张不缺" in cunwu("doctor", office.store).stdout
 
@@ -84,7 +86,8 @@ def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
 
     done = cunwu("sync", cwd=office.root)
 
-    assert done.returncode == 1 and "损坏了，没有送出" in done.stderr
+    assert done.returncode == 1
+    assert "损坏了，没有送出" in done.stderr
 
 
 @pytest.mark.soak
@@ -95,7 +98,8 @@ def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_
 
     said = cunwu("doctor", server.store).stdout
 
-    assert "最近一次备份：" in said and "还没有备份过" not in said
+    assert "最近一次备份：" in said
+    assert "还没有备份过" not in said
 
 
 @pytest.mark.soak

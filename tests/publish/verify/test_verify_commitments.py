@@ -130,7 +130,8 @@ def test_a_seal_is_published_as_it_stands_in_the_records_for_the_log_knows_its_h
     commitment = read_commitment(content, FILE)
 
     assert commitment == SEAL
-    assert isinstance(commitment, ListCommitment) and commitment_bytes(commitment) == content
+    assert isinstance(commitment, ListCommitment)
+    assert commitment_bytes(commitment) == content
 
 
 @pytest.mark.parametrize("code", ["en", "zh-Hant"])

@@ -156,7 +156,8 @@ def test_pages_of_short_records_have_no_caveats_and_downloads_are_valid(tmp_path
     election = (county / "site/xi/election/2026-02-08/index.html").read_text(encoding="utf-8")
     rules = (county / "site/xi/village_rules/2026/index.html").read_text(encoding="utf-8")
     assert [election.count(words) for words in ("没有核对", "应选的都选出来了", "None")] == [0, 0, 0]
-    assert "爱护公物" in rules and "记录未显示" not in rules
+    assert "爱护公物" in rules
+    assert "记录未显示" not in rules
     assert validate(str(county / "site/xi/data/datapackage.json")).valid
     assert "301" in (county / "site/xi/data/election-2025.yaml").read_text(encoding="utf-8")
     assert not any("篾匠".encode() in path.read_bytes() for path in (county / "site/xi").rglob("*.*"))

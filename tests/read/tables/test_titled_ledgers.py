@@ -162,7 +162,9 @@ def test_a_published_budget_keeps_its_page_and_leaves_the_home_page(tmp_path: Pa
     site = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).site(TODAY)
 
     page = page_at(site, "finance/2026-10/").content
-    assert "鱼塘租金" in page and "「预算」" in page and "不计入村里的结余和收支" in page
+    assert "鱼塘租金" in page
+    assert "「预算」" in page
+    assert "不计入村里的结余和收支" in page
     assert "5,500" not in page_at(site, "").content
 
 

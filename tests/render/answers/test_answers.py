@@ -150,7 +150,8 @@ def test_a_faulty_declaration_is_one_error_that_names_its_key(tmp_path: Path, an
     with pytest.raises(SetupError) as raised:
         load_item(path, tmp_path, {"assets": "资产"})
 
-    assert f"disclosure.answers.fee.{key}" in str(raised.value) and problem in str(raised.value)
+    assert f"disclosure.answers.fee.{key}" in str(raised.value)
+    assert problem in str(raised.value)
 
 
 def test_a_list_of_persons_may_not_declare_an_answer_with_its_free_text(tmp_path: Path):
@@ -214,8 +215,10 @@ def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallC
 def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites):
     text = Parsed(page_at(sites["qingshi"], "welfare_list/2026-07-06/").content).text
 
-    assert "共 9 条" in text and "各类救助的合计" in text
-    assert "低保有" not in text and "户（人）" not in text
+    assert "共 9 条" in text
+    assert "各类救助的合计" in text
+    assert "低保有" not in text
+    assert "户（人）" not in text
 
 
 @pytest.mark.parametrize(
@@ -242,7 +245,9 @@ def test_a_contract_s_page_does_not_pass_its_first_day_off_as_the_latest_news(co
 
     text = Parsed(page_at(county.site(), "contracts/no-2024-01/").content).text
 
-    assert "最近" not in text and "已收 900 元" in text and "只有写明「合同 2024-01」的" in text
+    assert "最近" not in text
+    assert "已收 900 元" in text
+    assert "只有写明「合同 2024-01」的" in text
 
 
 def test_every_contract_has_its_page_whatever_its_number(county: SmallCounty):
@@ -256,7 +261,8 @@ def test_every_contract_has_its_page_whatever_its_number(county: SmallCounty):
     pages = [page for page in site.pages if "/no-" in page.url]
     assert len({page.url for page in pages}) == len(keys)
     for number, page in enumerate(pages):
-        assert page.url.isascii() and page.url.count("/") == 3
+        assert page.url.isascii()
+        assert page.url.count("/") == 3
         assert f"清淤{number}" in page.content
         assert page.url in page_at(site, "finance/2026-09/").content
     assert not any("../<b>" in page.content for page in site.pages)

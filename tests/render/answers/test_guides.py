@@ -133,4 +133,5 @@ def test_without_a_contact_the_home_page_offers_no_other_ways(county: SmallCount
 
     text = text_of(county.site(), "")
 
-    assert "该怎么问" in text and "还能怎么问" not in text
+    assert "该怎么问" in text
+    assert "还能怎么问" not in text

@@ -42,7 +42,8 @@ def test_a_supplementary_list_s_headline_is_of_that_list_alone(county: SmallCoun
 
     answer, page = answers(county, "welfare_list")["dibao"], text_of(county.site(), "welfare_list/")
 
-    assert answer.heading == "低保（只算这份名单）" and "另公示过 1 次" in answer.in_short
+    assert answer.heading == "低保（只算这份名单）"
+    assert "另公示过 1 次" in answer.in_short
     assert "张贴，共1条" in page
 
 
@@ -53,7 +54,8 @@ def test_land_compensation_tells_the_events_of_every_year(county: SmallCounty):
 
     lead, kind, household = item_answers(county.book(), "land_compensation")
 
-    assert lead.value is None and lead.with_details.startswith("2025至2026年有 2 次记录")
+    assert lead.value is None
+    assert lead.with_details.startswith("2025至2026年有 2 次记录")
     assert [(line.label.split()[0], line.figure) for line in lead.lines] == [
         ("2025年10月9日", "600 元"),
         ("2026年9月10日", "40 元"),

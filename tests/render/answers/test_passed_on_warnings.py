@@ -44,7 +44,8 @@ def test_a_post_of_one_season_is_not_made_into_a_year_and_the_total_names_it(cou
     said = answers(county, "cadre_pay")
 
     assert "10,800" not in said["post/防火员"].with_details
-    assert "24,000" in said["post/书记"].with_details and "书记、防火员" in said["salaries"].with_details
+    assert "24,000" in said["post/书记"].with_details
+    assert "书记、防火员" in said["salaries"].with_details
 
 
 def test_an_earlier_list_answers_what_the_newest_lacks_only_while_on_display(county: SmallCounty):
@@ -64,7 +65,8 @@ def test_an_earlier_list_answers_what_the_newest_lacks_only_while_on_display(cou
             if "低保有 1 户" in one.with_details and one.end == date(2026, 10, 10)
         ]
 
-    assert told(20) and not told(28)
+    assert told(20)
+    assert not told(28)
 
 
 def test_the_nearest_coming_days_stand_outside_the_fold(county: SmallCounty):

@@ -24,7 +24,8 @@ def test_month_and_year_set_a_loan_apart_and_still_add_up(county: SmallCounty):
 
     for url in ("finance/2026-01/", "year/"):
         text = text_of(site, url)
-        assert "收入3,000元，支出200元。" in text and NOTE.replace(" ", "") in text
+        assert "收入3,000元，支出200元。" in text
+        assert NOTE.replace(" ", "") in text
     assert (
         "月初有100,000.00元收入3,000.00元借入款（不算收入）50,000.00元"
         "支出200.00元代收代付（不算支出）20,000.00元月底有132,800.00元"
@@ -49,8 +50,10 @@ def test_a_year_of_statements_sets_a_loan_apart(county: SmallCounty):
     county.put("finance_summary/2026Q1.csv", f"行次,主体,类别,项目,金额,说明\n{lines}")
     text = text_of(county.site(), "year/")
 
-    assert "收入3,000元，支出200元。" in text and "收入不含借入款50,000元。" in text
-    assert "钱从哪里来租赁收入" in text and "3月31日有52,800.00元" in text
+    assert "收入3,000元，支出200元。" in text
+    assert "收入不含借入款50,000元。" in text
+    assert "钱从哪里来租赁收入" in text
+    assert "3月31日有52,800.00元" in text
 
 
 def test_a_statement_s_line_with_money_on_both_sides_counts_as_one_error(county: SmallCounty):

@@ -55,7 +55,8 @@ def test_different_rates_are_told_with_what_each_is_for(county: SmallCounty):
 
     assert "每个工 50 元（巡河）、90 元（清雪）" in answers(county, "cadre_pay")["labour"].with_details
     assert "60 元（水田）、40 元（旱地）" in land["rate/青苗费"].with_details
-    assert "水田" in land["rate/安置费"].with_details and land["rate/安置费"].heading == "每亩（水田）"
+    assert "水田" in land["rate/安置费"].with_details
+    assert land["rate/安置费"].heading == "每亩（水田）"
 
 
 def posted(county: SmallCounty, title: str, note: str = "") -> None:
@@ -85,4 +86,5 @@ def test_a_sum_of_money_names_the_money_that_has_another_unit(county: SmallCount
 
     said = answers(county, "relief_funds")["summary"].in_short
 
-    assert "资金收到 3 万元" in said and "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in said
+    assert "资金收到 3 万元" in said
+    assert "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in said

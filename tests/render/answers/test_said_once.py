@@ -84,4 +84,5 @@ def test_a_list_that_breaks_its_commitment_is_explained_without_commands(county:
 
     text = seen(county.site(), URL)
 
-    assert "留的底对不上" in text and not re.search("cunwu|入库|承诺", text)
+    assert "留的底对不上" in text
+    assert not re.search("cunwu|入库|承诺", text)

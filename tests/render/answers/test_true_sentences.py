@@ -18,7 +18,8 @@ def test_the_average_of_unequal_groups_is_called_an_average(county: SmallCounty)
 
     dividend = answers(county, "distribution")["dividend"]
 
-    assert "每份分 50 元（平均数，各组不一样）" in dividend.with_details and "平均数" in dividend.heading
+    assert "每份分 50 元（平均数，各组不一样）" in dividend.with_details
+    assert "平均数" in dividend.heading
     assert "一组（每份 51 元）" in [line.label for line in dividend.lines]
     assert "发分红，每份50元（平均数，各组不一样）" in text_of(county.site(), "")
 
@@ -30,7 +31,8 @@ def test_a_group_s_plan_does_not_stand_for_the_village_s(county: SmallCounty):
 
     lead = item_answers(county.book(), "distribution")[0]
 
-    assert lead.with_details.startswith("2025年（村集体）的收益") and "这一期有 3 张表" in lead.in_short
+    assert lead.with_details.startswith("2025年（村集体）的收益")
+    assert "这一期有 3 张表" in lead.in_short
 
 
 def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
@@ -96,7 +98,9 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     said = answers(county, "land_compensation")
 
     lead = next(iter(said.values()))
-    assert lead.value is None and "640" not in lead.in_short and "不相加" in lead.with_details
+    assert lead.value is None
+    assert "640" not in lead.in_short
+    assert "不相加" in lead.with_details
     assert [line.figure for line in lead.lines] == ["600 元", "40 元"]
     assert said["kind/土地补偿费"].remarks == ("2026年另有 1 次记录，未计入。",)
 
@@ -109,7 +113,8 @@ def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallC
 
     said = answers(county, "welfare_list")["dibao"].in_short
 
-    assert "合计 1,730 元" in said and "每月" not in said
+    assert "合计 1,730 元" in said
+    assert "每月" not in said
 
 
 def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):
@@ -176,7 +181,8 @@ def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCoun
 
     said = answers(county, "cadre_pay")["post/书记"].in_short
 
-    assert "共领 30,000 元" in said and "不在里面" not in said
+    assert "共领 30,000 元" in said
+    assert "不在里面" not in said
 
 
 @pytest.mark.parametrize(

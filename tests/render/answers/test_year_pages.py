@@ -146,7 +146,9 @@ def test_the_newest_year_is_in_the_menu_and_leads_to_its_own_address(sites):
 def test_the_bill_and_its_payments_are_in_the_search_index(sites):
     index = b"".join(file.content for file in sites["qingshi"].files if "/search/" in file.path).decode()
 
-    assert "村里这一年" in index and "year/2026/payments/" in index and "有没有招待费" in index
+    assert "村里这一年" in index
+    assert "year/2026/payments/" in index
+    assert "有没有招待费" in index
 
 
 def test_a_county_with_templates_of_its_own_gets_the_same_bills(books, sites, tmp_path):
@@ -222,8 +224,10 @@ def test_one_month_of_nothing_makes_a_bill_without_charts_or_payments(county: Sm
     site = county.site()
     text = text_of(site, "year/")
 
-    assert "收入0.00元支出0.00元" in text and "9月30日账上有10,000元" in text
-    assert "每收" not in text and "债权债务表还没有公开" in text
+    assert "收入0.00元支出0.00元" in text
+    assert "9月30日账上有10,000元" in text
+    assert "每收" not in text
+    assert "债权债务表还没有公开" in text
     assert [page.url for page in site.pages if "/year/" in page.url] == ["liuhe/year/", "liuhe/year/2026/"]
 
 
@@ -233,7 +237,9 @@ def test_a_reversed_payment_is_listed_but_is_not_among_the_largest(county: Small
     site = county.site()
     year, listing = text_of(site, "year/"), page_at(site, "year/2026/payments/").content
 
-    assert "支出-20.00元" in year and "没有满1万元的支出。" in year and "每花" not in year
+    assert "支出-20.00元" in year
+    assert "没有满1万元的支出。" in year
+    assert "每花" not in year
     assert [(guests, unescape(label)) for _kind, guests, _href, label, _sum in LISTED.findall(listing)] == [
         ("", "修渠"),
         (" g", "<b>接待</b>用餐"),
@@ -277,7 +283,8 @@ def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(co
         f"工程建设{total([row for row in rows if row['类别'] == '工程建设'], '支出') / 10_000:.1f}万元"
         in text
     )
-    assert "1至3月缺表" in text and "没有逐笔的账" in text
+    assert "1至3月缺表" in text
+    assert "没有逐笔的账" in text
     assert not [page for page in site.pages if "/payments/" in page.url]
 
 
@@ -290,7 +297,8 @@ def test_a_share_is_not_rounded_up_to_the_whole(county: SmallCounty):
     county.put("finance/2026-01.csv", TWO_CATEGORIES)
     text = text_of(county.site(), "year/")
 
-    assert "租赁收入20,000元" in text and "有100元是" not in text
+    assert "租赁收入20,000元" in text
+    assert "有100元是" not in text
 
 
 def test_a_category_shown_in_yuan_is_exact(county: SmallCounty):
@@ -311,9 +319,12 @@ def test_statements_alone_give_a_balance_at_home_and_a_year_without_their_loans(
     site = county.site()
     home, year, record = (text_of(site, url) for url in ("", "year/", "finance_summary/2026Q2/"))
 
-    assert "账上结余2,900元" in home and "村里这一年" in home
-    assert "收入700.00元" in year and "收入不含借入款5,000元" in year
-    assert "收入不含借入款5,000元" in record and "「借款」算作借入款" in record
+    assert "账上结余2,900元" in home
+    assert "村里这一年" in home
+    assert "收入700.00元" in year
+    assert "收入不含借入款5,000元" in year
+    assert "收入不含借入款5,000元" in record
+    assert "「借款」算作借入款" in record
     assert "借入款5,000.00" not in record
 
 
@@ -325,9 +336,11 @@ def test_each_stretch_of_a_year_counts_by_its_statement_or_by_its_ledgers(county
     site = county.site()
     home, year, payments = (text_of(site, url) for url in ("", "year/", "year/2026/payments/"))
 
-    assert "出账3,840.00元" in year and "合计80元" in payments
+    assert "出账3,840.00元" in year
+    assert "合计80元" in payments
     assert "1至5月只有汇总表" in payments
-    assert "缺表" not in year + payments and "没有满1万元" not in year
+    assert "缺表" not in year + payments
+    assert "没有满1万元" not in year
     assert "截至2026年6月30日，账上结余2,900元" in home
 
 

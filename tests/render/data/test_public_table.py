@@ -179,4 +179,6 @@ def test_a_list_that_is_deleted_still_tells_the_standard_and_what_each_group_was
     text = Parsed(page_at(county.site(), "subsidy/2026Q1--farmland/").content).text
 
     assert "共 12 条，金额合计 2,750.00 元，标准是每亩 110.00 元。" in text
-    assert "各组合计（元）" in text and "1,100.00" in text and "1,650.00" in text
+    assert "各组合计（元）" in text
+    assert "1,100.00" in text
+    assert "1,650.00" in text

@@ -119,7 +119,8 @@ def test_ids_stay_when_the_county_moves_to_another_address(books: dict[str, Vill
         [entry.findtext(f"{ATOM}id") for file in files for entry in held_to_the_rules(file, host)]
         for files, host in ((before, "https://host.invalid/c/"), (after, "https://a.invalid/b/"))
     ]
-    assert ids[0] == ids[1] and len(ids[0]) > 10
+    assert ids[0] == ids[1]
+    assert len(ids[0]) > 10
 
 
 def test_the_county_s_feed_tells_the_newest_of_all_villages(config: CountyConfig):
@@ -128,10 +129,12 @@ def test_the_county_s_feed_tells_the_newest_of_all_villages(config: CountyConfig
     file = county_feed(config, newest_posted((f"v{n}", village) for n in range(6)))
     entries = held_to_the_rules(file)
 
-    assert file.path == "feed.xml" and len(entries) == NEWEST_OF_COUNTY
+    assert file.path == "feed.xml"
+    assert len(entries) == NEWEST_OF_COUNTY
     assert entries[0].findtext(f"{ATOM}title") == "青石村 2026年12月 财务收支"
     link = entries[0].find(f"{ATOM}link")
-    assert link is not None and re.fullmatch(r"v\d/finance/2026-12/", link.attrib["href"])
+    assert link is not None
+    assert re.fullmatch(r"v\d/finance/2026-12/", link.attrib["href"])
 
 
 def test_ids_of_the_county_s_feed_are_those_of_the_villages(
@@ -144,7 +147,8 @@ def test_ids_of_the_county_s_feed_are_those_of_the_villages(
     feed = county_feed(config, newest_posted([("shiqiao", titles)]))
     county = {entry.findtext(f"{ATOM}id") for entry in held_to_the_rules(feed)}
 
-    assert county and county <= own
+    assert county
+    assert county <= own
 
 
 def test_a_feed_names_no_server_but_the_county_s_own(sites: dict[str, Site]):

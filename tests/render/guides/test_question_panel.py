@@ -109,7 +109,8 @@ def test_a_row_shows_its_own_public_reply_as_text(county: SmallCounty):
     first, second = re.findall(r'<tr id="n00.*?</tr>', page_at(county.site(), "finance/2026-09/").content)
 
     assert "公开答复" not in first
-    assert "公开答复：&lt;b&gt;说明了" in second and "petitions/2026/#nQ-2026-001" in second
+    assert "公开答复：&lt;b&gt;说明了" in second
+    assert "petitions/2026/#nQ-2026-001" in second
 
 
 def test_a_question_without_an_answer_or_about_another_page_is_not_linked(county: SmallCounty):

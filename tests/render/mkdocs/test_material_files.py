@@ -79,5 +79,6 @@ def test_a_build_reads_the_listed_files_and_no_others(
 def test_the_licence_is_the_one_that_the_steps_name():
     licence = MATERIAL.read_text("licenses/LICENSE") or ""
 
-    assert "MIT licence" in SECTION and "`licenses/LICENSE`" in SECTION
+    assert "MIT licence" in SECTION
+    assert "`licenses/LICENSE`" in SECTION
     assert "Permission is hereby granted, free of charge" in licence

@@ -97,7 +97,8 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     assert pages_of(county / "build/mkdocs") == site
     assert (built.stderr.count("plugins: search"), told.count("plugins: search")) == (1, 1)
     assert (county / "build/mkdocs/.well-known/proof").read_text("utf-8") == "token"
-    assert "docs/notes.md" in built.stderr and "找不到" not in built.stderr
+    assert "docs/notes.md" in built.stderr
+    assert "找不到" not in built.stderr
     assert re.search('admonition-title">(?!Note<).*id="fn:1"', site["帮助/问题/index.html"].decode(), re.S)
     assert not any(b"admonitions.css" in site[name] for name in ("xi/index.html", "sw.js"))
     assert re.search('<a class="md-button".*admonitions.css', site["about/index.html"].decode(), re.S)
@@ -185,7 +186,8 @@ def test_a_linked_pdf_that_cannot_be_cleaned_is_refused(county: Path, verb: str)
 
     done = cunwu(verb, "--root", county, "--workers", "1")
 
-    assert done.returncode == 3 and re.search("decision.pdf：.*图章画不出来", done.stderr)
+    assert done.returncode == 3
+    assert re.search("decision.pdf：.*图章画不出来", done.stderr)
     assert not (county / "site/decision.pdf").exists()
 
 

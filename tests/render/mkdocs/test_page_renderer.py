@@ -161,7 +161,8 @@ def test_links_are_relative_and_nothing_comes_from_elsewhere(
             targets = re.findall(r'(?:href|src)="([^"]*)"', html.replace(page.content, ""))
             assert not [target for target in targets if re.match("/|[a-z]+:", target)]
             assert "<script>" not in html.replace(page.content, "")
-            assert "fonts.g" not in html and "bundle" not in html
+            assert "fonts.g" not in html
+            assert "bundle" not in html
 
 
 def test_the_page_for_lost_addresses_finds_its_style_from_anywhere(
@@ -172,7 +173,8 @@ def test_the_page_for_lost_addresses_finds_its_style_from_anywhere(
     html = page_renderer.render(portal, portal.pages[2])
 
     assert 'href="/gongkai/assets/' in html
-    assert "noindex" in html and "canonical" not in html
+    assert "noindex" in html
+    assert "canonical" not in html
 
 
 def test_the_page_says_its_language_its_marks_and_that_the_figures_are_made_up(

@@ -77,7 +77,8 @@ def test_only_a_search_page_asks_for_search(
     names = {file.path for file in public_files(shell, theme_files(root, settings))}
 
     scripts = re.findall(r'="\.\./\.\./(assets/(?:search|traditional|question|ranking|cards)\.[^"]+)"', html)
-    assert len(scripts) == 5 and set(scripts) <= names
+    assert len(scripts) == 5
+    assert set(scripts) <= names
     assert "assets/search." not in shell.render(village, village.pages[0])
 
 

@@ -86,7 +86,8 @@ def test_a_village_that_owes_nothing_yet_is_not_named_among_the_late(county: Sma
     book = county.book(date(2025, 9, 20))
     page = drawn(book.config, [summarised(book, draw(book))], {}.get, "township yunxi")
 
-    assert "柳河村" in page and "柳河村" not in page.partition("没有按时公开的")[2]
+    assert "柳河村" in page
+    assert "柳河村" not in page.partition("没有按时公开的")[2]
 
 
 def test_a_township_s_card_has_a_line_for_each_sum_in_the_village_s_words(config):

@@ -193,7 +193,8 @@ def test_home_says_that_a_recovery_is_deducted(county: SmallCounty):
 def test_a_batch_is_complete_before_its_period_ends(county: SmallCounty):
     answers = answers_file(pay(county, {"2026-10--elderly": 321}).book()).content.decode()
 
-    assert "321" in answers and "未满一期" not in answers
+    assert "321" in answers
+    assert "未满一期" not in answers
 
 
 def test_a_closed_batch_of_one_kind_of_aid_is_not_called_mixed(county: SmallCounty):
@@ -201,7 +202,8 @@ def test_a_closed_batch_of_one_kind_of_aid_is_not_called_mixed(county: SmallCoun
 
     text = text_at(county.site(OVER), "welfare_list/2026-09--dibao/")
 
-    assert "420" in text and "各类救助" not in text
+    assert "420" in text
+    assert "各类救助" not in text
 
 
 @pytest.mark.parametrize(("role", "is_shown"), [("制表人", False), ("会计", True)])
@@ -232,7 +234,9 @@ def pay_by_age(county: SmallCounty) -> SmallCounty:
 def test_a_scheme_shows_several_rates_but_none_that_points_to_a_person(county: SmallCounty):
     text = text_at(pay_by_age(county).site(OVER), PAGE)
 
-    assert "每月50元" in text and "每月100元" in text and "300" not in text
+    assert "每月50元" in text
+    assert "每月100元" in text
+    assert "300" not in text
 
 
 def test_a_commitment_keeps_and_proves_the_usual_rates(county: SmallCounty):
@@ -304,7 +308,8 @@ def test_a_commitment_of_version_0_6_without_such_a_rate_still_binds(
     new = commitment_of(resource.table, salt)
     old = replace(new, **released)
 
-    assert old == new and commitment_text(old) != commitment_text(new)
+    assert old == new
+    assert commitment_text(old) != commitment_text(new)
     assert [one.binds(resource.table, salt) for one in (new, old, replace(new, **false))] == [
         True,
         True,

@@ -139,7 +139,9 @@ def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCount
     county.register(POSTED)
     found = everything_found(county.site(date(2026, 10, 30)))
 
-    assert PASSING not in found and "450.00" not in found and "名单共" not in found
+    assert PASSING not in found
+    assert "450.00" not in found
+    assert "名单共" not in found
 
 
 @pytest.mark.parametrize(
@@ -154,7 +156,8 @@ def test_the_latest_list_is_offered_as_the_register_has_it(county: SmallCounty, 
     card = page.partition("data-lists>")[2].partition("</section>")[0]
 
     assert [note.partition("。")[0] for note in Parsed(card).texts("small")] == notes
-    assert PASSING in card and not any(name in page for name in NAMES)
+    assert PASSING in card
+    assert not any(name in page for name in NAMES)
 
 
 def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
@@ -246,7 +249,8 @@ def test_cells_are_apart_so_that_no_two_numbers_look_like_one(sites: dict[str, S
     ]
 
     long = [line for line in rows if len(line) > 30]
-    assert long and all(CELL in line for line in long)
+    assert long
+    assert all(CELL in line for line in long)
 
 
 def test_titles_tell_when_a_page_was_posted_and_what_its_download_is(county: SmallCounty):
@@ -259,7 +263,8 @@ def test_titles_tell_when_a_page_was_posted_and_what_its_download_is(county: Sma
         ["finance/2026-09/", "2026年9月 财务收支", "2026-10-10"]
     ]
     digest = next(page[3] for page in titles["pages"] if page[0] == "finance/2026-09/")
-    assert digest and digest in page_at(county.site(), "finance/2026-09/").content
+    assert digest
+    assert digest in page_at(county.site(), "finance/2026-09/").content
     assert ["finance/", "财务收支", "", ""] in titles["pages"]
 
 
@@ -268,8 +273,10 @@ def test_the_search_page_lists_every_item_from_a_to_z(books: dict[str, VillageDa
     wanted = {f"../../qingshi/{item.name}/" for item in books["qingshi"].shown_items()}
 
     assert wanted <= set(found.values("href"))
-    assert found.texts("h3") == sorted(found.texts("h3")) and len(found.texts("h3")) > 10
-    assert "search" in found.values("role") and "polite" in found.values("aria-live")
+    assert found.texts("h3") == sorted(found.texts("h3"))
+    assert len(found.texts("h3")) > 10
+    assert "search" in found.values("role")
+    assert "polite" in found.values("aria-live")
 
 
 def test_answers_on_unpaid_rent_include_older_arrears(books: dict[str, VillageData]):

@@ -45,7 +45,8 @@ def test_a_few_payments_get_no_chart(county: SmallCounty, payments, is_summarise
     county.put("finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-01,上月结转,5000,\n" + rows)
     text = text_of(county.site(), "finance/2026-09/")
 
-    assert "修路灯0" in text and "待更正" not in text
+    assert "修路灯0" in text
+    assert "待更正" not in text
     assert ("钱去了哪" in text) == is_summarised
 
 

@@ -74,7 +74,8 @@ def test_the_list_begins_with_most_money_and_each_township_lists_all_of_its_own(
 
     assert first.texts("h1") == ["全县 297 件事还没问清"]
     assert first.text.index("29,800") < first.text.index("29,700") < first.text.index("最近办结的")
-    assert "问了 23 天，超过 15 天" in first.text and "有 1 个村这次没有查成" in first.text
+    assert "问了 23 天，超过 15 天" in first.text
+    assert "有 1 个村这次没有查成" in first.text
     assert "金额更小的还有 97 件" in last.text
     assert [content.count('<section class="wl-flag">') for content in own] == [40, 19]
     assert first.texts("i") == []
@@ -123,7 +124,9 @@ def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compa
 
     text = Parsed(pages_of(worklist).village(worklist.villages["v0"]).content).text
 
-    assert "没列出来，不等于没问题" in text and "没有账" in text and "没有一个月的账可查" in text
+    assert "没列出来，不等于没问题" in text
+    assert "没有账" in text
+    assert "没有一个月的账可查" in text
     assert "没有<i>合同、名册，" in text
     assert text.index("要抽查的支出") < text.index("<i>第 4 行") < text.index("没能比对的")
 
@@ -146,7 +149,8 @@ def test_a_flag_that_opened_again_is_nowhere_called_unasked():
 
     text = Parsed(pages.listing(Selection()).content).text
 
-    assert text.count("办结过，重新打开") == 2 and "还没问。" not in text
+    assert text.count("办结过，重新打开") == 2
+    assert "还没问。" not in text
     assert "还没问或重新打开" in text
 
 
@@ -161,11 +165,13 @@ def test_a_question_that_vanished_unanswered_stays_in_its_tab_and_on_the_visit_s
     )
     reasons = {visit.village.slug: visit.reason for visit in pages.visits("")}
 
-    assert tab.texts("b")[2] == "3" and tab.text.count("修路付了两次") == 2
+    assert tab.texts("b")[2] == "3"
+    assert tab.text.count("修路付了两次") == 2
     assert Selection(township="t2", state="asked") in pages.selections(Selection(township="t2"))
     assert reasons["v2"] == "问过的 1 件事这次没有列出，还没有办结。"
     assert reasons["v297"].startswith("共 2 件事没有办结。")
-    assert sheet.text.count("修路付了两次") == 2 and "买树" not in sheet.text
+    assert sheet.text.count("修路付了两次") == 2
+    assert "买树" not in sheet.text
 
 
 def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
@@ -174,7 +180,8 @@ def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
 
     page = Parsed(pages_of(worklist).listing(Selection()).content)
 
-    assert page.texts("h1") == ["全县 1 件事还没问清"] and page.texts("b")[0] == "1"
+    assert page.texts("h1") == ["全县 1 件事还没问清"]
+    assert page.texts("b")[0] == "1"
     assert "这一栏里现在没有事" not in page.text
 
 
@@ -199,5 +206,7 @@ def test_a_closed_flag_that_is_gone_stays_in_the_tab_of_closed_ones():
 
     front, closed = (pages_of(worklist).listing(Selection(state=one)).content for one in ("", "closed"))
 
-    assert "已办结 <b>2</b>" in front and "改正过的那一笔" not in front
-    assert "改正过的那一笔" in closed and "还没有办结的" not in closed
+    assert "已办结 <b>2</b>" in front
+    assert "改正过的那一笔" not in front
+    assert "改正过的那一笔" in closed
+    assert "还没有办结的" not in closed

@@ -234,4 +234,5 @@ def test_a_new_edition_names_an_amendment_in_prose_and_quotes_no_outdated_wordin
     (answer,) = rule_changes(village)
 
     assert "burn" not in page
-    assert "2026年11月18日" in page and "2026年11月18日" in answer.sentence.replace(" ", "")
+    assert "2026年11月18日" in page
+    assert "2026年11月18日" in answer.sentence.replace(" ", "")

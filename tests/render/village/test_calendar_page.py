@@ -25,7 +25,8 @@ def test_the_calendar_is_in_the_order_of_its_days(books):
 
     for lines in (view.on_display, view.coming):
         days = [line.day for line in lines]
-        assert len(set(days)) > 1 and days == sorted(days)
+        assert len(set(days)) > 1
+        assert days == sorted(days)
 
 
 def test_an_overdue_record_is_owed_and_not_to_come(books):
@@ -91,7 +92,8 @@ def test_a_distant_date_is_listed_but_a_past_or_replaced_one_is_not(county: Smal
 def test_the_page_says_nothing_that_another_day_makes_untrue(sites):
     text = Parsed(page_at(sites["qingshi"], "calendar/").content).text
 
-    assert "最晚哪一天公开" in text and "应在2026年11月15日前公开" in text
+    assert "最晚哪一天公开" in text
+    assert "应在2026年11月15日前公开" in text
     assert not [word for word in ("没有。", "未到期", "正在", "现在", "接下来") if word in text]
 
 

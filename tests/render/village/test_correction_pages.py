@@ -236,7 +236,8 @@ def test_the_audit_site_lists_a_correction_that_needs_no_explanation_too(correct
 
     (listed,) = correction_facts(corrections.book(), is_complete=True)
 
-    assert (listed.reason, listed.flags) == ("抄错", []) and listed.sums
+    assert (listed.reason, listed.flags) == ("抄错", [])
+    assert listed.sums
 
 
 def test_the_audit_site_gives_the_amount_the_quarter_and_the_row_of_a_correction(corrections: Corrections):
@@ -286,7 +287,8 @@ def test_an_inserted_row_is_not_shown_as_a_change_of_the_renumbered_one_below(tm
 
     for url in ("corrections/", "finance/2026-09/"):
         text = words(village.content(url))
-        assert "新增 1 行；支出 +35.00 元" in text and "序号重编了：002 → 003" in text
+        assert "新增 1 行；支出 +35.00 元" in text
+        assert "序号重编了：002 → 003" in text
         assert "办公用品 → 购扫把" not in text
 
 

@@ -66,7 +66,9 @@ def test_one_ledger_alone_gives_no_empty_cards_and_says_when_it_is_old(county, t
 def test_a_community_has_no_village_rules_and_no_village_cadres(sites):
     for url, word, own in (("", "村规民约", "居民公约"), ("cadre_pay/", "村组干部", "社区干部")):
         text = page_at(sites["hexin"], url).content
-        assert own in text and word not in text and word in page_at(sites["qingshi"], url).content
+        assert own in text
+        assert word not in text
+        assert word in page_at(sites["qingshi"], url).content
 
 
 def test_an_office_without_money_begins_with_its_name_and_a_township_lists_its_villages(sites):
@@ -199,7 +201,8 @@ def test_an_unpublished_item_without_a_deadline_has_neither_door_nor_calendar_li
     shown = {item.name for item in village_data.shown_items()}
     calendar = calendar_view(village_data)
 
-    assert "finance" in shown and "points" not in shown
+    assert "finance" in shown
+    assert "points" not in shown
     assert not any("积分制" in line.title for line in (*calendar.open, *calendar.coming))
 
 
@@ -236,7 +239,8 @@ def test_a_ledger_kept_in_wan_is_summed_up_in_yuan(county: SmallCounty):
 
     text = Parsed(page_at(county.site(), "").content).text
 
-    assert "970.0 万元" in text and "9,700,000 元" in text
+    assert "970.0 万元" in text
+    assert "9,700,000 元" in text
 
 
 @pytest.mark.parametrize(("today", "hint"), [(13, "当天截止"), (14, "周日截止"), (20, "周日截止")])

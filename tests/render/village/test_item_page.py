@@ -99,10 +99,12 @@ def test_a_category_gives_each_item_s_answer_with_its_span(sites):
     page = page_at(sites["qingshi"], "topics/finance/")
     text = Parsed(page.content).text
 
-    assert "一共欠别人 13.8 万元" in text and "2026年第三季度" in text
+    assert "一共欠别人 13.8 万元" in text
+    assert "2026年第三季度" in text
     assert "收到征地补偿 35.4 万元" in text
     assert re.sub("别的表里.*?不能相加", "", text).count("债权债务") == 1
-    assert 'qingshi/debts/2026Q3/"' in page.content and 'qingshi/debts/"' in page.content
+    assert 'qingshi/debts/2026Q3/"' in page.content
+    assert 'qingshi/debts/"' in page.content
 
 
 def test_a_category_says_that_a_later_table_is_held_back(county: SmallCounty):
@@ -112,13 +114,17 @@ def test_a_category_says_that_a_later_table_is_held_back(county: SmallCounty):
 
     text = Parsed(page_at(county.site(), "topics/finance/").content).text
 
-    assert "1,000 元" in text and "2026年9月 财务收支待更正，这是此前的数据" in text
+    assert "1,000 元" in text
+    assert "2026年9月 财务收支待更正，这是此前的数据" in text
 
 
 def test_a_category_tells_only_the_total_of_a_list_of_persons(sites):
     text = Parsed(page_at(sites["qingshi"], "topics/welfare/").content).text
 
-    assert "公示至10月30日" in text and "4,580" not in text and "5 户" not in text and "7,200" in text
+    assert "公示至10月30日" in text
+    assert "4,580" not in text
+    assert "5 户" not in text
+    assert "7,200" in text
 
 
 def test_the_articles_of_the_rule_book_are_linked_by_their_titles_alone(books):

@@ -38,7 +38,8 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 
     assert home_days(book)[0].line.title == f"发分红，每份 50 元（{name}）"
     assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
-    assert card.title.endswith(f"{name}）") and card.title.count("集体") == 1
+    assert card.title.endswith(f"{name}）")
+    assert card.title.count("集体") == 1
 
 
 def test_a_plan_that_is_titled_as_the_village_s_is_not_named_after_its_only_row(county: SmallCounty):
@@ -105,4 +106,5 @@ def test_a_year_s_pay_needs_most_of_a_year_paid_without_a_gap(county: SmallCount
 
     said = answers(county, "cadre_pay")["post/护林员"].with_details
 
-    assert ("一年是 9,600" in said) == has_year and "共领 4,800 元" in said
+    assert ("一年是 9,600" in said) == has_year
+    assert "共领 4,800 元" in said

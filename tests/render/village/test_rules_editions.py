@@ -122,7 +122,8 @@ def test_rules_revised_in_the_same_year_replace_the_earlier_ones(county: SmallCo
     assert [one.mark for one in views[second].articles] == ["", "有修改", "新增"]
     for url in ("topics/rules/", "village_rules/"):
         text = text_of(site, url).replace(" ", "")
-        assert "共3条" in text and "共2条" not in text
+        assert "共3条" in text
+        assert "共2条" not in text
 
 
 def test_no_page_calls_either_of_two_editions_of_one_date_the_latest(county: SmallCounty):

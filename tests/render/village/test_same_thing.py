@@ -74,7 +74,8 @@ def test_a_lease_is_missed_unless_it_ran_out_and_was_let_again(county: SmallCoun
 
 
 def test_a_group_s_number_is_the_same_in_words_and_in_figures():
-    assert not are_apart("十二组水渠", "12组水渠") and are_apart("二组水渠", "十二组水渠")
+    assert not are_apart("十二组水渠", "12组水渠")
+    assert are_apart("二组水渠", "十二组水渠")
 
 
 def test_a_sentence_tells_which_of_several_namesakes_it_means(county: SmallCounty):

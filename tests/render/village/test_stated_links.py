@@ -30,8 +30,10 @@ def test_a_project_gathers_the_rows_and_decisions_that_link_to_it(county: SmallC
     ledger = page_at(site, "finance/2026-01/").content
 
     assert [event.note for event in view.events] == ["修路：同意，金额 900 元", "500 元"]
-    assert "已付的钱里 300 元不经村账。" in view.answer.details and not view.uncited
-    assert 'no-1/">项目 1</a>' in ledger and 'meeting/2026-01-01/">2026年1月1日「议事」</a>' in ledger
+    assert "已付的钱里 300 元不经村账。" in view.answer.details
+    assert not view.uncited
+    assert 'no-1/">项目 1</a>' in ledger
+    assert 'meeting/2026-01-01/">2026年1月1日「议事」</a>' in ledger
     assert "2020-01-01--none" in ledger
     assert "修路（同意，900元）" in text_of(site, "meeting/2026-01-01/")
 

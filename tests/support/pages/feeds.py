@@ -29,7 +29,8 @@ def held_to_the_rules(file: File, host: str = HOST) -> list[ElementTree.Element]
         assert {"id", "title", "updated"} <= set(names)
         assert [name for name in names if name in ONCE and names.count(name) > 1] == []
         address = urlsplit(element.findtext(f"{ATOM}id", ""))
-        assert address.scheme == "tag" and re.fullmatch(r"[\w.,:/-]+", address.path)
+        assert address.scheme == "tag"
+        assert re.fullmatch(r"[\w.,:/-]+", address.path)
         for name in ("updated", "published"):
             text = element.findtext(f"{ATOM}{name}")
             if text is not None:

@@ -89,7 +89,8 @@ def test_two_quarters_are_compared_by_the_money_that_moved(published: Case, clon
 
     assert done.exit_code == 0, done.output
     assert f"支出 {published.wrong} → {published.right}" in done.output
-    assert "影响" in done.output and "+100.00 元" in done.output
+    assert "影响" in done.output
+    assert "+100.00 元" in done.output
     assert "1 个文件有不同" in done.output
 
 
@@ -100,7 +101,8 @@ def test_a_changed_amount_leads_from_the_page_to_the_commit_and_its_reason(publi
 
     assert f"支出 {published.wrong}元 → {published.right}元".replace(".00", "") in told.replace(",", "")
     assert f"原因：{REASON}" in told
-    assert commit is not None and published.commit.startswith(commit[1])
+    assert commit is not None
+    assert published.commit.startswith(commit[1])
     shown = subprocess.run(
         ["git", "-C", str(clone), "show", "--no-color", commit[1]],
         capture_output=True,

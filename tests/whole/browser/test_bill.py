@@ -281,9 +281,11 @@ def test_an_open_row_is_shared_with_its_own_address(page: Page):
     page.locator("#n026 summary").first.click()
     picture, text = shared(page)
 
-    assert picture.misfits == [] and picture.address.endswith(f"{SEPTEMBER}#n026")
+    assert picture.misfits == []
+    assert picture.address.endswith(f"{SEPTEMBER}#n026")
     for words in ("三组道路硬化第二次付款", "支出12,000.00元", "2026年9月18日"):
-        assert words in picture.words and words in text.replace(" ", "")
+        assert words in picture.words
+        assert words in text.replace(" ", "")
     assert "账上" not in text
     assert picture.words.startswith("青石村单笔账目三组道路硬化第二次付款")
 
@@ -306,7 +308,8 @@ def test_a_shared_row_names_nobody_and_keeps_its_caveat(page: Page, row: str, to
     visit(page, f"{MIXED}#{row}")
     picture, text = shared(page)
 
-    assert told in text and untold not in text + picture.words
+    assert told in text
+    assert untold not in text + picture.words
 
 
 @pytest.mark.soak

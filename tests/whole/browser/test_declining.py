@@ -42,7 +42,8 @@ def test_the_refusal_and_the_telephone_come_before_what_is_related(village: Page
 def test_a_related_page_is_listed_without_its_total(village: Page):
     related = "".join(ask(village, "五组修路花了多少").all_inner_texts())
 
-    assert "工程项目" in related and "297,800" not in related
+    assert "工程项目" in related
+    assert "297,800" not in related
 
 
 @pytest.mark.soak
@@ -52,7 +53,8 @@ def test_a_question_about_hospitality_gets_the_ledger_s_rows(village: Page, addr
         ask(page, "请客吃饭花了多少")
         line = page.locator("[data-answer] [data-line] a")
 
-        assert "接待客商餐费和烟酒" in line.inner_text() and "3,120" in line.inner_text()
+        assert "接待客商餐费和烟酒" in line.inner_text()
+        assert "3,120" in line.inner_text()
         assert line.evaluate("link => link.href") == address + "tongzi/finance/2026-08/#n012"
 
 
@@ -75,7 +77,8 @@ def test_an_english_question_finds_the_rows_of_an_english_ledger(village: Page, 
 def test_a_quantity_is_shown_with_the_unit_of_its_row(village: Page):
     row = ask(village, "其他村干部").filter(has_text="数量").first.inner_text()
 
-    assert "3个月" in row and "1,500元/月" in row
+    assert "3个月" in row
+    assert "1,500元/月" in row
 
 
 def test_a_question_about_neighbours_finds_the_comparison(village: Page):

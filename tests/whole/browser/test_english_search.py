@@ -89,7 +89,8 @@ def test_money_received_for_a_project_is_not_answered_with_its_price(willow: Pag
     ask(willow, "How much did we get for the bridge?")
     card = willow.locator("[data-answer]").inner_text()
 
-    assert "30,000" in card and "45,600" not in card
+    assert "30,000" in card
+    assert "45,600" not in card
 
 
 def test_a_complaint_is_answered_with_the_procedure_and_then_the_number(willow: Page):
@@ -131,7 +132,8 @@ def test_with_an_unknown_word_the_matching_pages_come_before_the_telephone(willo
     refusal, page, *_others, telephone = willow.locator(BLOCKS).all_inner_texts()
 
     assert refusal == "No exact answer was found."
-    assert "footbridge" in page and "¥" not in page
+    assert "footbridge" in page
+    assert "¥" not in page
     assert "000-40010001" in telephone
 
 
@@ -140,7 +142,8 @@ def test_the_results_of_an_english_village_have_no_chinese(willow: Page, questio
     ask(willow, question)
     shown = "".join(willow.locator("[data-answer], [data-search-hits] li").all_inner_texts())
 
-    assert shown and re.findall("[一-鿿，]", shown) == []
+    assert shown
+    assert re.findall("[一-鿿，]", shown) == []
 
 
 def test_a_candidate_is_not_found_by_name(willow: Page):
@@ -152,7 +155,8 @@ def test_no_name_on_a_list_is_in_the_english_index(site: Path):
     names = re.findall("[A-Z][a-z]+ [A-Z][a-z]+", rows)
     index = (site / "en/willow/search/en-0.json").read_text("utf-8")
 
-    assert names and [name for name in names if name in index] == []
+    assert names
+    assert [name for name in names if name in index] == []
 
 
 @pytest.mark.soak

@@ -115,8 +115,12 @@ def test_a_township_passes_on_each_village_s_balance_with_its_day(page: Page, ad
     page.wait_for_selector(".accounts")
     picture, text = shared(page)
 
-    assert picture.misfits == [] and "青石村" in picture.words and "66.9万元" in picture.words
-    assert "青石村（截至2026年9月30日" in text and "账上还有 66.9 万元" in text and "不排名次" in text
+    assert picture.misfits == []
+    assert "青石村" in picture.words
+    assert "66.9万元" in picture.words
+    assert "青石村（截至2026年9月30日" in text
+    assert "账上还有 66.9 万元" in text
+    assert "不排名次" in text
 
 
 @pytest.mark.soak
@@ -222,7 +226,8 @@ def test_a_meeting_s_resolution_is_passed_on_once(page: Page, address: str):
     resolution = page.inner_text("[data-text]").rstrip("。")
     _picture, text = shared(page)
 
-    assert text.count(resolution) == 1 and "决议：" in text
+    assert text.count(resolution) == 1
+    assert "决议：" in text
 
 
 @pytest.mark.soak
@@ -323,5 +328,6 @@ def test_a_year_s_picture_prints_its_exact_spending_once(page: Page, address: st
     page.goto(address + "qingshi/year/")
     picture, text = shared(page)
 
-    assert picture.words.count("447,634.60") == 1 and "447,634.60" in text
+    assert picture.words.count("447,634.60") == 1
+    assert "447,634.60" in text
     assert "2026年1至9月" in picture.words

@@ -32,4 +32,5 @@ def test_a_question_on_one_group_is_offered_only_that_group_s_plan(browser: Brow
         ask(page, "一组分红多少")
         told = "".join(page.locator("[data-offers] small").all_inner_texts())
 
-    assert "2025年（一组分配方案）" in told and "2025年（三组分配方案）" not in told
+    assert "2025年（一组分配方案）" in told
+    assert "2025年（三组分配方案）" not in told

@@ -119,7 +119,8 @@ def test_nothing_of_the_table_is_printed_but_the_row_in_question(planted: Plante
 
     assert len(amounts) > 30
     assert [amount for amount in amounts if amount in found.text and amount not in reasons] == []
-    assert found.texts("table") == [] and found.texts("svg") == []
+    assert found.texts("table") == []
+    assert found.texts("svg") == []
     assert "data/finance-2026-03.csv" not in "".join(found.values("href"))
 
 

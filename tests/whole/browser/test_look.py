@@ -57,7 +57,9 @@ def test_the_calendar_moves_folded_days_up_as_others_pass(page: Page, address: s
     card = page.locator("section", has_text="公示到哪一天")
     days = card.locator("[data-last]:visible").evaluate_all("lines => lines.map(line => line.dataset.last)")
 
-    assert len(days) == 8 and days == sorted(days) and days[0] == "2026-10-29"
+    assert len(days) == 8
+    assert days == sorted(days)
+    assert days[0] == "2026-10-29"
 
 
 @pytest.mark.soak
@@ -72,7 +74,8 @@ def test_an_opened_row_keeps_its_line_and_adds_the_rest_below(page: Page, addres
     row.click()
 
     assert [cell.bounding_box() for cell in line.all()] == before
-    assert rate.evaluate("cell => cell.offsetWidth") > 200 and top_of(rate) > top_of(line.last)
+    assert rate.evaluate("cell => cell.offsetWidth") > 200
+    assert top_of(rate) > top_of(line.last)
 
 
 @pytest.mark.soak
@@ -94,7 +97,8 @@ def test_the_heads_of_a_long_table_stay_in_sight(page: Page, address: str, url, 
     table = page.locator("table.sheet, table.rows").first
     table.evaluate("table => scrollBy(0, table.getBoundingClientRect().top + 200)")
 
-    assert top_of(table) < -100 and top_of(table.locator("thead th").first) == pytest.approx(0, abs=1)
+    assert top_of(table) < -100
+    assert top_of(table.locator("thead th").first) == pytest.approx(0, abs=1)
 
 
 def test_a_search_hit_leads_to_its_row_although_unfinished_ones_come_first(page: Page, address: str):
@@ -120,7 +124,8 @@ def test_a_township_s_page_shows_its_villages_money_and_leads_to_them(page: Page
     page.goto(f"{address}qingxi/")
     card = page.locator(".accounts a", has_text="青石村")
 
-    assert "66.9 万元" in card.inner_text() and "截至2026年9月30日" in card.inner_text()
+    assert "66.9 万元" in card.inner_text()
+    assert "截至2026年9月30日" in card.inner_text()
     card.click()
     page.wait_for_url(f"{address}qingshi/")
 

@@ -104,7 +104,8 @@ def test_a_first_period_is_compared_with_nothing(phone: Page, long_ledger: Page,
         phone.goto(f"{address}odd/{url}")
         pages.append(phone.locator(SAID).all_inner_texts())
 
-    assert all(pages) and not any("上期" in text or "上一期" in text for said in pages for text in said)
+    assert all(pages)
+    assert not any("上期" in text or "上一期" in text for said in pages for text in said)
 
 
 def test_sums_are_worded_in_yuan_wan_yi_and_ten_thousands_of_yi(phone: Page, long_ledger: Page, address: str):

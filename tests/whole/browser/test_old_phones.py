@@ -90,4 +90,5 @@ def test_without_a_script_every_cell_is_shown(browser: Browser, address: str, ur
         cells = page.locator("table.folds td")
         for screen in (PHONE, DESK):
             page.set_viewport_size(screen)
-            assert cells.count() and cells.evaluate_all(SPARED) == 0
+            assert cells.count()
+            assert cells.evaluate_all(SPARED) == 0

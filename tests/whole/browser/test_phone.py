@@ -230,7 +230,8 @@ def test_without_javascript_every_village_is_on_the_portal(browser: Browser, add
 
 def test_a_ledger_s_charts_are_in_view_and_its_accounts_open_at_a_tap(phone: Watch):
     page = phone.open("qingshi/finance/")
-    assert page.locator(".trend").is_visible() and page.locator(".flows").is_visible()
+    assert page.locator(".trend").is_visible()
+    assert page.locator(".flows").is_visible()
     account = page.get_by_role("table", name="村民小组（元）")
     assert account.is_visible() is False
 

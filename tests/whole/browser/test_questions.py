@@ -152,7 +152,9 @@ def test_a_month_s_spending_is_told_by_category_and_no_stray_row(village: Page, 
 def test_a_row_is_told_without_the_cells_that_its_page_folds_away(village: Page):
     row = ask(village, "邻里纠纷调解申请").filter(has_text="口头申请也可以").inner_text()
 
-    assert "群众工作窗口" in row and "序号" not in row and "网上办" not in row
+    assert "群众工作窗口" in row
+    assert "序号" not in row
+    assert "网上办" not in row
 
 
 def test_a_question_on_one_kind_of_spending_is_not_led_by_the_year_s_total(village: Page, sample: Path):
@@ -197,7 +199,8 @@ def test_a_reply_offers_the_latest_list_of_its_scheme(village: Page, question: s
     link = village.locator("[data-lists] a:visible")
 
     assert link.evaluate("link => link.pathname").endswith(f"/qingshi/{record}/")
-    assert words in link.inner_text() and ("已结束" in link.inner_text()) == ("已结束" in words)
+    assert words in link.inner_text()
+    assert ("已结束" in link.inner_text()) == ("已结束" in words)
 
 
 @pytest.mark.parametrize(
@@ -220,7 +223,9 @@ def test_a_list_is_called_over_after_its_last_day_without_a_build(village: Page,
         page.goto(f"{address}qingshi/{path}")
         said = page.locator("[data-lists] a:visible", has_text="高龄津贴").inner_text()
 
-    assert "公示已结束" in said and "请找青石村村务监督委员会" in said and "公示到" not in said
+    assert "公示已结束" in said
+    assert "请找青石村村务监督委员会" in said
+    assert "公示到" not in said
 
 
 @pytest.mark.parametrize(
@@ -278,7 +283,8 @@ def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(villag
     ask(village, "宅基地怎么批，今年批了谁？")
     card = village.locator("[data-answer]").last
 
-    assert "名单有 2 份，共 6 条" in card.inner_text() and "丙" not in card.inner_text()
+    assert "名单有 2 份，共 6 条" in card.inner_text()
+    assert "丙" not in card.inner_text()
     assert "6月18日的名单不在公示期，不显示姓名" in card.inner_text()
     link = card.get_by_role("link", name="看原表")
     assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
@@ -300,8 +306,10 @@ def test_the_township_s_late_and_corrected_records_are_told_without_a_tap(villag
     ask(village, "哪个村没按时，哪些数改过？")
     late, corrected = village.locator("[data-answer]").all_inner_texts()
 
-    assert "竹园村" in late and "迟了 9 天" in late
-    assert "原写 380.00 元，更正为 308.00 元" in corrected and "竹园村" not in corrected
+    assert "竹园村" in late
+    assert "迟了 9 天" in late
+    assert "原写 380.00 元，更正为 308.00 元" in corrected
+    assert "竹园村" not in corrected
 
 
 @pytest.mark.parametrize(
@@ -355,7 +363,8 @@ def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, samp
 def test_a_total_says_when_it_is_no_profit(village: Page):
     earned, sold = replies(village, ["茶叶赚了多少", "茶叶卖了多少"]).values()
 
-    assert "没有减去成本" in earned["sentence"] and "没有减去成本" not in sold["sentence"]
+    assert "没有减去成本" in earned["sentence"]
+    assert "没有减去成本" not in sold["sentence"]
 
 
 @pytest.mark.soak
@@ -375,7 +384,8 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
         for word in ("一组", "一组便道水毁")
     )
 
-    assert other and f"共 {whole - other:,} 元" in offer
+    assert other
+    assert f"共 {whole - other:,} 元" in offer
 
 
 def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample: Path):
@@ -399,7 +409,8 @@ def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: 
         ask(page, "今年水费花了多少钱")
         card = page.locator("[data-answer]").inner_text()
 
-    assert "五组自来水费" in card and "「来水」" not in card
+    assert "五组自来水费" in card
+    assert "「来水」" not in card
 
 
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
@@ -441,7 +452,8 @@ def test_two_lists_on_display_both_answer_and_the_earlier_leads(village: Page, a
         ask(page, "低保有几户")
         first, second = page.locator("[data-sentence]").all_text_contents()
 
-    assert first == "早的一份。" and "低保有 5 户" in second
+    assert first == "早的一份。"
+    assert "低保有 5 户" in second
 
 
 def test_a_question_about_one_group_is_not_offered_another_s_road(village: Page):

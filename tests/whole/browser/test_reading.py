@@ -61,7 +61,8 @@ def test_a_desk_has_the_bar_in_its_header(browser: Browser, address: str):
         bar = page.get_by_role("navigation", name="常用")
         box = bar.bounding_box()
         notice = page.locator(".cw-demo").bounding_box()
-        assert box is not None and notice is not None
+        assert box is not None
+        assert notice is not None
         assert box["y"] + box["height"] <= notice["height"] + 68
         assert {"财务", "补贴", "选举", "村规民约", "问一句", "听这页", "发到群里"} <= set(
             bar.inner_text().split()

@@ -232,7 +232,8 @@ def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, ad
     assert "六组山坪塘排水涵管疏通" in found.inner_text()
     assert found.evaluate("row => row === document.activeElement")
     box = found.bounding_box()
-    assert box is not None and 0 < box["y"] < PHONE["height"]
+    assert box is not None
+    assert 0 < box["y"] < PHONE["height"]
 
     fresh.go_back()
     fresh.locator("[data-search-hits] li").first.wait_for()
@@ -305,5 +306,6 @@ def test_without_scripts_the_page_says_so_and_lists_all_items_from_a_to_z(browse
         assert page.get_by_text("不能搜索").is_visible()
         assert page.get_by_role("searchbox").is_visible() is False
         letters = page.get_by_role("heading", level=3).all_inner_texts()
-        assert letters == sorted(letters) and len(letters) > 10
+        assert letters == sorted(letters)
+        assert len(letters) > 10
         assert page.locator("article").get_by_role("link", name="财务收支", exact=True).is_visible()

@@ -159,7 +159,9 @@ def test_a_reader_finds_how_many_votes_the_head_had_and_whether_that_was_enough(
     page = villager.page
     text = villager.read(page.locator(".winner").first, page.get_by_text("至少要").first)
 
-    assert "甲氏青松" in text and "421票" in text and "至少要352票" in text
+    assert "甲氏青松" in text
+    assert "421票" in text
+    assert "至少要352票" in text
 
 
 @pytest.mark.soak
@@ -222,7 +224,8 @@ def test_no_button_promises_a_comparison_that_the_books_do_not_allow(villager: V
     text = villager.page.locator("#before").inner_text()
 
     assert villager.page.get_by_role("link", name="和上一年比").count() == 0
-    assert "还没有上一年同期的账可比" in text and "145,460.59" in text
+    assert "还没有上一年同期的账可比" in text
+    assert "145,460.59" in text
 
 
 @pytest.mark.soak
@@ -230,4 +233,5 @@ def test_whom_one_asks(villager: Villager):
     villager.tap(villager.page.get_by_role("link", name="有疑问，找谁"))
     call = villager.page.locator("#ask")
 
-    assert "青石村村务监督委员会" in villager.read(call) and "000-10010001" in call.inner_text()
+    assert "青石村村务监督委员会" in villager.read(call)
+    assert "000-10010001" in call.inner_text()

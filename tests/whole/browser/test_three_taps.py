@@ -79,7 +79,8 @@ def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager:
     assert villager.taps == 2
     for told in ("还差 86 米路肩", "还没付 25,800 元"):
         box = villager.page.get_by_text(told).first.bounding_box()
-        assert box is not None and box["y"] + box["height"] < PHONE["height"]
+        assert box is not None
+        assert box["y"] + box["height"] < PHONE["height"]
     assert villager.page.get_by_role("link", name="第二次付款", exact=True).count() == 1
 
 
@@ -90,7 +91,8 @@ def test_each_payment_for_the_road_is_two_taps_away(villager: Villager):
     paid = villager.page.locator("tr", has_text="三组道路硬化第二次付款").inner_text()
 
     assert villager.taps == 1
-    assert "12,000.00" in paid and "2026年9月18日" in paid
+    assert "12,000.00" in paid
+    assert "2026年9月18日" in paid
 
 
 @pytest.mark.soak
@@ -104,12 +106,15 @@ def test_one_s_own_subsidy_by_scheme_period_and_group_is_three_taps_away(village
     assert villager.page.locator("input[type=number], input[type=tel]").count() == 0
     first = villager.page.locator("tr", has=villager.page.locator("td", has_text="五组")).first
     box = first.bounding_box()
-    assert box is not None and 0 <= box["y"] < PHONE["height"]
+    assert box is not None
+    assert 0 <= box["y"] < PHONE["height"]
     if villager.page.evaluate("document.documentElement.classList.contains('js')"):
         shown = [row.inner_text() for row in rows.all() if row.is_visible()]
-        assert len(shown) == 9 and all("五组" in row for row in shown)
+        assert len(shown) == 9
+        assert all("五组" in row for row in shown)
     else:
-        assert rows.count() == 41 and first.evaluate("row => row.matches(':target')")
+        assert rows.count() == 41
+        assert first.evaluate("row => row.matches(':target')")
 
 
 @pytest.mark.soak
@@ -137,4 +142,5 @@ def test_nothing_asks_for_what_tells_one_person_from_another(browser: Browser, a
         inputs = page.locator("article :is(input, textarea, select)").evaluate_all(
             "all => all.map(one => one.outerHTML)"
         )
-        assert inputs and not re.search("身份证|证件|银行卡|手机号", "".join(inputs))
+        assert inputs
+        assert not re.search("身份证|证件|银行卡|手机号", "".join(inputs))

@@ -103,7 +103,8 @@ def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext,
     phone.on("request", lambda request: asked.append(request.url))
     came_home(phone, address)
 
-    assert address + HOME in asked and address + TITLES not in asked
+    assert address + HOME in asked
+    assert address + TITLES not in asked
 
 
 @pytest.mark.soak

@@ -139,7 +139,8 @@ def test_the_example_of_an_answer_says_what_the_page_tells(tmp_path: Path):
     build(county)
 
     said = "2026年第三季度，一共欠别人 137,800 元。"
-    assert count == 1 and f"得到「{said}」" in text_of("zh/reference/schemas")
+    assert count == 1
+    assert f"得到「{said}」" in text_of("zh/reference/schemas")
     assert said in Parsed((county / "site/qingshi/debts/2026Q3/index.html").read_text("utf-8")).texts("p")
 
 

@@ -135,7 +135,8 @@ def test_a_new_operator_gets_to_a_page_that_goes_on_by_itself(ground: tuple[Path
             assert "青石村" in seen(server, "/qingshi/")
             said = walk.step("titel")
             assert "推送没有完成：上面的设置有误" in said
-            assert "county.yaml" in said and "titel" in said
+            assert "county.yaml" in said
+            assert "titel" in said
             walk.step("--certificate")
 
             newest = live.resolve()

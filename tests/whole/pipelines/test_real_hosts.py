@@ -95,7 +95,8 @@ def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published
     done = runner.work()
     assert done.returncode == 1, done.stdout
     (comment,) = json.loads(gitea.get(f"{api}/issues/1/comments"))
-    assert f"{MONTH}.csv" in comment["body"] and "三千多" in comment["body"]
+    assert f"{MONTH}.csv" in comment["body"]
+    assert "三千多" in comment["body"]
 
     county.write(LEDGER, ROWS)
     county.commit("改好金额")
@@ -124,7 +125,8 @@ def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published
     assert any("张某甲" in page.read_text("utf-8") for page in site.glob("qingshi/subsidy/**/*.html"))
     assert gitea.get(f"{api}/raw/disclosure-log.jsonl") == (site / "disclosure-log.jsonl").read_bytes()
     kept = [path for path in (runner.home / ".cache/cunwu-pipeline").rglob("*") if path.is_file()]
-    assert kept and not [path for path in kept if "张某甲".encode() in path.read_bytes()]
+    assert kept
+    assert not [path for path in kept if "张某甲".encode() in path.read_bytes()]
     county.cunwu("sync")
     county.cunwu("verify", site)
 

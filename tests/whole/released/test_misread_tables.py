@@ -41,13 +41,15 @@ def test_a_misread_table_is_corrected_on_its_page(published: Path):
 
     assert "进账合计：64,800.00 元 → 8,000.00 元" in text
     assert "文件没有改" in text
-    assert "113,600" not in text and "各行的先后变了" not in text
+    assert "113,600" not in text
+    assert "各行的先后变了" not in text
 
 
 def test_a_table_with_a_new_question_stays_and_its_page_names_the_row(published: Path):
     text = page(published, "yongwan")
 
-    assert "52,000.00" in text and "看不出这一行是一笔记录" in text
+    assert "52,000.00" in text
+    assert "看不出这一行是一笔记录" in text
     assert 'id="corrections"' not in text
 
 

@@ -90,8 +90,10 @@ def test_an_upgraded_server_publishes_with_lists_and_receipts_and_continues_its_
     stored = office.attach()
     commit(office.root)
     assert "已同步" in office.shell("cunwu sync")
-    assert "向某甲" in office.page(LISTED) and stored.name in office.page(MONTH)
-    assert "又又又维修水渠" in office.page(MONTH) and "票据图像暂缺" not in office.page(MONTH)
+    assert "向某甲" in office.page(LISTED)
+    assert stored.name in office.page(MONTH)
+    assert "又又又维修水渠" in office.page(MONTH)
+    assert "票据图像暂缺" not in office.page(MONTH)
     office.shell(f"sh {office.store}/hooks/cunwu-night; git pull --rebase; cunwu doctor {office.store}")
     office.shell(f"cunwu verify; cunwu verify {office.www}/current --all --log ../kept.jsonl")
 
@@ -108,7 +110,8 @@ def test_an_operator_who_publishes_elsewhere_too_pushes_those_lines_until_the_se
     assert "--own-log" in office.install()
 
     before = office.lines()
-    assert "已发布" in office.shell(both) and office.lines() > before
+    assert "已发布" in office.shell(both)
+    assert office.lines() > before
     office.shell(f"{CORRECT}; git push; git pull --rebase; cunwu verify {office.www}/current --all")
     office.install("--own-log")
     office.install()
@@ -143,8 +146,10 @@ def test_a_later_release_s_server_publishes_before_and_after_it_is_installed_aga
     office.install()
     after = office.shell(f"{CORRECT}; git push")
 
-    assert Outcome.PUBLISHED.line in before and Outcome.PUBLISHED.line in after
-    assert "又又又维修水渠" in office.page(MONTH) and office.lines() == 4
+    assert Outcome.PUBLISHED.line in before
+    assert Outcome.PUBLISHED.line in after
+    assert "又又又维修水渠" in office.page(MONTH)
+    assert office.lines() == 4
     office.shell(f"git pull --rebase; cunwu verify {office.www}/current --all")
 
 

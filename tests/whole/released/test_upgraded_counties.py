@@ -190,7 +190,8 @@ def test_files_as_saved_keep_their_pages_and_their_bytes(
 def test_a_stored_statement_still_agrees_with_the_ledger(county: Path):
     done = cunwu("bank", "show", "--village", "xi", "--period", "2026-08", cwd=county)
 
-    assert done.returncode == 0 and "银行 2 笔，账上 2 笔" in done.stdout
+    assert done.returncode == 0
+    assert "银行 2 笔，账上 2 笔" in done.stdout
 
 
 @pytest.mark.parametrize("release", ["88cd3edd"])
@@ -199,7 +200,8 @@ def test_a_closed_flag_stays_closed_with_its_answer(county: Path):
 
     (now,) = json.loads(cunwu("flags", "--format", "json", cwd=county).stdout)
 
-    assert (now["id"], now["state"]) == (then["id"], "closed") and now.keys() >= then.keys()
+    assert (now["id"], now["state"]) == (then["id"], "closed")
+    assert now.keys() >= then.keys()
     assert "村民代表会议通过，记录在村里" in str(now)
 
 
@@ -313,7 +315,8 @@ def test_without_apply_it_names_the_records_that_will_not_pass_and_changes_nothi
 
     assert refused(done.stdout) == {"finance/2026-09.csv", "water/2026-07.csv", "water/2026-08.csv"}
     assert "+一组；其中：养殖场（水费 60.00 元）,180.00" in done.stdout
-    assert done.returncode == 0 and not repo.git("status", "--porcelain")
+    assert done.returncode == 0
+    assert not repo.git("status", "--porcelain")
 
 
 def test_records_are_judged_by_the_schemas_that_the_upgrade_brings(tmp_path: Path):

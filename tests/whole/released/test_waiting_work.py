@@ -69,7 +69,8 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     assert "3300" in (village / "debts/2026Q3.csv").read_text("utf-8")
     assert ",900.00," in (village / "finance/2026-11.csv").read_text("utf-8")
     assert ",2026-11-22,2026-12-07,村口公开栏," in (village / "publications.csv").read_text("utf-8")
-    assert not (village / "debts/2026Q2.csv").exists() and "拿错了表" in clerk.get("/done").text
+    assert not (village / "debts/2026Q2.csv").exists()
+    assert "拿错了表" in clerk.get("/done").text
 
 
 @pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77", "29364e62a"])
@@ -82,7 +83,8 @@ def test_the_townships_packet_shows_the_work_that_waited(work: Path):
 
     assert f"/works/{draft.name}" in tabs
     assert f"/review/{submission_slug(submission.name)}" in tabs
-    assert "张贴日期待签字" in tabs and "撤回等签字" in tabs
+    assert "张贴日期待签字" in tabs
+    assert "撤回等签字" in tabs
 
 
 @pytest.mark.parametrize("release", ["ca2d3983"])

@@ -38,7 +38,8 @@ def test_an_unsigned_record_is_reported_plainly(repository: Repo):
     done = run(repository, *DONE)
 
     assert done.exit_code == 0, done.output
-    assert "记录没有签名" in done.output and "别人无法确认是谁清除的" in done.output
+    assert "记录没有签名" in done.output
+    assert "别人无法确认是谁清除的" in done.output
 
 
 def test_the_value_may_come_from_a_file_outside_the_repository_one_a_line(repository: Repo, tmp_path: Path):
@@ -60,8 +61,10 @@ def test_a_workbook_must_be_named_to_go_whole(repository: Repo):
     refused = run(repository, *DONE)
     done = run(repository, "--file", "台账.xlsx", "--ask", *DONE)
 
-    assert explained.exit_code == 0 and "改不了其中的字" in explained.output
-    assert refused.exit_code == 1 and "--file：台账.xlsx" in refused.output
+    assert explained.exit_code == 0
+    assert "改不了其中的字" in explained.output
+    assert refused.exit_code == 1
+    assert "--file：台账.xlsx" in refused.output
     assert done.exit_code == 0, done.output
     assert not (repository.root / "台账.xlsx").exists()
 
@@ -73,7 +76,8 @@ def test_a_file_named_after_somebody_is_not_recorded_by_its_name(repository: Rep
     refused = run(repository, "--file", name, *DONE, given="")
     done = run(repository, "--file", name, "--ask", *DONE, given=f"{PERSON}\n")
 
-    assert refused.exit_code == 1 and PERSON not in refused.output
+    assert refused.exit_code == 1
+    assert PERSON not in refused.output
     assert done.exit_code == 0, done.output
     (path,) = (repository.root / "purges").glob("*.json")
     assert read_purge_record(path).removed == (f"照片/{REMOVED}.csv",)

@@ -53,7 +53,9 @@ def test_a_list_past_its_day_is_not_published_and_one_that_is_served_alarms(publ
     for run in (refused, done):
         said = run.stdout + run.stderr
         assert run.returncode == 1
-        assert LIST in said and "2026-03-20" in said and "[list-over]" in said
+        assert LIST in said
+        assert "2026-03-20" in said
+        assert "[list-over]" in said
         assert not any(person in said for person in PERSONS)
 
 

@@ -36,7 +36,8 @@ def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_p
 
     reading, shown = texts("zh/start/tutorial", "text")
     assert reading in said
-    assert shown in said and "3 | 2026-10-08,收鱼塘承包费,8OOO," in said
+    assert shown in said
+    assert "3 | 2026-10-08,收鱼塘承包费,8OOO," in said
     assert "56,800" in reader.previewed
     for address, words in {
         "finance/2026-10": "57,700",
@@ -107,7 +108,8 @@ def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_c
     steps = [reader.follow(block) for block in blocks_of("start/tutorial") if block.language == "sh"]
 
     said = "".join(step.stdout + step.stderr for step in steps)
-    assert "56,800" in reader.previewed and "3 | 2026-10-08,Fish pond rent,8OOO," in said
+    assert "56,800" in reader.previewed
+    assert "3 | 2026-10-08,Fish pond rent,8OOO," in said
     for address, words in {
         "finance/2026-10": "57,700",
         "corrections": "Digits were swapped",
@@ -122,7 +124,8 @@ def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_c
     assert [text for text in texts("start/tutorial", "text") if text not in said] == []
     if program == "installed":
         audited = follow(reader, "guides/auditors")
-        assert "Digits were swapped" in audited and "[split-spending]" in audited
+        assert "Digits were swapped" in audited
+        assert "[split-spending]" in audited
 
 
 @pytest.mark.soak
@@ -141,7 +144,8 @@ def test_a_clerk_follows_her_guide_in_a_new_county(tmp_path: Path):
 
     said = follow(reader, "zh/guides/clerks")
 
-    assert "没有发现问题" in said and "已发布" in said
+    assert "没有发现问题" in said
+    assert "已发布" in said
     assert "66,800" in (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text("utf-8")
     assert "修水渠收据" in (village / "finance/2026-10.csv").read_text("gb18030")
     register = (village / "publications.csv").read_text("utf-8")

@@ -78,7 +78,8 @@ def test_a_spreadsheet_formula_is_refused_in_a_clerk_s_sheet(text: str):
         Cell(Kind.TEXT, text), Field("摘要", "string", {"name": "摘要", "type": "string"}), ParseOptions()
     )
 
-    assert isinstance(answer, CellProblem) and answer.code == "cell-formula"
+    assert isinstance(answer, CellProblem)
+    assert answer.code == "cell-formula"
 
 
 @pytest.mark.parametrize("text", HARMLESS)
@@ -134,7 +135,8 @@ def test_no_page_holds_a_cell_as_markup(built: Path):
         page for page, text in texts.items() if re.search(r"(href|src)=.(javascript:|//evil)", text)
     ] == []
     shown = [text for text in texts.values() if MARKUP[1] in html.unescape(text)]
-    assert shown and any("{{ 7*7 }}" in html.unescape(text) for text in shown)
+    assert shown
+    assert any("{{ 7*7 }}" in html.unescape(text) for text in shown)
 
 
 def test_feeds_stay_well_formed_and_hold_it_as_text(built: Path):
@@ -175,7 +177,8 @@ def test_a_cell_of_a_download_is_the_cell_and_never_a_formula(built: Path):
     tables += [path.read_text(encoding="utf-8-sig") for path in built.rglob("data/*.csv")]
     cells = [cell for table in tables for row in csv.reader(io.StringIO(table)) for cell in row]
 
-    assert MARKUP[0] in cells and "".join(MARKUP) in cells
+    assert MARKUP[0] in cells
+    assert "".join(MARKUP) in cells
     assert [cell for cell in cells if FORMULA.match(cell)] == []
 
 

@@ -83,7 +83,8 @@ def test_it_is_held_back_while_the_village_s_other_tables_stay_online(tmp_path: 
     checked = cunwu("check", cwd=county.root)
     county.publish()
 
-    assert checked.returncode == 1 and "文件有 33 MB，超过 32 MB" in checked.stdout
+    assert checked.returncode == 1
+    assert "文件有 33 MB，超过 32 MB" in checked.stdout
     assert checked.stdout.count("[private-unreadable]") == 2
     assert "维修水渠" in county.served("finance/2026-08/index.html")
     assert "更正前不公布这张表" in county.served("finance/2026-09/index.html")

@@ -100,6 +100,7 @@ def test_a_packed_page_that_unfolds_without_an_end_is_none(monkeypatch: pytest.M
 def test_a_manifest_that_names_files_elsewhere_shows_nothing_of_them(tmp_path: Path):
     read, names, _folder = verify_county._open_site(str(tmp_path), tmp_path, set())
 
-    assert names is not None and not list(names)
+    assert names is not None
+    assert not list(names)
     assert read("../../../../../../etc/passwd") is None
     assert read("/etc/passwd") is None

@@ -199,7 +199,8 @@ def _add_record(
     line = sheet_row.line
     record = sheet_row.record
     reading = context.reading
-    assert line is not None and record is not None
+    assert line is not None
+    assert record is not None
     if _is_shifted(context, block, sheet_row.row):
         row = sheet_row.row
         context.report("row-cells", row, cells=context.grid.widths[row], columns=context.heading_width)

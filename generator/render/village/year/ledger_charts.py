@@ -216,7 +216,8 @@ def _rise(opened: LedgerSummary, closed: LedgerSummary, entities: set[str]) -> D
     """Return the closing of one ledger on the line less the opening of another."""
     opening = _totals_of(opened, entities).opening
     closing = _totals_of(closed, entities).closing
-    assert opening is not None and closing is not None
+    assert opening is not None
+    assert closing is not None
     return closing - opening
 
 

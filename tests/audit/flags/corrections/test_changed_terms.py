@@ -68,8 +68,10 @@ def test_a_changed_area_is_money_unknown_and_its_rate_is_no_sum(root: Path, day,
     put(root, SPREAD, day, message)
     (flag,) = asked(root)
 
-    assert (flag["flag"], flag["amount"]) == (name, None) and "金额不明" in flag["message"]
-    assert "数量 20.00 → 80.00" in flag["message"] and "单价 800.00 → 200.00" in flag["message"]
+    assert (flag["flag"], flag["amount"]) == (name, None)
+    assert "金额不明" in flag["message"]
+    assert "数量 20.00 → 80.00" in flag["message"]
+    assert "单价 800.00 → 200.00" in flag["message"]
 
 
 def test_a_small_sum_beside_a_changed_area_does_not_stand_for_the_whole(root: Path):
@@ -89,7 +91,8 @@ def test_a_small_sum_beside_a_changed_area_does_not_stand_for_the_whole(root: Pa
 def test_a_longer_term_or_a_decision_filled_in_later_is_noted(root: Path, cells, words):
     put(root, cells, "2026-10-16", REASON)
 
-    assert not asked(root) and words in cunwu("flags", "qingshi", cwd=root).stdout
+    assert not asked(root)
+    assert words in cunwu("flags", "qingshi", cwd=root).stdout
 
 
 def test_the_report_counts_the_corrections_without_a_flag_and_its_command_lists_them(root: Path):

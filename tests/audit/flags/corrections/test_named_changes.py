@@ -77,14 +77,18 @@ def test_a_rewritten_list_is_asked_about_whatever_its_total_and_its_reason(root:
     put(root, sealed(22, total, "b"), day)
     (message,) = asked(root)
 
-    assert said in message and "只比了户数和合计" in message and "20 → 22" in message
+    assert said in message
+    assert "只比了户数和合计" in message
+    assert "20 → 22" in message
 
 
 def test_the_report_of_corrections_does_not_take_a_lists_totals_for_all_that_moved(root: Path):
     put(root, sealed(22, "17601.10", "b"))
     printed = cunwu("diff", "--corrections", "2026-10-15", "2026-10-16", cwd=root).stdout
 
-    assert "1.10 元，另有不明" in printed and "只比了户数和合计" in printed and "金额栏以外" not in printed
+    assert "1.10 元，另有不明" in printed
+    assert "只比了户数和合计" in printed
+    assert "金额栏以外" not in printed
 
 
 def test_a_flag_says_once_that_no_reason_was_given(root: Path):
@@ -122,7 +126,9 @@ def test_a_flag_names_the_added_rows_that_it_counts_or_says_how_many_there_are(r
     (message,) = asked(root)
 
     assert "涉及 55,200.00 元" in message
-    assert "添上的：当时第 " in message and "5号地，年租金 5000 元" in message and "等 10 处" in message
+    assert "添上的：当时第 " in message
+    assert "5号地，年租金 5000 元" in message
+    assert "等 10 处" in message
 
 
 def test_a_commitment_that_is_written_anew_for_the_same_rows_is_not_asked_about(root: Path):
@@ -135,14 +141,16 @@ def test_a_flag_gives_the_old_and_the_new_words_of_a_changed_row(root: Path):
     put(root, leases({"标的": "后山果园", "关系": "村干部近亲属"}, {"标的": "晒场", "年租金": 9000}))
     (message,) = asked(root)
 
-    assert "标的 二组鱼塘 → 后山果园" in message and "→ 村干部近亲属" in message
+    assert "标的 二组鱼塘 → 后山果园" in message
+    assert "→ 村干部近亲属" in message
 
 
 def test_a_flag_names_a_column_whose_words_are_too_long_to_quote(root: Path):
     put(root, leases({"备注": "另行约定" * 16, "年租金": 9000}))
     (message,) = asked(root)
 
-    assert "备注改了" in message and "另行约定" not in message
+    assert "备注改了" in message
+    assert "另行约定" not in message
 
 
 def test_a_flag_names_the_columns_of_the_changed_rows_that_it_does_not_quote(root: Path):
@@ -156,7 +164,8 @@ def test_a_flag_names_the_columns_of_the_changed_rows_that_it_does_not_quote(roo
 def test_the_report_says_what_the_lack_of_a_publication_log_hides(root: Path):
     printed = cunwu("flags", "qingshi", cwd=root).stdout
 
-    assert printed.count("没有公开日志") == 1 and "登记簿里删去" in printed
+    assert printed.count("没有公开日志") == 1
+    assert "登记簿里删去" in printed
 
 
 def test_words_that_were_changed_after_publication_are_quoted(root: Path):

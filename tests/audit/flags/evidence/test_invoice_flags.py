@@ -141,7 +141,8 @@ def test_a_village_is_told_of_an_invoice_that_it_has(tmp_path: Path):
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
 
     said = {flag.village: flag.message for flag in flags}
-    assert NUMBER[-8:] in said["xi"] and OTHER[-8:] in said["nan"]
+    assert NUMBER[-8:] in said["xi"]
+    assert OTHER[-8:] in said["nan"]
 
 
 def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):

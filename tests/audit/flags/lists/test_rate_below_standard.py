@@ -66,7 +66,8 @@ def test_a_short_rate_keeps_its_id_and_opens_again_when_any_counted_row_changes(
     [before] = short_paid(tmp_path, farmland("一组,向某子,2,105", "二组,向某丑,3,105"))
     [after] = short_paid(tmp_path, farmland("一组,向某子,2,105", second))
 
-    assert before.id == after.id and before.digest != after.digest
+    assert before.id == after.id
+    assert before.digest != after.digest
 
 
 def test_a_means_tested_allowance_may_be_below_the_standard(tmp_path):

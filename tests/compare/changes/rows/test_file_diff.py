@@ -120,7 +120,8 @@ def test_a_column_that_no_page_shows_is_in_no_difference(config: CountyConfig, b
 
     told = repr(changed(config, LEDGER, None, text.encode()))
 
-    assert "1000.00" in told and "刘某" not in told
+    assert "1000.00" in told
+    assert "刘某" not in told
     assert not changed(config, LEDGER, text.encode(), text.replace("刘", "王").encode())
 
 

@@ -33,7 +33,8 @@ def items() -> dict[str, DisclosureItem]:
 
 def entered(item: DisclosureItem, before: str, after: str) -> tuple[ManualChanges, TableDiff]:
     old, new = parse_text_table(before), parse_text_table(after)
-    assert isinstance(old, TextTable) and isinstance(new, TextTable)
+    assert isinstance(old, TextTable)
+    assert isinstance(new, TextTable)
     difference = compare_tables(old, new, item.schema)
     assert isinstance(difference, TableDiff), difference
     return find_manual_changes(difference, old, new, item.schema, item), difference

@@ -108,7 +108,8 @@ def test_rows_appended_after_a_gap_are_not_taken_for_the_deleted_last_one(config
 def test_rows_that_share_no_day_text_or_amount_are_two_rows(config: CountyConfig):
     table = compared(config, month(PAPER, LAND), month(BROOM, LAND))
 
-    assert edits(table) == ([3], [3], []) and not table.is_replaced
+    assert edits(table) == ([3], [3], [])
+    assert not table.is_replaced
 
 
 def test_another_ledger_is_not_paired_by_its_opening_or_a_day_in_common(config: CountyConfig):
@@ -118,7 +119,8 @@ def test_another_ledger_is_not_paired_by_its_opening_or_a_day_in_common(config: 
 
     table = compared(config, before, after)
 
-    assert edits(table) == ([2, 3, 4], [2, 3, 4], []) and table.is_replaced
+    assert edits(table) == ([2, 3, 4], [2, 3, 4], [])
+    assert table.is_replaced
 
 
 @pytest.mark.parametrize(("right", "slip"), [("850", "85O"), ("52000", "52OOO")])

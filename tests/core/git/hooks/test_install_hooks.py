@@ -61,8 +61,11 @@ def test_a_leak_stops_the_commit_and_says_where_and_what_to_do(guarded: Repo):
 
     assert done.returncode == 1
     assert guarded.attempt("rev-parse", "HEAD").returncode != 0
-    assert "content/a.csv" in done.stderr and "第 2 行" in done.stderr and "「说明」" in done.stderr
-    assert "有手机号码" in done.stderr and "请照提示改好，再运行 git add 和 git commit" in done.stderr
+    assert "content/a.csv" in done.stderr
+    assert "第 2 行" in done.stderr
+    assert "「说明」" in done.stderr
+    assert "有手机号码" in done.stderr
+    assert "请照提示改好，再运行 git add 和 git commit" in done.stderr
     assert PHONE not in done.stderr + done.stdout
 
 
@@ -147,7 +150,8 @@ def test_a_leak_that_slipped_into_a_commit_is_stopped_before_it_is_pushed(guarde
     done = guarded.attempt("push", "origin", "main")
 
     assert done.returncode != 0
-    assert leaked in done.stderr and "git rebase -i" in done.stderr
+    assert leaked in done.stderr
+    assert "git rebase -i" in done.stderr
     assert "误传" not in remote.git("log", "--all", "--format=%s")
 
 
@@ -199,7 +203,8 @@ def test_a_leak_that_the_same_push_removes_again_stops_it(here: Repo, server: Re
     done = here.attempt("push", "origin", "main")
 
     assert done.returncode != 0
-    assert leaked[:7] in done.stderr and "历史里仍看得到" in done.stderr
+    assert leaked[:7] in done.stderr
+    assert "历史里仍看得到" in done.stderr
 
 
 def test_a_leak_in_the_message_of_an_earlier_commit_stops_the_push(here: Repo, server: Repo):
@@ -209,7 +214,8 @@ def test_a_leak_in_the_message_of_an_earlier_commit_stops_the_push(here: Repo, s
     done = here.attempt("push", "origin", "main")
 
     assert done.returncode != 0
-    assert "提交说明" in done.stderr and PERSON not in done.stderr
+    assert "提交说明" in done.stderr
+    assert PERSON not in done.stderr
 
 
 def test_a_new_branch_is_looked_at_whole_and_by_its_own_commits_alone(here: Repo, server: Repo):
@@ -282,7 +288,8 @@ def test_a_tag_s_message_and_name_are_looked_at(here: Repo, server: Repo):
     said = here.attempt("push", "origin", "v1")
     named = here.attempt("push", "origin", f"t{PERSON}")
 
-    assert said.returncode != 0 and "请换个名称或说明" in said.stderr
+    assert said.returncode != 0
+    assert "请换个名称或说明" in said.stderr
     assert named.returncode != 0
     assert here.attempt("push", "origin", "v2").returncode == 0
 
@@ -310,7 +317,8 @@ def test_a_hook_that_finds_no_guard_stops_everything(guarded: Repo, monkeypatch:
     done = guarded.attempt("commit", "-m", "公开")
 
     assert done.returncode == 1
-    assert "找不到 cunwu" in done.stderr and "没有放行" in done.stderr
+    assert "找不到 cunwu" in done.stderr
+    assert "没有放行" in done.stderr
 
 
 def test_installing_again_changes_nothing(here: Repo):
@@ -420,5 +428,7 @@ def test_the_errors_that_a_commit_has_or_causes_are_told_once_and_stop_nothing(h
     done = here.attempt("commit", "-m", "更正")
 
     assert done.returncode == 0
-    assert "2026-02.csv" in done.stderr and "[continuity]" in done.stderr
-    assert "2026-08.csv" in done.stderr and "2026-05.csv" not in done.stderr
+    assert "2026-02.csv" in done.stderr
+    assert "[continuity]" in done.stderr
+    assert "2026-08.csv" in done.stderr
+    assert "2026-05.csv" not in done.stderr

@@ -265,7 +265,8 @@ def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
     start_warm_up(desk.context).join()
 
     village = desk.context.whole_county().county.village_named("zhuyuan")
-    assert village is not None and ("finance", "2026-09") in desk.context.statuses.last(village)
+    assert village is not None
+    assert ("finance", "2026-09") in desk.context.statuses.last(village)
 
 
 @pytest.mark.soak
@@ -392,7 +393,8 @@ def test_namesakes_are_told_apart_by_their_townships(county: Path, tmp_path: Pat
     home = desk.person("administrator").get("/").text
     sheet = desk.person("township", ".").put_in("账.csv", ledger()).text
 
-    assert "白云镇青石村缺交表的" in home and home.count("清溪镇青石村") == 2
+    assert "白云镇青石村缺交表的" in home
+    assert home.count("清溪镇青石村") == 2
     assert "不止一个村：白云镇青石村、清溪镇青石村" in sheet
 
 

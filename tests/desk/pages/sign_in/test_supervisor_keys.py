@@ -59,7 +59,9 @@ def test_a_key_is_retired_at_once_and_its_signatures_still_verify(desk, county, 
     setting = f"gpg.ssh.allowedSignersFile={county / 'site_config/allowed_signers'}"
     assert git(county, "-c", setting, "log", "-1", "--format=%G? %GS", approval) == f"G {signer}\n"
     history = git(county, "log", "--patch", f"{start}..main")
-    assert "批准: 县管理员的邀请" in history and reason in history and "laozhao" not in history
+    assert "批准: 县管理员的邀请" in history
+    assert reason in history
+    assert "laozhao" not in history
     assert check_push(county, start, "main", "desk", is_desk=True) == []
     assert [finding.code for finding in check_push(county, start, "main", "desk")] == ["user-unknown"]
 
@@ -98,7 +100,9 @@ def test_a_key_is_deleted_even_if_the_list_cannot_be_written_yet(desk, county):
 
     page = change(desk, supervisor, "reset")
 
-    assert "审核人名单还没有更新" in page.text and "/invitation/" in page.text and keys_at(desk) == []
+    assert "审核人名单还没有更新" in page.text
+    assert "/invitation/" in page.text
+    assert keys_at(desk) == []
     people.write_bytes(before)
     assert (retire_unused_keys(desk.context), listed(county)) == ("", [])
 
@@ -120,7 +124,9 @@ def test_the_administrator_sees_a_supervisor_who_was_taken_off_the_list(desk, co
 
     board, address = administrator.get("/"), f"/accounts/{account.number}"
 
-    assert "青石村缺审核的" in board.text and "请按「重设密码」" in board.text and address in board.html
+    assert "青石村缺审核的" in board.text
+    assert "请按「重设密码」" in board.text
+    assert address in board.html
     assert "不能审核" in administrator.get("/accounts").text
     assert "请按「重设密码」" in administrator.get(address).text
     supervisor.accept(

@@ -78,4 +78,5 @@ def test_a_table_that_is_named_after_another_item_is_not_offered_as_a_ledger():
 
     (finding,) = (one.finding for _file, one in imported("Debts 2026-11.csv", text).all_findings())
 
-    assert finding.code == "sheet-item-unknown" and "--item debts" in finding.hint
+    assert finding.code == "sheet-item-unknown"
+    assert "--item debts" in finding.hint

@@ -65,7 +65,8 @@ def test_a_row_with_both_sides_becomes_two_entries_as_the_question_says():
 
     record = committed(f"{text}2026-10-31,村里的款,,90,其他支出\n")
 
-    assert "分写成两行" in question.hint and "mappings.yaml" not in question.hint
+    assert "分写成两行" in question.hint
+    assert "mappings.yaml" not in question.hint
     assert (errors_of(record), flows_of(record)) == ([], [*FLOWS, 70, -90])
 
 
@@ -114,7 +115,8 @@ def test_naming_a_doubtful_row_as_the_question_says_shows_a_forgotten_payment():
 
     (wrong,) = committed(text.replace("月底实有", "本月结余")).findings
 
-    assert "「本月结余」" in question.hint and "删去" not in question.hint
+    assert "「本月结余」" in question.hint
+    assert "删去" not in question.hint
     assert (wrong.code, wrong.facts["gap"]) == ("total-wrong", "3,000.00")
 
 

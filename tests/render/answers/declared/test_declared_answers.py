@@ -206,9 +206,8 @@ def checked_in(book) -> Iterator[tuple[str, str]]:
                     wanted,
                     answer.with_details,
                 )
-                assert answer.span in answer.with_details and path.name[:4] in answer.span.replace(
-                    "今年", "2026"
-                )
+                assert answer.span in answer.with_details
+                assert path.name[:4] in answer.span.replace("今年", "2026")
                 assert [answer.value] == (figure or [None]), answer
                 assert sum(line.value or 0 for line in answer.lines) == lines, answer
                 yield resource.item.name, name
@@ -301,4 +300,5 @@ def test_no_answer_has_a_name_from_a_list_of_persons(books):
     names = {row["户主"] for path in lists for row in rows_of(path) if "户主" in row}
     everything = repr(village_answers(books["qingshi"]))
 
-    assert names and [name for name in names if name in everything] == []
+    assert names
+    assert [name for name in names if name in everything] == []

@@ -45,7 +45,8 @@ def test_an_opening_balance_names_its_account_where_there_are_several(county: Sm
 
     html = page_at(county.site(), "finance/2026-09/").content
 
-    assert "期初（银行）" in html and "期初（现金）" in html
+    assert "期初（银行）" in html
+    assert "期初（现金）" in html
     assert "购纸（" not in html
 
 
@@ -144,9 +145,12 @@ def test_a_held_back_table_says_which_version_since_when_and_what_is_wrong_and_n
     assert found.texts("b") == ["本表有 1 处待更正，更正前不公布这张表"]
     assert "扣下的版本：0a1b2c3，自2026年10月9日起" in found.text
     assert found.texts("li")[0].startswith("第 3 行 「结余」：")
-    assert found.texts("table") == [] and found.texts("svg") == []
+    assert found.texts("table") == []
+    assert found.texts("svg") == []
     assert "969.49" in found.texts("li")[0]
-    assert "77.77" not in found.text and "47.26" not in found.text and "租金" not in found.text
+    assert "77.77" not in found.text
+    assert "47.26" not in found.text
+    assert "租金" not in found.text
     assert [href for href in found.values("href") if href.endswith(".csv")] == []
 
 

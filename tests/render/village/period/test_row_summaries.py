@@ -57,7 +57,8 @@ def test_a_key_that_runs_from_one_is_still_a_key(tmp_path):
     html = repairs(tmp_path, STATES, REPAIRS.replace("A", ""))
 
     assert re.findall(r'<tr id="n(\d)"', html) == ["2", "4", "1", "3"]
-    assert lines(html)[0] == ["水管", "在修"] and "从上往下数" not in html
+    assert lines(html)[0] == ["水管", "在修"]
+    assert "从上往下数" not in html
 
 
 def test_a_guessed_figure_carries_its_heading(county: SmallCounty):
@@ -90,7 +91,8 @@ def test_without_a_title_or_with_an_empty_column_rows_are_still_named(tmp_path, 
 def test_a_column_too_many_is_not_shown_and_a_title_stays_text(tmp_path):
     html = repairs(tmp_path, STATES, "编号,事项,地点,进度,欠付,天气\nA1,<i>灯,,修好,,小雨\n")
 
-    assert lines(html) == [["<i>灯", "修好"]] and "小雨" not in html
+    assert lines(html) == [["<i>灯", "修好"]]
+    assert "小雨" not in html
 
 
 @pytest.mark.parametrize(
@@ -146,7 +148,8 @@ def test_points_have_a_sign_and_are_no_money(county: SmallCounty):
 
     assert lines(html)[0] == ["QS-1-003", "3月1日", "清沟", "+10分", "145分"]
     assert [line[3] for line in lines(html)[1:]] == ["−20分", "+5分", "135分"]
-    assert ".00" not in Parsed(html).text and 'class="i-' not in html
+    assert ".00" not in Parsed(html).text
+    assert 'class="i-' not in html
 
 
 def test_a_contract_names_tenant_and_rent_once_and_says_when_its_term_has_passed(county: SmallCounty):
@@ -158,7 +161,8 @@ def test_a_contract_names_tenant_and_rent_once_and_says_when_its_term_has_passed
 
     assert lines(html) == [["鱼塘", "养殖户", "2026年8月31日", "18,000元", "执行中"]]
     assert Parsed(html).values("data-mark") == ["到期日已过"]
-    assert "data-line" in html and "card breakdown" not in html
+    assert "data-line" in html
+    assert "card breakdown" not in html
 
 
 def test_a_ledger_of_money_stays_a_bill(county: SmallCounty):

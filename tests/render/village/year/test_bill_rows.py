@@ -114,7 +114,8 @@ def test_a_month_without_spending_shows_its_income(county: SmallCounty):
 def test_a_month_without_entries_has_nothing_to_filter_or_fold(county: SmallCounty):
     page = bill(county, *OPENINGS)
 
-    assert page.texts("button") == [] and "away" not in " ".join(page.values("class"))
+    assert page.texts("button") == []
+    assert "away" not in " ".join(page.values("class"))
 
 
 def test_a_new_month_leaves_the_page_before_last_as_it_was(county: SmallCounty):
@@ -124,4 +125,5 @@ def test_a_new_month_leaves_the_page_before_last_as_it_was(county: SmallCounty):
         county.put(f"finance/{month}.csv", f"{HEAD}{month}-03,买纸,银行,办公费,,30\n")
         pages.append(first_page(county))
 
-    assert "换月份" in pages[0] and pages[0] == pages[1]
+    assert "换月份" in pages[0]
+    assert pages[0] == pages[1]
