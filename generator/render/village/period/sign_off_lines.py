@@ -22,13 +22,13 @@ def sign_off_lines(village_data: VillageData, resource: Resource) -> tuple[str, 
         return (_("No review or posting has been registered."),) if is_required else ()
     line = obligation.lines[0]
     phrases = _sign_off_lines(
-        prepared_by=line.prepared_by,
-        reviewed_by=line.reviewed_by,
-        reviewed_on=line.reviewed_on,
-        posted_from=line.first_day,
-        posted_to=line.last_day,
-        location=line.location,
-        is_review_required=is_required,
+        line.prepared_by,
+        line.reviewed_by,
+        line.reviewed_on,
+        line.first_day,
+        line.last_day,
+        line.location,
+        is_required,
     )
     again = (
         _("After the correction: {posting}").format(
