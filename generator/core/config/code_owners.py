@@ -17,7 +17,7 @@ def code_owners(everybody: People, content: str, form: str, titles: dict[str, st
 
     Reviewers own the folders ("places") that they review; administrators (``keepers``) own the rest. Only
     people with an account on the host are listed. ``content`` is the content root's path in the repository,
-    ``titles`` the names of places. A change needs one of its owners, no more.
+    and ``titles`` are the names of places. A change needs the approval of only one owner.
     """
     if form == "gitlab-rules":
         # An approval rule has no path, and a request must meet every rule.
@@ -49,7 +49,12 @@ def _accounts(people: Sequence[Person]) -> list[str]:
 
 
 def _pattern(folder: str, content: str, form: str) -> str:
-    path = "" if not folder else content if folder == EVERYWHERE else f"{content}/{folder}"
+    if not folder:
+        path = ""
+    elif folder == EVERYWHERE:
+        path = content
+    else:
+        path = f"{content}/{folder}"
     if form == "gitea":
         # Gitea reads regular expressions, and asks the owners of every line that matches; "!" negates.
         return f"{re.escape(path)}/.*" if path else f"!{re.escape(content)}/.*"

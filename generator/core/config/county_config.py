@@ -25,17 +25,13 @@ from generator.core.values.shown_records import UNREACHED_NOTE
 
 @dataclass(frozen=True, slots=True)
 class Institution:
-    """One institution of village governance, such as a meeting or an audit, from institutions.yaml.
+    """One institution of village governance, such as a meeting or an audit, from institutions.yaml."""
 
-    ``row`` is its number in that list, ``items`` disclose it, and ``question`` is what their page answers.
-    ``checks`` are the codes of the related findings; an institution without arithmetic has none.
-    """
-
-    row: int
+    row: int  # its number in that file
     title: str
-    items: tuple[str, ...]
-    question: str
-    checks: tuple[str, ...]
+    items: tuple[str, ...]  # the items that disclose it
+    question: str  # what the page of those items answers
+    checks: tuple[str, ...]  # the codes of the related findings; none if there is no arithmetic to check
 
 
 def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ...]:
@@ -68,12 +64,7 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
 
 @dataclass(frozen=True, slots=True)
 class CountyConfig:
-    """Settings, disclosure items, statutes, profile, institutions and languages of one county.
-
-    ``languages`` are those of its pages, the main one first; empty if it uses only simplified Chinese.
-    ``everyday_words`` map colloquial words to the words that records use. ``uses_built_in`` means that the
-    schemas and profiles that the county lacks come from the program.
-    """
+    """Settings, disclosure items, statutes, profile, institutions and languages of one county."""
 
     root: Path
     settings: Settings
@@ -83,8 +74,11 @@ class CountyConfig:
     workdays: Workdays
     institutions: tuple[Institution, ...] = ()
     codes: CodeLists = NO_CODES
+    # The languages of the pages, the main one first; empty if the county uses only simplified Chinese.
     languages: tuple[Language, ...] = ()
+    # The words that records use for each colloquial word.
     everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    # Whether the schemas and profiles that the county lacks come from the program.
     uses_built_in: bool = False
 
     def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
@@ -109,8 +103,9 @@ class CountyConfig:
         listed = list(items)
         chosen = self.settings.items
         groups = [("", [item for name in chosen for item in listed if item.name == name])]
+        others = [item for item in listed if item.name not in chosen]
         for category, title in self.settings.categories.items():
-            groups.append((title, [i for i in listed if i.category == category and i.name not in chosen]))
+            groups.append((title, [item for item in others if item.category == category]))
         return [(title, members) for title, members in groups if members]
 
     @property
@@ -147,7 +142,8 @@ def load_config(
     statutes = load_statutes(rules, settings.profile)
     workdays = load_workdays(rules)
     profile = load_profile(rules, settings.profile, settings.suggested_days, workdays)
-    for item in (catalogue.register, *(i for versions in catalogue.versions.values() for i in versions)):
+    items = [item for versions in catalogue.versions.values() for item in versions]
+    for item in (catalogue.register, *items):
         for keys in item.basis.values():
             statutes.require(keys, item.source, "disclosure.basis")
         require_guides(item, catalogue.versions, statutes)

@@ -19,7 +19,7 @@ class SettingBox(NamedTuple):
 
 
 class Setting(NamedTuple):
-    """One key of county.yaml as the form shows it. ``unset`` words what holds without a value."""
+    """One key of county.yaml as the form shows it. ``unset`` is the text shown when it has no value."""
 
     key: str
     label: str
@@ -87,9 +87,9 @@ PAGES = {
             "items",
             N_("Items due from every village"),
             _OWED,
-            (SettingBox("item"),),
-            True,
-            NP_("setting", "All items"),
+            columns=(SettingBox("item"),),
+            is_list=True,
+            unset=NP_("setting", "All items"),
         ),
     ),
     "subsidies": (Setting("subsidies", N_("Subsidies added by the county"), _NAMED, is_list=True),),

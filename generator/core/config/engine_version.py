@@ -16,7 +16,7 @@ _COMMIT_TIME = re.compile(r"\+([0-9]{8}t[0-9]{6})\.")
 
 
 def engine_version() -> str:
-    """Return the version of this program; of a checkout, whose commit changes at any time, the release."""
+    """Return the version of this program. A checkout gives only its release, as its commit keeps changing."""
     # Importing this takes longer than a build in which nothing changed.
     from importlib.metadata import version
 

@@ -43,6 +43,8 @@ def _english_name(placeholder: str, word: str) -> str | None:
     if name.isascii():
         return name
     language = current_language()
-    if language is not None and (translation := language.terms.get(word) or language.messages.get(word)):
-        return translation
+    if language is not None:
+        translation = language.terms.get(word) or language.messages.get(word)
+        if translation:
+            return translation
     return english_examples().get(word) if placeholder == "example" else None

@@ -26,16 +26,12 @@ _KEEPERS = "keepers"
 
 @dataclass(frozen=True, slots=True)
 class Person:
-    """A listed person: ``name`` identifies their key in allowed_signers, ``role`` is shown on pages.
+    """A person in people.yaml."""
 
-    ``places`` are folders below the content root, "." for all. ``accounts`` are the person's or team's names
-    on the code host, without the @.
-    """
-
-    name: str
-    role: str
-    places: tuple[str, ...]
-    accounts: tuple[str, ...] = ()
+    name: str  # identifies their key in allowed_signers
+    role: str  # is shown on pages
+    places: tuple[str, ...]  # folders below the content root; "." for all
+    accounts: tuple[str, ...] = ()  # the person's or team's names on the code host, without the @
 
     def covers(self, folder: str) -> bool:
         """Return whether this person is responsible for the village in ``folder``."""
@@ -57,7 +53,7 @@ class People:
 
     def named(self, user: str) -> tuple[Person, ...]:
         """Return every entry of ``user``, who is known by name or by an account of the code host."""
-        account = user.removeprefix("@").lower()  # no code host minds the case
+        account = user.removeprefix("@").lower()  # code hosts ignore case
         everybody = (*self.editors, *self.reviewers, *self.keepers)
         return tuple(
             person
@@ -76,11 +72,11 @@ def folders_without_permission(scopes: Iterable[str], folders: Iterable[str]) ->
     This is the only permission rule: the web app, the server and the code-owner files all use it.
     """
     permitted = tuple(scopes)
-    return [
-        folder
-        for folder in folders
-        if not any(scope in (EVERYWHERE, folder) or folder.startswith(f"{scope}/") for scope in permitted)
-    ]
+    refused = []
+    for folder in folders:
+        if not any(scope in (EVERYWHERE, folder) or folder.startswith(f"{scope}/") for scope in permitted):
+            refused.append(folder)
+    return refused
 
 
 def load_staff(root: Path) -> People:
@@ -164,7 +160,7 @@ def is_name(text: str) -> bool:
 
 
 def is_key_name(text: str) -> bool:
-    """Return whether ``text`` is a name as the desk gives them, which no user of a server has by chance."""
+    """Return whether ``text`` is a name that the desk generated. Server users do not have such names."""
     return is_name(text) and re.search(r"-[0-9a-f]{4}$", text) is not None
 
 
@@ -177,7 +173,7 @@ def with_administrator(before: bytes, name: str) -> bytes:
 
 
 def without_person(before: bytes, name: str) -> bytes | None:
-    """Return people.yaml without the lines of one reviewer; None if they cannot be told from the others."""
+    """Return people.yaml without one reviewer's lines; None if removing lines cannot achieve that."""
     staff = staff_in(before)
     expected = replace(staff, reviewers=tuple(person for person in staff.reviewers if person.name != name))
     for item in re.finditer(rb"^( *)- .*\n?(?:\1 +[^\s#].*\n?)*", before, re.MULTILINE):

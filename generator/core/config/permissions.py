@@ -47,12 +47,15 @@ class Permissions:
 
 
 def evidence_owner(path: str) -> str:
-    """Return the township's office if ``path`` is the bank's evidence, which no village writes; else ""."""
+    """Return the township's office if ``path`` is evidence from the bank, else "".
+
+    A village may not change such evidence.
+    """
     parts = path.split("/")
-    for at, part in enumerate(parts[2:], 2):
+    for index, part in enumerate(parts[2:], 2):
         # Some file systems ignore case.
         if part.lower() in (BANK_FOLDER, BANK_MARKS):
-            return f"{parts[at - 2]}/_township"
+            return f"{parts[index - 2]}/_township"
     return ""
 
 

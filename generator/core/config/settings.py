@@ -25,18 +25,14 @@ _URL = re.compile(r"https://[!-~]+", re.ASCII)
 
 @dataclass(frozen=True, slots=True)
 class ContactChannels:
-    """How villagers can ask: a form's URL containing ``{ref}``, an e-mail address, an SMS number.
+    """How villagers can ask a question. A channel that the county does not offer is ""."""
 
-    A channel that the county does not offer is "". The county's own rule ``basis`` may promise an answer
-    within ``reply_days``, and say whether one may ask without a name (``is_anonymous``; None: unsaid).
-    """
-
-    form_url: str = ""
+    form_url: str = ""  # contains ``{ref}``
     email: str = ""
     sms: str = ""
-    reply_days: int = 0
-    is_anonymous: bool | None = None
-    basis: str = ""
+    reply_days: int = 0  # the days within which an answer is promised; 0 without a promise
+    is_anonymous: bool | None = None  # whether a villager may ask without a name; None if not stated
+    basis: str = ""  # the county's document that establishes the two rules above
 
     def form_for(self, reference: str) -> str:
         """Return the address of the form about ``reference``, which is ASCII."""
@@ -67,8 +63,9 @@ def asking_of(section: Section, contacts: Iterable[Contact]) -> ContactChannels:
             _("If you set reply_days or anonymous, you must also name the document that establishes it"),
             "basis",
         )
-    is_url = _URL.fullmatch(channels.form_url) and channels.form_url.count(REF) == 1
-    if channels.form_url and not (is_url and not set("<>\"'") & set(channels.form_url)):
+    url = channels.form_url
+    is_url = _URL.fullmatch(url) and url.count(REF) == 1 and set("<>\"'").isdisjoint(url)
+    if url and not is_url:
         section.fail(
             _(
                 "Should be an address beginning with https:// and containing {ref}, "
@@ -122,64 +119,64 @@ _FIRST_YEAR = 1998
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """The county's own choices.
-
-    ``root``, ``content`` and ``private_content`` are folders (absolute); ``as_of`` pins the day of the checks
-    of a demonstration (None: the command's clock); in a real county the setting moves only ``check_as_of``,
-    the day of ``cunwu check``, and nothing that is published;
-    ``disclosure_start`` is the first day from which periods are owed.
-    ``thresholds`` are sums in 元 above which the county asks for more; what it has not set is not checked.
-    ``lacks_lists`` means that the folder of ``private_content`` is missing; ``load_config`` then sets that
-    field to None, and only ``lists_folder`` names it.
-    ``private_hosts`` are the only hosts to which the repository of ``private_content`` may be connected.
-    ``demo_receipts`` is the folder of a demo county's made-up receipts, which are in git;
-    ``receipts`` is the folder (absolute) that keeps the pictures of receipts, outside git;
-    ``ocr_models`` that of the models by which the text in pictures is read.
-    ``languages`` are tags (BCP 47) of the languages of the pages, the main one first; none: Chinese alone.
-    ``language`` is the tag of the language that the county's staff read; "" if it is not set, for Chinese.
-    ``requires_signatures`` means that every new line of the publication log must be signed,
-    ``requires_signed_commits`` that every commit must be, and ``requires_sign_off`` that what reaches the
-    main branch must be signed off by a second person's key;
-    ``requires_register`` that every record is to have its review and posting in publications.csv;
-    ``doors`` are the items featured on home pages, ``items`` those that villages must disclose (none: all);
-    ``has_downloads`` that the portal offers the whole county's records as files for analysis.
-    ``size_limit_mb`` is the largest site that may be published, 0 if the county has set none.
-    """
+    """The settings in county.yaml. The paths of folders are absolute."""
 
     county_name: str
     county_code: str
     title: str
     profile: str
     content: Path
+    # The folder of the lists of persons. ``load_config`` sets it to None if the folder is missing.
     private_content: Path | None
     is_demo: bool
+    # The date that a demo county treats as today. None means the command's clock, as in every real county.
     as_of: date | None
+    # The first day from which periods must be disclosed.
     disclosure_start: date
+    # The days after a period within which disclosure is suggested, where no rule sets a due date.
     suggested_days: int
+    # The title of each section of the menu.
     categories: Mapping[str, str]
     contacts: tuple[Contact, ...] = ()
     filing_numbers: tuple[str, ...] = ()
     site_url: str = ""
+    # Amounts in yuan above which further rules apply. A threshold that is not set is not checked.
     thresholds: Mapping[str, Decimal] = field(default_factory=dict)
+    # The only hosts to which the repository of the lists may be connected.
     private_hosts: tuple[str, ...] = ()
+    # The folder of the pictures of receipts, which is outside git.
     receipts: Path | None = None
     asking: ContactChannels = NO_ASKING
+    # Whether every new entry of the publication log must be signed.
     requires_signatures: bool = False
+    # Whether the portal offers the whole county's records as files for analysis.
     has_downloads: bool = False
+    # The BCP 47 tags of the pages' languages, the main one first. Empty means Chinese only.
     languages: tuple[str, ...] = ()
     requires_signed_commits: bool = False
+    # Whether a second person's key must sign off what reaches the main branch.
     requires_sign_off: bool = False
+    # Whether the folder of the lists is configured but missing.
     lacks_lists: bool = False
+    # The items that are featured on home pages.
     doors: tuple[str, ...] = DOORS
+    # The items that villages must disclose. Empty means all.
     items: tuple[str, ...] = ()
+    # The folder of a demo county's invented receipts, which are in git.
     demo_receipts: Path | None = None
+    # The folder of the models that read the text in pictures.
     ocr_models: Path | None = None
+    # The date of ``cunwu check``. It applies in a real county too, and changes nothing that is published.
     check_as_of: date | None = None
     root: Path | None = None
+    # The configured folder of the lists, even if it is missing.
     lists_folder: Path | None = None
+    # Whether every record needs its review and posting in publications.csv.
     requires_register: bool = True
     words: CountyWords = NO_WORDS
+    # The size of the largest site that may be published; 0 for no limit.
     size_limit_mb: int = 0
+    # The tag of the language that the county's staff read; "" if it is not set, which means Chinese.
     language: str = ""
 
     @property
@@ -198,7 +195,7 @@ class Settings:
 
 
 def lists_folder(root: Path) -> Path | None:
-    """Return the folder of the lists, be it missing; None where ``root`` has no valid settings."""
+    """Return the folder of the lists, even if it is missing; None if ``root`` has no valid settings."""
     try:
         return load_settings(root).lists_folder
     except SetupError:
@@ -229,6 +226,7 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         section.fail(_("“{key}” is missing").format(key="disclosure_start"), "disclosure_start")
     categories = section.section("categories")
     private = section.text("private_content", "")
+    lists = root / private if private else None
     receipts = section.text("receipts", "")
     models = section.text("ocr_models", "")
     contacts = contacts_of(section)
@@ -239,13 +237,13 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         title=section.text("title"),
         profile=section.text("profile", ""),
         content=root / section.text("content", "content"),
-        private_content=root / private if private else None,
+        private_content=lists,
         is_demo=section.flag("demo"),
         as_of=pinned if section.flag("demo") else None,
         check_as_of=pinned,
         root=root,
-        lists_folder=root / private if private else None,
-        lacks_lists=bool(private) and not (root / private).is_dir(),
+        lists_folder=lists,
+        lacks_lists=lists is not None and not lists.is_dir(),
         disclosure_start=start,
         suggested_days=section.integer("suggested_days", 15),
         categories={key: categories.text(key) for key in categories.names()} or USUAL_CATEGORIES,

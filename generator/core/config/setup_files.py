@@ -25,13 +25,13 @@ _COMMENTS = {
 class SetupFiles:
     """The configuration files below ``root``, other than county.yaml. Raises SetupError.
 
-    ``values`` are the keys of mkdocs.yml, and ``theme_paths`` the files of the theme by name. ``theme``,
-    ``translations``, ``rules`` and ``added`` are pairs of a name and a digest. ``added`` covers the custom
-    pages, the logo, the colour and the copyright.
+    ``theme``, ``translations``, ``rules`` and ``added`` are lists of pairs of a name and a digest.
     """
 
     def __init__(self, root: Path) -> None:
-        mkdocs_file = self.mkdocs = MkDocsFile(root)
+        mkdocs_file = MkDocsFile(root)
+        self.mkdocs = mkdocs_file
+        # The keys of mkdocs.yml that affect the site.
         self.values = {
             name: value for name, value in sorted(mkdocs_file.written().items()) if name not in _UNUSED
         }
@@ -52,6 +52,7 @@ class SetupFiles:
             for top_folder in (*RULE_FOLDERS, ALLOWLIST)
             for path in _files(root / top_folder)
         ]
+        # The custom pages, the logo, the colour and the copyright.
         self.added = self._added()
 
     @property
@@ -68,7 +69,8 @@ class SetupFiles:
         mkdocs_file = self.mkdocs
         known = dict(self.theme_paths)
         added = [(name, file_digest(path)) for name, path in self.published.items() if name not in known]
-        if any(look := (mkdocs_file.menu, mkdocs_file.logo, mkdocs_file.colour, mkdocs_file.copyright)):
+        look = (mkdocs_file.menu, mkdocs_file.logo, mkdocs_file.colour, mkdocs_file.copyright)
+        if any(look):
             added.append((PLUGIN, repr(look)))
         if mkdocs_file.pages and mkdocs_file.extensions:
             added.append(("markdown_extensions", repr(mkdocs_file.extensions)))

@@ -25,6 +25,7 @@ def find_address(root: Path) -> tuple[str, str]:
     """Return the first valid ``site_url`` and its file; without one, "" and the file that would get it."""
     for file in ("site_config/county.yaml", "mkdocs.yml", SERVED_AT):
         with suppress(SetupError):  # a broken file is reported by its own reader
-            if is_address(address := load_section(root / file, root).text("site_url", "")):
+            address = load_section(root / file, root).text("site_url", "")
+            if is_address(address):
                 return address, file
     return "", SERVED_AT

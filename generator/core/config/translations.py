@@ -61,11 +61,13 @@ def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:
                 terms={**main.terms, **language.terms},
             )
         languages.append(language)
-    return tuple(languages) if len(codes) > 1 or (codes and codes[0] != SOURCE) else ()
+    if len(codes) == 1 and codes[0] == SOURCE:
+        return ()
+    return tuple(languages)
 
 
 def _with_page_terms(english: Language) -> Language:
-    """Return English as pages speak it. A county's own translation of a term stays."""
+    """Return English with the terms that pages use. A county's custom translation of a term is kept."""
     shipped, _header = _shipped_language(ENGLISH)
     terms = dict(english.terms)
     for term, on_pages in _ENGLISH_PAGE_TERMS.items():

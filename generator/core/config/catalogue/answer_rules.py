@@ -54,7 +54,7 @@ def load_answers(disclosure: Section, item: DisclosureItem) -> tuple[AnswerRule,
 
 
 def load_in_force(disclosure: Section, item: DisclosureItem) -> InForce | None:
-    """Return when a row of ``item`` holds, if it says so; raises SetupError naming file and key."""
+    """Return an item's rule for when a row is in force, if it has one; raises SetupError."""
     if "in_force" not in disclosure:
         return None
     if item.is_private:
@@ -62,48 +62,56 @@ def load_in_force(disclosure: Section, item: DisclosureItem) -> InForce | None:
             _("This key is not allowed for an item that lists people (private: true)"), "in_force"
         )
     section = disclosure.section("in_force")
-    schema = _schema(item, rows := _part(section, item))
+    rows = _part(section, item)
+    schema = _schema(item, rows)
     days = {key: section.text(key, "") for key in ("from", "to")}
     for key, name in days.items():
-        if name and _column(section, key, schema, name).type != "date":
+        if not name:
+            continue
+        column = _column(section, key, schema, name)
+        if column.type != "date":
             section.fail(_('There is no date column "{key}"').format(key=name), key)
-        if name:
-            _printable(section, key, item, schema.field_named(name))
+        _require_printable(section, key, item, column)
     ended = _words(section.section("ended"), item, schema)
     section.close()
     return InForce(rows.part, days["from"], days["to"], ended)
 
 
-def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
+def _is_computed_by_program(name: str, item: DisclosureItem) -> bool:
+    """Return whether the program can word the answer ``name`` without a sentence from the schema."""
     # The layout counts too, so that a mistake in a ledger's checks is reported there and not here.
-    is_of_ledger = name in LEDGER_ANSWERS and (item.is_ledger or item.layout == "ledger")
-    is_of_statement = name in STATEMENT_ANSWERS and item.layout == "statement"
+    if name in LEDGER_ANSWERS and (item.is_ledger or item.layout == "ledger"):
+        return True
+    if name in STATEMENT_ANSWERS and item.layout == "statement":
+        return True
     has_articles = any(part.name_of("number") and part.name_of("text") for part in item.parts.values())
-    if "say" not in section and (is_of_ledger or is_of_statement or (name == "summary" and has_articles)):
+    return name == "summary" and has_articles
+
+
+def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
+    if "say" not in section and _is_computed_by_program(name, item):
         asked = section.texts("asked")
-        for placeholder, operation in (
-            placeholder for text in asked for placeholder in _placeholders(section, "asked", text)
-        ):
-            if placeholder not in _LEDGER_PLACEHOLDERS or operation:
-                section.fail(
-                    _("Only these are allowed: {allowed}").format(allowed="{when}、{category}、{entity}"),
-                    "asked",
-                )
+        for text in asked:
+            for placeholder, operation in _placeholders(section, "asked", text):
+                if placeholder not in _LEDGER_PLACEHOLDERS or operation:
+                    problem = _("Only these are allowed: {allowed}")
+                    section.fail(problem.format(allowed="{when}、{category}、{entity}"), "asked")
         section.close()
         return AnswerRule(name, "", asked)
     first = _sentence(section, item, _choice(section, item))
     rows = first.rows
     each_column = section.text("each", "")
     if each_column:
-        _printable(section, "each", item, _column(section, "each", _schema(item, rows), each_column))
+        _require_printable(section, "each", item, _column(section, "each", _schema(item, rows), each_column))
     further = _further(section, item, rows.part if each_column else "", is_same_table=bool(each_column))
+    default_time = "record" if item.period_kind is None else TIMES[0]
     rule = AnswerRule(
         name=name,
         question=_checked(section, "question", item, rows, section.text("question", "")),
         asked=tuple(_checked(section, "asked", item, rows, text) for text in section.texts("asked")),
         sentences=(first, *further),
         each=each_column,
-        time=section.choice("time", TIMES, "record" if item.period_kind is None else TIMES[0]),
+        time=section.choice("time", TIMES, default_time),
         counts=section.text("counts", ""),
         heading=_checked(section, "heading", item, rows, section.text("heading", "")),
         figure=_figure(section, item, rows),
@@ -158,7 +166,7 @@ def _lines(section: Section, item: DisclosureItem, inherited: RowChoice, each_co
             "part",
         )
     by = section.text("by")
-    _printable(section, "by", item, _column(section, "by", _schema(item, rows), by))
+    _require_printable(section, "by", item, _column(section, "by", _schema(item, rows), by))
     note = _checked(section, "note", item, rows, section.text("note", ""))
     notes = [Sentence(RowChoice(rows.part), note)] if note else []
     lines = LinesRule(
@@ -187,7 +195,7 @@ def _words(written: Section, item: DisclosureItem, schema: TableSchema) -> dict[
     where = {name: written.texts(name) for name in written.names()}
     for name, words in where.items():
         column = _column(written, name, schema, name)
-        _printable(written, name, item, column)
+        _require_printable(written, name, item, column)
         for word in words or ("",):
             if not _can_hold(column, word):
                 written.fail(
@@ -197,7 +205,8 @@ def _words(written: Section, item: DisclosureItem, schema: TableSchema) -> dict[
 
 
 def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice:
-    schema = _schema(item, rows := _part(section, item, part))
+    rows = _part(section, item, part)
+    schema = _schema(item, rows)
     where = _words(section.section("where"), item, schema)
     having = section.text("having", "")
     this_year = section.text("this_year", "")
@@ -218,7 +227,8 @@ def _choice(section: Section, item: DisclosureItem, part: str = "") -> RowChoice
     number = section.choice("rows", ("any", "one", "several", EACH_ROW), "any").removeprefix("any")
     if number and "none" in section:
         section.fail(_("rows and none cannot be given together"), "rows")
-    if (top := section.text("top", "")) and _column(section, "top", schema, top).type == "string":
+    top = section.text("top", "")
+    if top and _column(section, "top", schema, top).type == "string":
         section.fail(_("There is no numeric column “{key}”").format(key=top), "top")
     return RowChoice(
         part=rows.part,
@@ -264,7 +274,7 @@ def _checked(section: Section, key: str, item: DisclosureItem, rows: RowChoice, 
             allowed = ["change"] if name == COUNT else []
         else:
             column = _column(section, key, schema, name)
-            _printable(section, key, item, column)
+            _require_printable(section, key, item, column)
             if column.is_numeric and not column.unit and schema.name_of("measure") is None:
                 section.fail(
                     _("The column “{key}” has no unit, so it cannot be used in a sentence").format(key=name),
@@ -281,12 +291,12 @@ def _checked(section: Section, key: str, item: DisclosureItem, rows: RowChoice, 
 
 
 def _operations_on(item: DisclosureItem, rows: RowChoice, column: Field) -> list[str]:
-    """Return the operations whose result is true of ``column``."""
+    """Return the operations that give a correct result for ``column``."""
     refused = set()
     is_running = column.role == "balance" and "running_balance" in item.check_names
-    # What is left of one event is not part of what is left of another.
+    # The balance of one event is not carried over to the next event, so such balances may be added up.
     is_stock = (column.role in _STOCK_ROLES and item.cadence != "event") or column.unit in COUNTED_UNITS
-    # A running balance stands in every row, and the same stock or people in every period.
+    # A sum would count a running balance once for each row, and a stock or a person once for each period.
     if is_running or (rows.is_over_year and is_stock):
         refused |= {"sum", "change"}
     if rows.is_over_year:
@@ -295,15 +305,15 @@ def _operations_on(item: DisclosureItem, rows: RowChoice, column: Field) -> list
         refused |= {"opening", "closing"}
     if column.type != "date" and _schema(item, rows).name_of("date") is None:
         refused.add("latest")
-    return [
-        name
-        for name, types in _OPERATIONS.items()
-        if name not in refused and column.type in (types or (column.type,))
-    ]
+    fitting = [name for name, types in _OPERATIONS.items() if types is None or column.type in types]
+    return [name for name in fitting if name not in refused]
 
 
-def _printable(section: Section, key: str, item: DisclosureItem, column: Field) -> None:
-    """Refuse a column about persons, and any free text of a list of persons: answers outlive its display."""
+def _require_printable(section: Section, key: str, item: DisclosureItem, column: Field) -> None:
+    """Refuse a column about persons, and any free text in a list of persons.
+
+    An answer stays on the site after the list's display period has ended.
+    """
     is_closed = "enum" in column.constraints and not column.words
     is_free = column.type == "string" and not is_closed and column.role != "group"
     if column.privacy not in ("", "public") or column.role == "person" or (item.is_private and is_free):

@@ -33,14 +33,12 @@ class Effect(Enum):
 
 
 class Meaning(NamedTuple):
-    """What an account means on one side of a ledger.
-
-    Without a ``category``, money is added up under the account's own name. ``narrower`` are the categories
-    that the account also includes, and that a sub-account can select.
-    """
+    """What an account means on one side of a ledger."""
 
     nature: Effect | Nature
+    # Without a category, money is added up under the account's own name.
     category: str = ""
+    # The categories that the account also includes, and that a sub-account can select.
     narrower: tuple[str, ...] = ()
 
 

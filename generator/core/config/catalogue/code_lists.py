@@ -18,17 +18,13 @@ _ROUND_BRACKETS = str.maketrans("（）", "()")
 
 @dataclass(frozen=True, slots=True)
 class RequiredDisclosure:
-    """One matter that collective finance must disclose, and the items that disclose it.
-
-    ``number`` counts within its class and is 0 in a class without numbers; ``items`` disclose it,
-    ``categories`` are the words under which the ledger books it.
-    """
+    """One matter that collective finance must disclose."""
 
     group: str
-    number: int
+    number: int  # counts within the group; 0 in a group without numbers
     title: str
-    items: tuple[str, ...]
-    categories: tuple[str, ...]
+    items: tuple[str, ...]  # the disclosure items that cover the matter
+    categories: tuple[str, ...]  # the categories under which the ledger books it
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,7 +60,7 @@ class CodeLists:
     lines: tuple[str, ...] = ()
 
     def disclosed_by(self, item: str) -> tuple[RequiredDisclosure, ...]:
-        """Return what the item called ``item`` discloses."""
+        """Return the required matters that the item called ``item`` covers."""
         return tuple(disclosure for disclosure in self.disclosures if item in disclosure.items)
 
 
@@ -189,7 +185,7 @@ def _retired(
 def _lines(section: Section, accounts: Mapping[str, ListedAccount], names: set[str]) -> Iterator[str]:
     for entry in section.sections("lines"):
         name = entry.text("name")
-        _names_at(entry, "of", accounts)  # refuses accounts that are not there
+        _names_at(entry, "of", accounts)  # raises SetupError for an unknown account
         entry.close()
         _claim(names, entry, name)
         yield name

@@ -1,4 +1,4 @@
-"""The words that county.yaml adds to the schemas, which thus stay as shipped and take every upgrade."""
+"""The words that county.yaml adds to the schemas, so that the schemas stay unedited and can be upgraded."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ FILE = "site_config/county.yaml"
 
 
 class CountyWords(NamedTuple):
-    """Names of ``subsidies``, ``unshown`` columns, and ``keywords`` as side, word and category."""
+    """A county's additions to the vocabulary of the schemas."""
 
     subsidies: tuple[str, ...] = ()
-    unshown: tuple[str, ...] = ()
-    keywords: tuple[tuple[str, str, str], ...] = ()
+    unshown: tuple[str, ...] = ()  # the headings of columns that are left off the site
+    keywords: tuple[tuple[str, str, str], ...] = ()  # the side, the word and its category
 
     def added_to(self, item: DisclosureItem) -> DisclosureItem:
         """Return ``item`` with the words that concern it; raises SetupError."""
@@ -30,8 +30,8 @@ class CountyWords(NamedTuple):
             return item
         schemes = dict(item.schemes)
         suggested = dict(item.suggested)
-        general = item.open_schemes.general if item.open_schemes else ()
         if item.open_schemes:
+            general = item.open_schemes.general
             for name in self.subsidies:
                 # A list is filed under any listed name that its title contains.
                 if not (without_words(name, general) and is_slug(slug_of(name, schemes))):
@@ -45,12 +45,12 @@ class CountyWords(NamedTuple):
             for side, word, written in self.keywords:
                 before = suggested.get(side, {})
                 category = written if written in before else choice_in_english(written, before) or written
-                after = {
-                    kind: tuple(other_word for other_word in before[kind] if other_word != word)
-                    for kind in before
-                }
-                suggested[side] = after = after | {category: (*after.get(category, ()), word)}
-                # The category without words takes all the rest, and must remain the only one.
+                after = {}
+                for kind, keywords in before.items():
+                    after[kind] = tuple(keyword for keyword in keywords if keyword != word)
+                after[category] = (*after.get(category, ()), word)
+                suggested[side] = after
+                # The category without keywords takes all other entries, and must remain the only such one.
                 if any(bool(after[kind]) != bool(before.get(kind)) for kind in after):
                     problem = _("“{word}” cannot be filed under “{category}”").format(
                         word=word, category=category
@@ -70,7 +70,8 @@ def county_words(section: Section) -> CountyWords:
     keywords: dict[tuple[str, str], str] = {}
     for side in ("income", "expense"):
         for entry in section.sections(f"{side}_words"):
-            if (side, word := entry.text("word")) in keywords:
+            word = entry.text("word")
+            if (side, word) in keywords:
                 entry.fail(_("“{name}” appears twice").format(name=word), "word")
             keywords[side, word] = entry.text("category")
             entry.close()

@@ -61,9 +61,8 @@ def kind_of(field: Field) -> str:
         "date": _("a date (2026-03-05)"),
         "boolean": _("yes or no"),
     }
-    return kinds[field.type] + (
-        _(", in {unit}").format(unit=translate_term(field.unit)) if field.unit else ""
-    )
+    unit = _(", in {unit}").format(unit=translate_term(field.unit)) if field.unit else ""
+    return kinds[field.type] + unit
 
 
 def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:

@@ -33,7 +33,7 @@ class Workdays:
         return day in self.work or (day.weekday() < _SATURDAY and day not in self.off)
 
     def count(self, start: date, end: date) -> int | None:
-        """Return how many working days lie from ``start`` to ``end``, both included.
+        """Return the number of working days from ``start`` to ``end``, both included.
 
         None when a year that they touch is not known; 0 when ``end`` is before ``start``.
         """
@@ -63,11 +63,11 @@ NO_WORKDAYS = Workdays(frozenset(), frozenset(), frozenset())
 
 @dataclass(frozen=True, slots=True)
 class DueRule:
-    """Disclosure is due so many days, or working days, after period or event, by article ``basis``."""
+    """How long after the end of a period, or after an event, a disclosure is due."""
 
     days_after_end: int
-    basis: str
-    applies_to: tuple[str, ...]
+    basis: str  # the key of the article that sets the rule
+    applies_to: tuple[str, ...]  # kinds of village
     in_workdays: bool = False
 
 
@@ -86,18 +86,14 @@ class DueDate:
 
 @dataclass(frozen=True, slots=True)
 class Profile:
-    """A province's due-date rules, by cadence (how often an item is disclosed) and by item.
-
-    ``national`` holds the national rules by item; the province's rule for an item takes precedence.
-    ``suggested_days`` is the county's suggestion where no rule applies.
-    """
+    """A province's due-date rules."""
 
     name: str
-    due: Mapping[str, DueRule]
-    items: Mapping[str, DueRule]
-    suggested_days: int
-    source: str
-    national: Mapping[str, DueRule] = field(default_factory=dict)
+    due: Mapping[str, DueRule]  # by cadence, which is how often an item is disclosed
+    items: Mapping[str, DueRule]  # by item
+    suggested_days: int  # the county's suggestion where no rule applies
+    source: str  # the path of the profile's file
+    national: Mapping[str, DueRule] = field(default_factory=dict)  # by item; ``items`` take precedence
     workdays: Workdays = NO_WORKDAYS
 
     def rule_for(self, item: str, cadence: str) -> DueRule | None:

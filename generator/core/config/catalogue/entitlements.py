@@ -1,4 +1,4 @@
-"""Loads an item's ``entitlement``: the columns from which a household works out what is due to it."""
+"""Loads an item's ``entitlement``: the columns from which a household can calculate its share."""
 
 from __future__ import annotations
 

@@ -37,7 +37,7 @@ _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (
     ),
     ("phone", lazy_regex(r"手机|联系电话|联系方式|^电话(?:号码)?$|家庭电话|本人电话|微信号|QQ号")),
 )
-# Headings that lists of persons must not have besides (PIPL Art 28: sensitive; Art 6: least impact).
+# Further headings that lists of persons must not have (PIPL Art 28: sensitive; Art 6: least impact).
 _SENSITIVE: tuple[tuple[str, re.Pattern[str]], ...] = (
     ("address", lazy_regex(r"住址|家庭地址|详细地址|门牌")),
     ("birth-date", lazy_regex(r"出生|生日|年龄")),
@@ -106,5 +106,5 @@ def is_word_for_persons(word: str) -> bool:
 
 @lru_cache(maxsize=4096)
 def is_person_heading(heading: str) -> bool:
-    """Return whether a column lists persons who are no officials."""
+    """Return whether a column lists persons who are not officials."""
     return bool(_PERSON_HEADING.search(heading)) and not _NUMBER_HEADING.search(heading)

@@ -1,6 +1,6 @@
-"""Takes from an item's checks what the reader must know about its rows.
+"""Derives from an item's checks what the reader must know about its rows.
 
-The checks validate their own options later, so one of the wrong shape is passed over here.
+The checks validate their own options later, so an option of the wrong shape is ignored here.
 """
 
 from __future__ import annotations
@@ -19,31 +19,32 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
     """Return a table item with the ``rows`` of its schema set, and with the nature that the chart adds."""
     if item.is_document:
         return item
-    checks, key = item.written_checks, item.schema.primary_key
+    checks = item.written_checks
+    key = item.schema.primary_key
     cited = {*_words(checks, "continuity", "by"), *_words(checks, "period_balance", "by")}
     is_counter = len(key) == 1 and key[0] in _COUNTERS and key[0] not in cited and item.things is None
     category = item.schema.name_of("category") or ""
+    openings: list[str] = []
+    for kind in ("carried", "opening"):
+        openings += _words(checks, "sides", "rules", kind, category)
+    keywords: list[tuple[str, str]] = []
+    for side, categories in item.suggested.items():
+        for words in categories.values():
+            keywords += [(word, side) for word in words]
+    accounts = tuple(_words(checks, "running_balance", "by")) if "running_balance" in checks else None
+    has_totals = "total" in checks or any(_words(checks, "cross_total", "rules", "total"))
     rules = RowRules(
         counter=key[0] if is_counter else "",
-        has_totals="total" in checks or any(_words(checks, "cross_total", "rules", "total")),
-        accounts=tuple(_words(checks, "running_balance", "by")) if "running_balance" in checks else None,
-        openings=tuple(
-            word
-            for side in ("carried", "opening")
-            for word in _words(checks, "sides", "rules", side, category)
-        ),
+        has_totals=has_totals,
+        accounts=accounts,
+        openings=tuple(openings),
         kept_totals=tuple(_words(checks, "total", "total")),
         has_sums=not checks.keys().isdisjoint(("total", "of_which", "period_balance")),
         period_kind=item.period_kind,
         statement=_statement(item),
         label_field=_label_field(item),
         has_chart=item.is_ledger and bool(item.natures) and category in item.schema.open_fields,
-        keywords=tuple(
-            (word, side)
-            for side, kinds in item.suggested.items()
-            for words in kinds.values()
-            for word in words
-        ),
+        keywords=tuple(keywords),
     )
     natures = {UNSETTLED: Nature.UNSETTLED, **item.natures} if rules.has_chart else item.natures
     fields = _with_book_names(item.schema.fields, rules.accounts or ())
@@ -55,9 +56,10 @@ def _with_book_names(fields: tuple[Field, ...], accounts: tuple[str, ...]) -> tu
 
     Counties' copies of the schema may list the standard words under ``enum`` instead of ``words``.
     """
-    columns = [field for field in fields if field.name in accounts]
-    if not all(f.role in ("entity", "account") and f.default and "enum" in f.constraints for f in columns):
-        return fields
+    for field in fields:
+        is_book_column = field.role in ("entity", "account") and field.default and "enum" in field.constraints
+        if field.name in accounts and not is_book_column:
+            return fields
     return tuple(_taking_any_name(field) if field.name in accounts else field for field in fields)
 
 
@@ -72,11 +74,14 @@ def _taking_any_name(field: Field) -> Field:
 
 def _statement(item: DisclosureItem) -> tuple[str, ...]:
     """Return a statement's four kinds, if its schema says by which other words a sheet may call them."""
-    schema, checks = item.schema, item.written_checks
+    schema = item.schema
+    checks = item.written_checks
     kinds = ("opening", "income", "expense", "closing")
-    words = tuple(word for kind in kinds for word in _words(checks, "period_balance", kind))
-    is_whole = "total" in checks and all(map(schema.name_of, ("entity", "kind", "lead", "amount")))
-    return words if is_whole and schema.field_named(schema.name_of("kind") or "").spellings else ()
+    if "total" not in checks or not all(map(schema.name_of, ("entity", "kind", "lead", "amount"))):
+        return ()
+    if not schema.field_named(schema.name_of("kind") or "").spellings:
+        return ()
+    return tuple(word for kind in kinds for word in _words(checks, "period_balance", kind))
 
 
 def _label_field(item: DisclosureItem) -> Field | None:
@@ -88,7 +93,7 @@ def _label_field(item: DisclosureItem) -> Field | None:
 
 
 def as_register(register: DisclosureItem, items: Iterable[DisclosureItem]) -> DisclosureItem:
-    """Return the register, knowing which of ``items`` have months for periods."""
+    """Return the register with the names and titles of the monthly ``items`` in its row rules."""
     names = (name for item in items if item.period_kind == "month" for name in (item.name, item.title))
     rules = RowRules(has_totals=True, monthly_items=tuple(names))
     return replace(register, schema=replace(register.schema, rows=rules))

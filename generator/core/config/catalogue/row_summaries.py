@@ -1,4 +1,4 @@
-"""Loads a table's ``row``: the columns that say what happened before a row is opened."""
+"""Loads a table's ``row``: the columns that are shown while a row is collapsed."""
 
 from __future__ import annotations
 

@@ -126,8 +126,11 @@ class Catalogue:
 
     def guest_of(self, name: str) -> DisclosureItem | None:
         """Return the public table that the folder ``name`` also holds, if the county has that item."""
-        guests = self.versions.get(self.versions[name][-1].also_holds, ())
-        return next((guest for guest in guests[-1:] if not (guest.is_private or guest.is_document)), None)
+        versions = self.versions.get(self.versions[name][-1].also_holds)
+        if not versions:
+            return None
+        guest = versions[-1]
+        return None if guest.is_private or guest.is_document else guest
 
     def latest(self) -> tuple[DisclosureItem, ...]:
         """Return the newest version of each item, in order of name."""
@@ -171,8 +174,9 @@ def load_catalogue(
                 replace(item, ledger=host) if item.schema.rows.statement else item
                 for item in versions[host.also_holds]
             )
-    every = (item for items in versions.values() for item in items)
-    return Catalogue(versions, as_register(_in_order(register)[-1], every), schemas_digest(own_schemas(root)))
+    all_versions = (item for items in versions.values() for item in items)
+    newest_register = as_register(_in_order(register)[-1], all_versions)
+    return Catalogue(versions, newest_register, schemas_digest(own_schemas(root)))
 
 
 def _require_register(item: DisclosureItem) -> None:
@@ -255,7 +259,7 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     person = schema.name_of("person")
     is_masked_later = names.choice("after", NAMES_AFTER, NAMES_AFTER[0]) == "mask"
     if person and is_masked_later and schema.field_named(person).privacy in ("", "public"):
-        # No setting keeps whole names on a page after the list's last day.
+        # A list never keeps whole names on its page after its last day, whatever the schema says.
         fields = (
             replace(field, privacy="surname") if field.name == person else field for field in schema.fields
         )
@@ -274,6 +278,7 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     title = section.text("title", name)
     description = section.text("description", "")
     layout = default_layout(is_private=is_private, is_document=is_document)
+    has_unconfirmed_title = is_private and not (schemes or "during" in names or _is_built_in(name))
     item = DisclosureItem(
         name=name,
         title=title,
@@ -293,7 +298,7 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         is_document=is_document,
         schemes=schemes,
         confirmed=tuple(map(english_word, schemes.values())),
-        has_unconfirmed_title=is_private and not (schemes or "during" in names or _is_built_in(name)),
+        has_unconfirmed_title=has_unconfirmed_title,
         open_schemes=_open_schemes(disclosure.section("open_schemes")),
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
@@ -310,7 +315,7 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         disclosure.report(_("Earlier than valid_from"), "valid_to")
     is_money = any(field.role == "income" and field.unit.endswith("元") for field in schema.fields)
     if schema.row and is_money and "running_balance" in item.check_names:
-        # The rows of a ledger of money are drawn as a bill.
+        # A ledger of money is shown as a monthly statement, which has no row summaries.
         item = replace(item, schema=replace(schema, row=None))
     with section.recovering():
         refuse_personal_columns(item)
@@ -366,7 +371,7 @@ def _schemes(section: Section) -> dict[str, str]:
 
 
 def _categories(section: Section, schema: TableSchema) -> list[str]:
-    """Return the keys of ``section``; raises SetupError for one that is no category."""
+    """Return the keys of ``section``; raises SetupError for a key that is not a category."""
     column = schema.name_of("category")
     allowed = schema.field_named(column).constraints.get("enum", ()) if column else ()
     for category in section.names():
@@ -403,7 +408,7 @@ def _basis(section: Section) -> dict[str, tuple[str, ...]]:
 def _checks(disclosure: Section) -> dict[str, Mapping[str, object]]:
     checks = disclosure.section("laws")
     for name in checks.names():
-        checks.section(name)  # refuses options that are no mapping
+        checks.section(name)  # raises SetupError unless the options are a mapping
     return {name: checks.plain(name) or {} for name in checks.names()}
 
 
@@ -481,9 +486,10 @@ def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...
         section.report(_("This key is allowed only for columns of type string"), "words")
     if words and "enum" in constraints:
         section.report(_("Set either words or enum, not both"), "words")
+    has_own_type = kind in OWN_TYPES and not notation
     field = Field(
         name=name,
-        type="string" if notation or kind not in OWN_TYPES else kind,
+        type=kind if has_own_type else "string",
         descriptor=descriptor,
         role=section.text("role", ""),
         unit=section.text("unit", ""),
@@ -510,7 +516,7 @@ def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...
 
 
 def _spellings(section: Section, allowed: Collection[str]) -> tuple[tuple[str, str], ...]:
-    # A county may take a word off the list and leave its spellings.
+    # Spellings of an unlisted word are ignored: a county may have removed the word and left its spellings.
     return tuple((text, word) for word in section.names() if word in allowed for text in section.texts(word))
 
 

@@ -27,26 +27,28 @@ _SHARE = re.compile(r"[1-9][0-9]*/[1-9][0-9]*")
 
 @dataclass(frozen=True, slots=True)
 class StatuteArticle:
-    """One article of an act: ``key`` is written VC25-35, or VC25-29-women for one of its sentences.
+    """One article of an act."""
 
-    ``numbers`` holds what it sets, by the names in ``NUMBERS``; ``share`` is written 1/3, "" where it sets
-    none. An act of a ``province`` governs only counties whose profile is that province's. A ``practice``
-    is no law, and is not cited as if it were one. ``bodies`` may decide the matter that the article
-    governs. A province's article that ``extends`` a national one adds its bodies and days of display.
-    """
-
+    # Such as VC25-35, or VC25-29-women for one sentence of an article.
     key: str
+    # The act's full title and its short title.
     act: str
     short: str
     title: str
     summary: str
     valid_from: date
     valid_to: date | None
+    # The numbers that the article sets, by the names in ``NUMBERS``.
     numbers: Mapping[str, int] = field(default_factory=dict)
+    # A fraction such as 1/3, or "" if the article sets none.
     share: str = ""
+    # A province's act governs only the counties that use that province's profile.
     province: str = ""
+    # A practice is not law, and is not cited as if it were.
     is_practice: bool = False
+    # The bodies that may decide the matter that the article governs.
     bodies: tuple[str, ...] = ()
+    # The national articles to which this provincial one adds its bodies and days of display.
     extends: tuple[str, ...] = ()
 
     def number(self, name: str) -> int:
@@ -110,14 +112,15 @@ class Statutes:
         in_force = self._in_force_cache.get(query)
         if in_force is None:
             articles = [self.articles[key] for key in query[0] if key in self.articles]
-            in_force = self._in_force_cache[query] = tuple(
-                a for a in articles if a.is_in_force_on(day) and a.province in ("", self.province)
-            )
+            articles = [article for article in articles if article.province in ("", self.province)]
+            in_force = tuple(article for article in articles if article.is_in_force_on(day))
+            self._in_force_cache[query] = in_force
         return in_force
 
     def extended(self, article: StatuteArticle, day: date) -> tuple[StatuteArticle, ...]:
         """Return ``article``, and those that extended it here on ``day``."""
-        return (article, *(a for a in self.in_force(self.extending, day) if article.key in a.extends))
+        extending = self.in_force(self.extending, day)
+        return (article, *(other for other in extending if article.key in other.extends))
 
     def require(self, keys: Iterable[str], source: str, location: str) -> None:
         """Raise SetupError if the file ``source`` cites an unknown article under the key ``location``."""

@@ -41,8 +41,7 @@ def _is_mistake(key: str, ours: Collection[str]) -> bool:
     if not key.isascii() or " " in key:
         return True
     word = key.lower()
-    if len(word) >= _SHORTEST_ABBREVIATION and any(
-        known_key.startswith(word) and "_" not in known_key for known_key in ours
-    ):
+    is_start = any(known_key.startswith(word) and "_" not in known_key for known_key in ours)
+    if is_start and len(word) >= _SHORTEST_ABBREVIATION:
         return True
     return bool(get_close_matches(word, ours, cutoff=_SIMILARITY))

@@ -1,4 +1,4 @@
-"""Reads what a county's mkdocs.yml asks for, and warns of what it does not get.
+"""Reads what a county's mkdocs.yml asks for, and warns about the settings that have no effect.
 
 MkDocs' own reader would create Python objects (``!!python/…``), insert environment variables (``!ENV``) and
 read other files (``INHERIT``), so anyone who can edit the file could run code.
@@ -46,7 +46,8 @@ _BOOLEANS = {"true": True, "false": False}
 # What every page needs, whether mkdocs.yml names it or not.
 _THEME_DEFAULTS = {"name": "material", "language": "zh-CN", "favicon": "assets/cunwu.svg"}
 _ASSETS = {"extra_css": [STYLE], "extra_javascript": ["assets/cunwu.js", "assets/reader.js"]}
-# The keys that take effect always, and with the plug-in alone. Those below "extra" are for templates.
+# The keys that always take effect; those below "extra" are for templates. The keys in ``_WITH_PLUGIN``
+# need the plug-in.
 _HONOURED = re.compile(
     r"site_name|site_url|site_dir|docs_dir|dev_addr|strict|watch|validation|extra|extra_css|extra_javascript"
     rf"|theme\.(name|custom_dir|language|favicon)|plugins: {PLUGIN}|hooks: {_HOOK}"
@@ -60,13 +61,10 @@ _HEADING_ATTRIBUTES = re.compile(r" +\{[^{}]*\} *$")
 
 
 class MkDocsFile:
-    """A county's mkdocs.yml; one that is missing asks for nothing. Raises SetupError when it is broken.
+    """A county's mkdocs.yml. A missing file asks for nothing, and a broken one raises SetupError.
 
-    ``values`` are for MkDocs. ``files`` are all that the county publishes of its own, by name; ``styled`` and
-    ``linked`` name those that its style sheets and its pages link to, ``of_domain`` those that need no link.
-    ``left_out`` are the other files of its folder, and ``extensions`` the optional Markdown extensions that
-    its pages use. A file that names neither the plug-in nor the hook means what it meant before there was
-    one: it has no pages, logo, colour or copyright.
+    If the file names neither the plug-in nor the hook, the site has no custom pages, logo, colour or
+    copyright.
     """
 
     def __init__(self, root: Path) -> None:
@@ -76,21 +74,27 @@ class MkDocsFile:
             section = load_section(root / FILE, root)
             _require_shapes(section)
             self._written = {name: section.plain(name) for name in section.names()}
+        # The settings to pass to MkDocs.
         self.values: dict[str, Any] = _typed(self._written or {})
         self.warnings: list[str] = []
+        # All the custom files that the county publishes, by name.
         self.files: dict[str, Path] = {}
         self._titles: dict[str, str] = {}
         self.menu: tuple[NavEntry, ...] = ()
         self.logo = self.colour = self.copyright = ""
         written = self.values.get("theme", "material")
-        theme = self.values["theme"] = written if isinstance(written, dict) else {"name": written}
+        theme = written if isinstance(written, dict) else {"name": written}
+        self.values["theme"] = theme
         keys = dict.fromkeys(_keys(self.values))
         has_plugin = f"plugins: {PLUGIN}" in keys or f"hooks: {_HOOK}" in keys
+        # The optional Markdown extensions that the custom pages use.
         self.extensions = tuple(name for name in OPTIONAL if f"markdown_extensions: {name}" in keys)
         self._docs = self._docs_folder()
         folders = (root / str(theme.get("custom_dir", THEME)), root / self._docs)
         self._folders = [folder for folder in folders if folder.resolve().is_relative_to(root.resolve())]
-        for key in (key for key in keys if not _HONOURED.fullmatch(key)):
+        for key in keys:
+            if _HONOURED.fullmatch(key):
+                continue
             if key not in _WITH_PLUGIN:
                 self._warn(key, _("cunwu ignores this setting; you can remove it"))
             elif not has_plugin:
@@ -103,14 +107,18 @@ class MkDocsFile:
         assets = [entry for key in _ASSETS for entry in _listed(self.values.get(key))]
         for entry in (*assets, theme.get("favicon")):
             self._add(normpath(str(entry.get("path") if isinstance(entry, dict) else entry)))
+        # The files that the style sheets link to.
         self.styled = self._add_linked(list(self.files))
         if has_plugin:
             self._read_look(theme)
             self.menu = tuple(self._entries(self.written().get("nav")))
+        # The files that the pages link to.
         self.linked = self._add_linked(self.pages)
         others = dict(self._other_files())
+        # The files that are published without a link, such as robots.txt.
         self.of_domain = [name for name, path in others.items() if has_plugin and is_for_domain(name, path)]
         self.files |= {name: others.pop(name) for name in self.of_domain}
+        # The other files in the folder of pages, which are not published.
         self.left_out = [f"{self._docs}/{name}" for name in others]
         if address := self.values.get("site_url"):
             self._check_address(str(address))
@@ -221,7 +229,7 @@ class MkDocsFile:
                 yield name, path
 
     def _docs_folder(self) -> str:
-        """Return the folder of the pages; it must be one whose changes builds and the log notice."""
+        """Return the folder of the pages. It must be one that builds and the log watch for changes."""
         folder = normpath(str(self.values.get("docs_dir", "docs")))
         if folder.partition("/")[0] in SET_UP_PATHS:
             return folder
@@ -253,12 +261,17 @@ class MkDocsFile:
         linked = {
             target: source for source, links in follow_links(self._folders, names).items() for target in links
         }
-        added_pages = [name for name, source in linked.items() if page_url(name) and self._add(name, source)]
-        return [name for name in added_pages if not name.endswith(".md")]
+        files = []
+        for name, source in linked.items():
+            is_published = page_url(name) and self._add(name, source)
+            if is_published and not name.endswith(".md"):
+                files.append(name)
+        return files
 
     def _read_look(self, theme: dict[str, Any]) -> None:
         self.copyright = str(self.values.get("copyright", ""))
-        if (logo := str(theme.pop("logo", ""))) and self._add(normpath(logo), "theme.logo"):
+        logo = str(theme.pop("logo", ""))
+        if logo and self._add(normpath(logo), "theme.logo"):
             self.logo = normpath(logo)
         palettes = (palette for palette in _listed(theme.pop("palette", None)) if isinstance(palette, dict))
         written = next((str(palette["primary"]) for palette in palettes if "primary" in palette), None)
@@ -306,7 +319,7 @@ def _require_shapes(section: Section) -> None:
 
 
 def _keys(values: dict[str, Any], above: str = "") -> Iterator[str]:
-    """Yield the keys that ask for something, those of the theme one by one, as also plug-ins and the like."""
+    """Yield the keys that ask for something. Each theme setting, plug-in, hook and extension is one key."""
     for name, value in values.items():
         key = f"{above}{name}"
         if key in ("theme", "theme.palette"):
@@ -316,9 +329,8 @@ def _keys(values: dict[str, Any], above: str = "") -> Iterator[str]:
             yield from (f"{key}: {name}" for name in _extension_keys(value))
         elif key in ("plugins", "hooks"):
             for inner in _listed(value):
-                yield from (
-                    f"{key}: {setting}" for setting in (inner if isinstance(inner, dict) else [inner])
-                )
+                settings = inner if isinstance(inner, dict) else [inner]
+                yield from (f"{key}: {setting}" for setting in settings)
         elif (key, value) not in _AS_IT_IS:
             yield key
 
@@ -334,7 +346,9 @@ def _extension_keys(entries: object) -> Iterator[str]:
 
 
 def _listed(value: object) -> list[Any]:
-    return value if isinstance(value, list) else [value] if value else []
+    if isinstance(value, list):
+        return value
+    return [value] if value else []
 
 
 def _typed(value: Any) -> Any:

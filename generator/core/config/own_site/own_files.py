@@ -25,7 +25,7 @@ _ELSEWHERE = re.compile(r"[a-zA-Z][\w+.-]*:|[/#?]|$")
 
 def file_in(folders: Iterable[Path], name: str) -> Path | None:
     """Return the file ``name`` of the first of ``folders`` that has it."""
-    # "../" in a name, or a link on the way, would publish a file of the machine that builds.
+    # "../" in a name, or a symbolic link in its path, could publish any file on the build machine.
     if name.startswith("/") or ".." in name.split("/"):
         return None
     for folder in folders:
@@ -41,7 +41,7 @@ def is_for_domain(name: str, path: Path) -> bool:
         return path.suffix != ".md"
     if "/" in name or name in PORTAL_FILES or path.suffix not in (".txt", ".html", ".xml"):
         return False
-    # Each service has its own name for the proof of owning a domain; all are a short token, unlike a draft.
+    # Services name their proofs of domain ownership differently, but all are short ASCII files.
     return path.stat().st_size <= _LONGEST_PROOF and name.isascii() and path.read_bytes().isascii()
 
 

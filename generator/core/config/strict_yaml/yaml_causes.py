@@ -83,12 +83,11 @@ def _next_cause(
                     return None
                 causes.append(YamlProblem(code, number + 1, details))
                 lines[number] = repaired
-                now = reach()
-                if (
-                    now is None
-                    or now[0] > error_position[0]
-                    or (number < error_position[0] and now > error_position)
-                ):
+                new_position = reach()
+                if new_position is None or new_position[0] > error_position[0]:
+                    return causes
+                # After a repair to an earlier line, getting further within the same line counts too.
+                if number < error_position[0] and new_position > error_position:
                     return causes
                 if code == "yaml-indent":
                     causes.pop()
@@ -192,17 +191,17 @@ def _indents(lines: Sequence[str], number: int) -> Iterator[_Step]:
     """Yield the line indented like each of its neighbours, and one level deeper."""
     line = lines[number]
     indent = _indent(lines[number])
-    neighbours = [lines[n] for n in range(number - 1, -1, -1) if lines[n].strip()][:1]
-    neighbours += [lines[n] for n in range(number + 1, len(lines)) if lines[n].strip()][:1]
+    above = [other for other in lines[:number] if other.strip()]
+    below = [other for other in lines[number + 1 :] if other.strip()]
+    neighbours = above[-1:] + below[:1]
     widths = [len(_indent(other)) for other in neighbours]
     odd = indent.strip(" ")
-    what = (
-        N_("contains tabs")
-        if "\t" in indent
-        else N_("contains full-width or other unusual spaces")
-        if odd
-        else N_("is not aligned with the lines around it")
-    )
+    if "\t" in indent:
+        what = N_("contains tabs")
+    elif odd:
+        what = N_("contains full-width or other unusual spaces")
+    else:
+        what = N_("is not aligned with the lines around it")
     for width in dict.fromkeys([*widths, *(width + 2 for width in widths)]):
         if odd or width != len(indent):
             yield "yaml-indent", {"what": what}, " " * width + line[len(indent) :]

@@ -81,12 +81,12 @@ def entry_text(cells: Mapping[str, str], line_start: str | None) -> str:
 def differs_only_in(before: bytes | None, after: bytes | None, keys: Iterable[str]) -> bool:
     """Return whether ``after`` has no new comment, and other values than ``before`` only at ``keys``."""
     left_out = dict.fromkeys(keys)
-    old, new = (_merged(values_in(content), left_out) for content in (before, after))
+    old = _merged(values_in(before), left_out)
+    new = _merged(values_in(after), left_out)
     if not (before and after and old and old == new):
         return False
-    return all(
-        comment.encode() in before for comment in read_spans(after.decode("utf-8-sig", "replace"))[1].values()
-    )
+    _spans, comments = read_spans(after.decode("utf-8-sig", "replace"))
+    return all(comment.encode() in before for comment in comments.values())
 
 
 def _merged(mapping: Mapping[str, Any], values: Mapping[str, object]) -> dict[str, Any]:
@@ -129,7 +129,7 @@ def _item(value: object, indent: str) -> str:
 
 
 class _Editor:
-    """Rewrites a text from its end to its start, so that the places which were read once stay right."""
+    """Rewrites a text from its end to its start, so that the offsets of earlier values stay valid."""
 
     def __init__(self, text: str) -> None:
         self._break = "\r\n" if "\r\n" in text else "\n"
@@ -190,8 +190,10 @@ class _Editor:
 
     def _change_items(self, path: YamlPath, old: list[Any], new: list[Any]) -> None:
         indent = self._indent((*path, 0))
-        ours, theirs = ([json.dumps(element, sort_keys=True) for element in items] for items in (old, new))
-        for kind, first, last, begin, stop in reversed(SequenceMatcher(None, ours, theirs).get_opcodes()):
+        old_texts = [json.dumps(element, sort_keys=True) for element in old]
+        new_texts = [json.dumps(element, sort_keys=True) for element in new]
+        edits = SequenceMatcher(None, old_texts, new_texts).get_opcodes()
+        for kind, first, last, begin, stop in reversed(edits):
             if kind != "equal":
                 place = self._spans[(*path, last - 1)].end if last else self._spans[path].start
                 self._add_after(place, [_item(element, indent) for element in new[begin:stop]])

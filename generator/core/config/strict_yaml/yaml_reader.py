@@ -37,7 +37,7 @@ def read_any(text: str, known: Container[str] | None = None) -> YamlText:
     try:
         events = iter(_node_events(text, problems, doubts))
     except yaml.YAMLError as error:
-        # The scanner reads ahead, so that of PyYAML 6.0.5 can reach its own limit before ours.
+        # The scanner reads ahead, so PyYAML 6.0.5 can reach its own depth limit before we reach ours.
         if (
             isinstance(error, yaml.MarkedYAMLError)
             and error.problem_mark
@@ -68,7 +68,7 @@ def read_foreign(content: bytes) -> object:
 
 
 def read_spans(text: str) -> tuple[dict[YamlPath, Span], dict[int, str]]:
-    """Return where each value of a valid document stands, and its comments by their places."""
+    """Return the span of each value in a valid document, and the comments by their offsets."""
     spans = {}
     bare = list(text)
 
@@ -80,8 +80,10 @@ def read_spans(text: str) -> tuple[dict[YamlPath, Span], dict[int, str]]:
         elif isinstance(node, yaml.MappingNode):
             ends = [note(inner, (*path, key.value), key.start_mark.index) for key, inner in node.value]
         else:
-            ends = [note(inner, (*path, at), inner.start_mark.index) for at, inner in enumerate(node.value)]
-        # The parser ends a block where the next value begins, behind that one's comments.
+            ends = [
+                note(inner, (*path, index), inner.start_mark.index) for index, inner in enumerate(node.value)
+            ]
+        # The parser's end of a block is the start of the next value, which would include its comments.
         is_block = bool(ends) and not node.flow_style
         spans[path] = Span(start, ends[-1] if is_block else len(text[:last].rstrip()), is_block)
         return spans[path].end
@@ -152,7 +154,7 @@ def _node_events(text: str, problems: list[YamlProblem], doubts: list[YamlProble
                 doubts.extend(_doubts(event, lines, scalar_lines))
             if event.tag and event.tag not in _STANDARD_TAGS:
                 problems.append(YamlProblem("yaml-tag", _line(event)))
-    # A comment hardly begins with a digit; a value such as 「#2 水泵」 does.
+    # Comments rarely begin with a digit, but values such as 「#2 水泵」 do.
     doubts.extend(
         YamlProblem("yaml-comment", number + 1, {"text": lines[number].strip()})
         for number in sorted(commented - scalar_lines)
@@ -226,9 +228,13 @@ def _construct(
 
 def _key(event: Any, problems: list[YamlProblem]) -> str | None:
     """Return the text of a key, or None for a list, a mapping or a merge key; adds to ``problems``."""
-    if type(event) is not yaml.ScalarEvent or (
-        event.tag.endswith(":merge") if event.tag else event.value == "<<" and not event.style
-    ):
+    if type(event) is not yaml.ScalarEvent:
+        is_refused = True
+    elif event.tag:
+        is_refused = event.tag.endswith(":merge")
+    else:
+        is_refused = event.value == "<<" and not event.style
+    if is_refused:
         problems.append(YamlProblem("yaml-key", _line(event)))
         return None
     key: str = event.value

@@ -12,7 +12,7 @@ Lines = dict[YamlPath, int]
 
 
 class Span(NamedTuple):
-    """Where a value stands in a text, from its key on; a block has one key or item on each line."""
+    """The offsets of a value in a text, including its key. A block has one key or item on each line."""
 
     start: int
     end: int
