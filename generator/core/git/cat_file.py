@@ -20,10 +20,10 @@ from generator.core.git.run_git import (
 from generator.core.values.finding import SetupError
 from generator.core.values.size_limits import TABLE_LIMIT
 
-# Reading asks a remote only for what a partial clone lacks.
+# Git's errors when a partial clone cannot fetch a missing object from its remote.
 _FETCHING = re.compile(rb"read from remote|unable to access")
 _CHUNK = 1 << 20
-# Left to itself git keeps every pack that it has read in memory, and 96 MB of unpacked versions besides.
+# By default, git keeps every pack that it has read in memory, and also 96 MB of unpacked versions.
 _MEMORY_OPTIONS = (
     "-c",
     "core.packedGitWindowSize=4m",
@@ -37,9 +37,9 @@ _MEMORY_OPTIONS = (
 
 
 def next_object(answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
-    """Return id, kind and bytes of the next object in the answer of ``git cat-file --batch``.
+    """Return the id, kind and bytes of the next object in the output of ``git cat-file --batch``.
 
-    None where git says that there is no such object, and at the end of the answer.
+    Returns None for a missing object, and at the end of the output.
     """
     if (header := _header(answer.readline())) is None:
         return None
@@ -50,7 +50,9 @@ def next_object(answer: IO[bytes]) -> tuple[str, bytes, bytes] | None:
 def _header(line: bytes) -> tuple[str, bytes, int] | None:
     words = line.split()
     # Git repeats the name of a missing object, and the name may hold spaces.
-    return (words[0].decode(), words[1], int(words[2])) if len(words) == 3 and words[2].isdigit() else None
+    if len(words) != 3 or not words[2].isdigit():
+        return None
+    return words[0].decode(), words[1], int(words[2])
 
 
 def _content(answer: IO[bytes], name: str, size: int) -> bytes:
@@ -74,10 +76,10 @@ def _streamed_sha256(answer: IO[bytes], name: str, size: int) -> str:
 
 
 class BlobReader:
-    """Reads blobs by their ids, or named as commit:path; git is started with the first that is asked for.
+    """Reads blobs by id, or by commit:path. Git is started for the first request.
 
-    A blob of more than ``most`` bytes is read as None; ``most=None`` sets no limit. ``in_hook`` is
-    what ``run_program.environment`` takes.
+    A blob of more than ``most`` bytes is read as None; ``most=None`` sets no limit. For ``in_hook``, see
+    ``run_program.environment``.
     """
 
     def __init__(self, folder: Path, *, most: int | None = TABLE_LIMIT, in_hook: bool = False) -> None:
@@ -96,20 +98,20 @@ class BlobReader:
         self.close()
 
     def close(self) -> None:
-        """End git; the next blob that is asked for starts it anew."""
+        """Stop git; the next request starts it again."""
         if self._process is not None:
             # Closing its input ends git.
             self._process.communicate()
             self._clean_up()
 
     def read(self, blob: str) -> bytes | None:
-        """Return the bytes of ``blob``; None where this clone lacks it, it is none, or it is too large."""
+        """Return the bytes of ``blob``; None if it is missing from this clone, not a blob, or too large."""
         return next(self.read_all([blob]))
 
     def read_all(self, blobs: Iterable[str]) -> Iterator[bytes | None]:
         """Yield the bytes of each blob in the order asked, None as ``read`` does.
 
-        Raises SetupError where the repository is damaged: unreadable must not pass for missing.
+        Raises SetupError if the repository is damaged, so that an unreadable blob is not taken as missing.
         """
         contents = self.read_within((blob, self._most) for blob in blobs)
         return (content if isinstance(content, bytes) else None for content in contents)
@@ -158,7 +160,7 @@ class BlobReader:
         return process.stdout, header
 
     def _damaged(self, blob: str) -> SetupError:
-        """End git, which gave up at ``blob``, and return why."""
+        """Stop git after it has failed to read ``blob``, and return the error to raise."""
         if self._process is not None:
             self._process.kill()
             self._process.wait()
@@ -171,7 +173,7 @@ class BlobReader:
         return SetupError(corruption_message(blob))
 
     def _require_readable(self) -> None:
-        """Raise SetupError for an error of git, which may call missing what it cannot read or fetch."""
+        """Raise SetupError if git printed an error. Git may call an unreadable object "missing"."""
         if self._stderr is not None:
             self._stderr.seek(0)
             stderr = self._stderr.read()

@@ -17,7 +17,8 @@ def worktree(repository: Path, commit: str, folder: Path) -> Iterator[Path]:
 
     Raises SetupError where git knows no such commit.
     """
-    run_git(repository, "worktree", "add", "--quiet", "--detach", str(folder), commit)
+    add = ("worktree", "add", "--quiet", "--detach")
+    run_git(repository, *add, str(folder), commit)
     try:
         yield folder
     finally:
@@ -36,7 +37,8 @@ def clone_at(remote: str, commit: str, folder: Path) -> Path:
     folder.mkdir(parents=True, exist_ok=True)
     temporary = folder / f"{commit}.{os.getpid()}.part"
     shutil.rmtree(temporary, ignore_errors=True)
-    run_git(folder, "clone", "--quiet", "--no-checkout", "--", remote, str(temporary))
+    options = ("--quiet", "--no-checkout")
+    run_git(folder, "clone", *options, "--", remote, str(temporary))
     run_git(temporary, "checkout", "--quiet", "--detach", commit)
     temporary.replace(clone)
     return clone

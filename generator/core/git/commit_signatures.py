@@ -35,7 +35,7 @@ def signed_commit(repo_root: Path, commit: str, key: UnlockedKey) -> str:
 def signer_of(repo_root: Path, commit: str, allowed: bytes) -> str:
     """Return the name in ``allowed`` (an allowed_signers file) that signed ``commit``, or "".
 
-    Git and ssh-keygen decide whatever is more than one ed25519 signature whose key has one plain line.
+    One ed25519 signature whose key has one plain line is verified here. Git and ssh-keygen verify the rest.
     """
     content = try_git(repo_root, "cat-file", "commit", commit).stdout
     head, blank, message = content.partition(b"\n\n")

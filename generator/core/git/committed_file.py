@@ -1,4 +1,4 @@
-"""Tells whether git has a copy of a file, so that a command may remove something from it."""
+"""Checks whether git has a copy of a file, so that a command may safely remove something from the file."""
 
 from __future__ import annotations
 

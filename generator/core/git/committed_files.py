@@ -14,7 +14,8 @@ def copy_committed(root: Path, commit: str, names: Iterable[str], target: Path) 
 
     Links are left out, and so is a path that would lead out of the resolved folder ``target``.
     """
-    listing = git_output(root, "ls-tree", "-r", "-z", commit, "--", *names) or ""
+    options = ("-r", "-z")
+    listing = git_output(root, "ls-tree", *options, commit, "--", *names) or ""
     with BlobReader(root) as reader:
         for entry in filter(None, listing.split("\0")):
             metadata, _tab, path = entry.partition("\t")

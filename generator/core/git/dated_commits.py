@@ -1,4 +1,4 @@
-"""Writes commits whose ids depend on nothing but their files, words and days."""
+"""Writes reproducible commits, whose ids depend only on their files, messages and dates."""
 
 from __future__ import annotations
 
@@ -62,7 +62,10 @@ def _commands(commit: DatedCommit, branch: str) -> Iterator[bytes]:
     for name, content in commit.files.items():
         path = os.fsencode(json.dumps(name, ensure_ascii=False))
         mode = b"755" if name.endswith(".sh") else b"644"
-        yield b"D %b\n" % path if content is None else b"M %b inline %b\n%b" % (mode, path, _counted(content))
+        if content is None:
+            yield b"D %b\n" % path
+        else:
+            yield b"M %b inline %b\n%b" % (mode, path, _counted(content))
 
 
 def _counted(content: bytes) -> bytes:

@@ -27,10 +27,10 @@ def contents_by_path(
 
 
 class CommittedVersions:
-    """Every version in the history of ``content``, and of ``logged`` paths in a former folder of ``root``.
+    """The set of all committed versions of the files in ``content``. An empty set is false.
 
-    False where there is none. A city has hundreds of thousands, so each is kept as 16 bytes of a digest,
-    side by side with the others that begin alike.
+    It also covers the ``logged`` paths that were in a former folder of ``root``. A city has hundreds of
+    thousands of versions, so each is stored as 16 bytes of a digest, in one of 256 byte arrays.
     """
 
     def __init__(
@@ -76,6 +76,9 @@ def _versions(
             if not isinstance(change, FileChange) or not change.blob or not change.path.startswith(prefix):
                 continue
             path = f"{display_path}/{change.path.removeprefix(prefix)}"
-            for name in dict.fromkeys((path, *(names_of(path) if names_of else ()))):
-                if (only is None or name in only) and (digest := reader.sha256(change.blob)):
+            other_names = names_of(path) if names_of else ()
+            for name in dict.fromkeys((path, *other_names)):
+                if only is not None and name not in only:
+                    continue
+                if digest := reader.sha256(change.blob):
                     yield name, digest

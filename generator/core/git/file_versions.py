@@ -30,7 +30,8 @@ def file_changes(folder: Path, name: str, key_of: Callable[[str], str]) -> list[
     """
     commits = ("--full-history", "--date-order", "-m", "--format=%x00%x00commit %H %cs ")
     files = ("--raw", "--root", "--no-abbrev", "--no-renames", "--relative", "-z")
-    listed = git_output(folder, "log", *commits, *files, "HEAD", "--", ".") or ""
+    options = (*commits, *files)
+    listed = git_output(folder, "log", *options, "HEAD", "--", ".") or ""
     changes = []
     for entry in listed.split("\0\0commit ")[1:]:
         commit, day, raw = entry.split(" ", 2)

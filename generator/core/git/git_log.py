@@ -17,32 +17,29 @@ from generator.core.values.publication_log import CHINA
 
 @dataclass(frozen=True, slots=True)
 class FileChange:
-    """One file in one commit: the ``blob`` it holds now ("" when it is gone), its path, its former path.
-
-    ``similarity`` is 0 to 100, how far a renamed file is still the same.
-    """
+    """One changed file in one commit."""
 
     path: str
-    blob: str
-    former: str = ""
-    similarity: int = 0
+    blob: str  # the id of the new content; "" if the file was deleted
+    former: str = ""  # the former path of a renamed file
+    similarity: int = 0  # how much of a renamed file is unchanged, from 0 to 100
 
 
 @dataclass(frozen=True, slots=True)
 class Commit:
-    """One commit: its day in China, and the names (never the addresses) behind it.
-
-    ``changes`` are against its first parent: for a merge, all that it merged in. In a file's history,
-    ``position`` is higher than that of every ancestor, and so orders the commits of one day.
-    """
+    """One commit, with the files that it changed."""
 
     id: str
     parents: tuple[str, ...]
+    # These two are names, never e-mail addresses.
     author: str
     committer: str
+    # The commit's date in China.
     day: date
     trailers: Trailers
+    # The differences from the first parent. For a merge, that is everything it merged in.
     changes: tuple[FileChange, ...]
+    # In a file's history, this is higher than every ancestor's position, so it orders the commits of one day.
     position: int = field(default=0, compare=False)
 
     @property
@@ -79,7 +76,8 @@ def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> 
     wanted = [revision, f"^{since}"] if since else [revision]
     selection = ("--topo-order", "--diff-merges=first-parent", "--root", "-M")
     output = ("--raw", "--no-abbrev", "-z", "--encoding=UTF-8", "--no-notes", "--no-color")
-    with streaming_git(folder, "log", *selection, *output, f"--format={log_format}", *wanted, "--") as log:
+    options = (*selection, *output, f"--format={log_format}")
+    with streaming_git(folder, "log", *options, *wanted, "--") as log:
         for entry in stream_log(log, parts=7):
             yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
 
@@ -101,7 +99,7 @@ def whole_commits(stream: Iterable[GitLogItem]) -> Iterator[Commit]:
 
 
 def _change(change: RawChange) -> FileChange:
-    """Return what became of a file; a link is none."""
+    """Return the change of a file. A symbolic link counts as a deleted file."""
     if change.is_gone or change.mode not in FILES:
         return FileChange(change.former or change.path, "")
     return FileChange(change.path, change.blob, change.former, change.similarity)

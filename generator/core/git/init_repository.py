@@ -55,7 +55,7 @@ def init_repository(
 
 
 def commit_new_files(root: Path, paths: Sequence[Path], message: str, *, role: str = "") -> str:
-    """Commit these files alone and return the commit's id; "" where the county is in no repository.
+    """Commit only these files and return the commit's id; "" if the county is not in a repository.
 
     Raises SetupError if git or a hook refuses.
     """
@@ -88,7 +88,7 @@ def author_options(root: Path, role: str = "") -> tuple[str, ...]:
 
 
 def commit_changed_files(root: Path, paths: Sequence[Path], message: str, *, role: str = "") -> None:
-    """Commit these files alone, unless they are committed as they are."""
+    """Commit only these files, unless they have no changes."""
     if paths and run_git(root, "--literal-pathspecs", "status", "--porcelain", "--", *map(str, paths)):
         commit_new_files(root, paths, message, role=role)
 
@@ -96,5 +96,6 @@ def commit_changed_files(root: Path, paths: Sequence[Path], message: str, *, rol
 def unstage(path: Path) -> bool:
     """Take a file out of the staging area; return whether a commit has held it."""
     git = partial(run_git, path.parent, "--literal-pathspecs")
-    git("rm", "--quiet", "--cached", "--force", "--ignore-unmatch", "--", path.name)
+    options = ("--quiet", "--cached", "--force", "--ignore-unmatch")
+    git("rm", *options, "--", path.name)
     return bool(git("rev-list", "--max-count=1", "--all", "--", path.name))

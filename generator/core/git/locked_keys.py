@@ -1,6 +1,6 @@
 """Creates and unlocks ed25519 keys in OpenSSH's format, locked by a passphrase; wraps cryptography.
 
-The library is imported where it is used: every verb that reads git loads this module, and few sign.
+The library is imported where it is used: every command that reads git loads this module, and few sign.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ class WrongPassphraseError(Exception):
 
 
 class DamagedKeyError(Exception):
-    """The file is missing, or is no locked ed25519 key."""
+    """The file is missing, or is not a locked ed25519 key."""
 
 
 @dataclass(frozen=True)
@@ -49,11 +49,11 @@ class UnlockedKey:
             content = self.path.read_bytes()
             load_ssh_private_key(content, None)
         except TypeError:
-            pass  # a sound key that asks for its passphrase
+            pass  # the key is intact, and needs its passphrase
         except (FileNotFoundError, ValueError, UnsupportedAlgorithm):
             raise DamagedKeyError from None
         else:
-            # Any passphrase would open it.
+            # The key has no passphrase, so anybody could sign with it.
             raise DamagedKeyError
         try:
             key = load_ssh_private_key(content, self.variables.get(VARIABLE, "").encode())

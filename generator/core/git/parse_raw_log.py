@@ -15,23 +15,20 @@ FILES = ("100644", "100755")
 
 @dataclass(frozen=True, slots=True)
 class RawChange:
-    """One file that differs: its ``mode`` and ``blob`` now, its path, its former path where it was renamed.
-
-    ``is_gone`` means that it was deleted. ``similarity`` is 0 to 100, how far a renamed file is still
-    the same.
-    """
+    """One changed file in git's raw output."""
 
     path: str
+    # The mode and the blob id after the change.
     mode: str
     blob: str
-    is_gone: bool = False
-    former: str = ""
-    similarity: int = 0
+    is_gone: bool = False  # whether the file was deleted
+    former: str = ""  # the former path of a renamed file
+    similarity: int = 0  # how much of a renamed file is unchanged, from 0 to 100
 
 
 @dataclass(frozen=True, slots=True)
 class RawCommit:
-    """What a listing says of one commit: the ``head`` as its format asked for it, and its files."""
+    """One commit in git's raw output: the fields of its format (``head``), and its changed files."""
 
     head: tuple[str, ...]
     changes: tuple[RawChange, ...]
@@ -87,7 +84,7 @@ def read_changes(listing: bytes) -> Iterator[RawChange]:
 
 
 def _change(entry: bytes, fields: Iterator[bytes]) -> RawChange:
-    """Return what one line says, whose paths are the next fields; a merge has a colon for each parent."""
+    """Parse one raw entry, taking its paths from ``fields``. The entry has a colon for each parent."""
     words = entry.lstrip(b":")
     parents = len(entry) - len(words)
     values = words.decode().split()
@@ -96,8 +93,8 @@ def _change(entry: bytes, fields: Iterator[bytes]) -> RawChange:
     state = values[-1]
     path = _path(next(fields))
     if state.startswith("R"):
-        return RawChange(_path(next(fields)), mode, blob, False, path, int(state[1:]))
-    return RawChange(path, mode, blob, not blob.strip("0"))
+        return RawChange(_path(next(fields)), mode, blob, former=path, similarity=int(state[1:]))
+    return RawChange(path, mode, blob, is_gone=not blob.strip("0"))
 
 
 def _path(field: bytes) -> str:

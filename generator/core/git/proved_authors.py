@@ -33,7 +33,7 @@ class Push:
 
 
 def known_pushes(root: Path, environment: Mapping[str, str]) -> list[Push]:
-    """Return the pushes that the county's own server noted, or the one for which a code host runs this."""
+    """Return the pushes that the county's server recorded, or else the push that started this pipeline."""
     origin = git_output(root, "config", "remote.origin.url")
     with suppress(OSError), (root / (origin or ".git") / PUSHES).open("rb") as notes:
         notes.seek(max(0, notes.seek(0, 2) - _LAST_BYTES))
@@ -43,7 +43,7 @@ def known_pushes(root: Path, environment: Mapping[str, str]) -> list[Push]:
 
 
 def _push_at_host(environment: Mapping[str, str]) -> Iterator[Push]:
-    """Yield the push that started a pipeline; one started by the clock or by hand names no pusher."""
+    """Yield the push that started a pipeline. A scheduled or manual pipeline has none."""
     if environment.get("CI_PIPELINE_SOURCE") == "push":
         names = ("CI_COMMIT_BEFORE_SHA", "CI_COMMIT_SHA", "GITLAB_USER_LOGIN")
         yield Push(*(environment.get(name, "") for name in names))
@@ -69,7 +69,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
         is_named = push.new in in_range and push.account and _COMMIT.fullmatch(push.old)
         span = f"{push.old}...{push.new}"
         sides = git_lines(root, "rev-list", "--left-right", span, "--") if is_named else ()
-        # A purge pushes everybody's commits anew, and is the author of none.
+        # A push that replaces commits is a purge, and its pusher did not write the rewritten commits.
         if all(line.startswith(">") for line in sides):
             accounts = {line[1:]: push.account for line in sides} | accounts
     authors: dict[str, list[set[str]]] = {}
@@ -86,19 +86,23 @@ def joint_authors(parts: Iterable[Collection[str]]) -> set[str]:
     author_sets = list(parts)
     keys = {name for authors in author_sets for name in authors if name.startswith(KEY)}
     partial = {key for key in keys if not all(key in authors for authors in author_sets)}
-    return {name for authors in author_sets for name in set(authors) - partial or {UNKNOWN}}
+    names: set[str] = set()
+    for authors in author_sets:
+        proved = set(authors) - partial
+        names |= proved or {UNKNOWN}
+    return names
 
 
 def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[str]]]:
-    """Yield each commit's id, its allowed signer or "", and its files; of a merge those that it edited."""
+    """Yield each commit's id, its allowed signer or "", and its files. A merge has those that it edited."""
     signers = git_output(root, "cat-file", "blob", f"{old}:./{_ALLOWED}")
     with tempfile.TemporaryDirectory() as folder:
         allowed = Path(folder, "allowed")
         allowed.write_text(f"{signers or ''}\n", "utf-8")
         form = "--format=%x01%H %P%x02%G? %GS" if signers else "--format=%x01%H %P%x02N "
         options = ("-z", "--name-only", "--no-renames", "--relative", "--diff-merges=combined", form)
-        setting = f"gpg.ssh.allowedSignersFile={allowed}"
-        log = try_git(root, "-c", setting, "log", *options, f"{old}..{new}", "--").stdout
+        setting = ("-c", f"gpg.ssh.allowedSignersFile={allowed}")
+        log = try_git(root, *setting, "log", *options, f"{old}..{new}", "--").stdout
     for block in log.decode("utf-8", "surrogateescape").split("\1")[1:]:
         head, *paths = block.split("\0")
         ids, _separator, signature = head.partition("\2")
@@ -122,7 +126,8 @@ def _overruled(root: Path, commit: str, parents: Sequence[str]) -> set[str]:
 
 
 def _differing(root: Path, old: str, new: str) -> set[str]:
-    listed = try_git(root, "diff", "-z", "--name-only", "--no-renames", "--relative", old, new, "--").stdout
+    options = ("-z", "--name-only", "--no-renames", "--relative")
+    listed = try_git(root, "diff", *options, old, new, "--").stdout
     return set(listed.decode("utf-8", "surrogateescape").split("\0"))
 
 

@@ -1,6 +1,6 @@
 """Read-only git queries: HEAD, uncommitted files, and the blobs that commits added.
 
-"As findings name them" means by the paths that error messages show, which begin with ``display_path``.
+A "display path" is a path as error messages show it. ``display_path`` is that of the folder in question.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ class LastCommits:
         return None if path in self.changed else self.by_path.get(path)
 
     def split_by_folder(self, folders: Iterable[str], display_path: str) -> dict[str, LastCommits]:
-        """Return the part of each of ``folders``, which lie below what findings name as ``display_path``."""
+        """Return the commits of each of ``folders``, which are below ``display_path``."""
         known = set(folders)
         parts: dict[str, dict[str, LastCommit]] = {folder: {} for folder in known}
         changed: dict[str, set[str]] = {folder: set() for folder in known}
@@ -59,8 +59,8 @@ class LastCommits:
             if folder is not None:
                 changed[folder].add(path)
         return {
-            f: LastCommits(self.head, folder_commits, frozenset(changed[f]))
-            for f, folder_commits in parts.items()
+            folder: LastCommits(self.head, commits, frozenset(changed[folder]))
+            for folder, commits in parts.items()
         }
 
 
@@ -70,11 +70,14 @@ NO_VERSIONS = LastCommits("", {}, frozenset())
 def known_folder_of(path: str, display_path: str, known: Container[str]) -> str | None:
     """Return the ``known`` folder ("dong/xi", "_county") below ``display_path`` that holds ``path``."""
     names = (path.removeprefix(f"{display_path}/") if display_path else path).split("/")
-    return next((f for f in ("/".join(names[:2]), names[0]) if f in known), None)
+    for folder in ("/".join(names[:2]), names[0]):
+        if folder in known:
+            return folder
+    return None
 
 
 def uncommitted_paths(folder: Path, display_path: str) -> list[str]:
-    """Return the files below ``folder``, named as findings do, that are not as they were committed.
+    """Return the display paths of the files below ``folder`` that have uncommitted changes.
 
     Where nothing was ever committed there are none. Raises SetupError where the history cannot be read.
     """
@@ -87,13 +90,13 @@ def uncommitted_paths(folder: Path, display_path: str) -> list[str]:
 
 @dataclass(frozen=True, slots=True)
 class HeadState:
-    """Where a repository stands: ``head`` is the commit checked out, ``prefix`` where the folder is in it.
+    """The current state of the repository around a folder."""
 
-    ``index`` changes whenever the staging area or the repository's settings do.
-    """
-
+    # The commit that is checked out.
     head: str
+    # The folder's path in the repository.
     prefix: str
+    # A value that changes whenever the staging area or the repository's settings do.
     index: str
     is_shallow: bool
     # To how many digits git abbreviates ids.
@@ -101,7 +104,7 @@ class HeadState:
 
 
 def read_head_state(folder: Path) -> HeadState | None:
-    """Return where the repository around ``folder`` stands, or None where nothing was ever committed.
+    """Return the state of the repository around ``folder``, or None if nothing was ever committed.
 
     Raises SetupError where it cannot be read.
     """
@@ -116,35 +119,36 @@ def read_head_state(folder: Path) -> HeadState | None:
         return None
     shallow, index, config, rest = output.split("\n", 3)
     prefix, head, short = rest.rsplit("\n", 2)
-    stats = []
+    stats: list[tuple[int, ...] | None] = []
     for name in (index, config):
         path = folder / name
-        stat = path.stat() if path.is_file() else None
-        stats.append(
-            (stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino) if stat is not None else None
-        )
+        if path.is_file():
+            stat = path.stat()
+            stats.append((stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns, stat.st_ino))
+        else:
+            stats.append(None)
     return HeadState(head, prefix, repr(stats), shallow == "true", len(short))
 
 
 def list_uncommitted(folder: Path, display_path: str, prefix: str, below: Iterable[str]) -> frozenset[str]:
-    """Return the files at ``below`` ("dong/xi"), as findings name them, whose bytes are not committed."""
+    """Return the display paths of the files in ``below`` ("dong/xi") whose bytes are not committed."""
     arguments = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=all", "--", *below)
-    # Where git cannot tell, nothing may pass for committed.
+    # A failure of git must raise, or every file would count as committed.
     status = run_git(folder, "--literal-pathspecs", *arguments).decode("utf-8", "surrogateescape")
     return frozenset(
         f"{display_path}/{entry[3:].removeprefix(prefix)}" for entry in status.split("\0") if len(entry) > 3
     )
 
 
-# A hook sees what is about to be committed or taken in. Where git fails nothing was scanned, which must not
-# pass for clean.
+# These see what a hook sees: the changes that are about to be committed or received. ``_hook_run`` raises if
+# git fails, because files that were not scanned must not count as clean.
 _hook_run = partial(run_git, in_hook=True)
 _hook_output = partial(git_output, in_hook=True)
 
 
 @dataclass(frozen=True, slots=True)
 class AddedBlob:
-    """A file that a commit added or changed: its bytes are the blob ``blob``; "" is the staging area."""
+    """A file that a commit added or changed. ``commit`` is "" for the staging area."""
 
     commit: str
     blob: str
@@ -163,7 +167,7 @@ class GitMessage:
 def find_top(folder: Path) -> Path | None:
     """Return the top folder of the repository around ``folder``, or None where there is none.
 
-    A repository without files of its own, as servers keep them, is its own top.
+    For a bare repository, as servers have, this is the git directory.
     """
     repo_root = _hook_output(folder, "rev-parse", "--show-toplevel") or _hook_output(
         folder, "rev-parse", "--absolute-git-dir"
@@ -173,7 +177,7 @@ def find_top(folder: Path) -> Path | None:
 
 def resolve_commit(root: Path, name: str) -> str | None:
     """Return the full id of a commit, or None when this repository does not have it; raises SetupError."""
-    # Not quietly: what cannot be read would be reported as missing.
+    # With --quiet, an unreadable commit would look like a missing one.
     output = _hook_output(root, "rev-parse", "--verify", "--end-of-options", f"{name}^{{commit}}")
     if output is None:
         require_git(root)
@@ -235,7 +239,7 @@ def list_commits(root: Path, revisions: Iterable[str]) -> frozenset[str]:
 
 
 def refs_without(root: Path, commit: str) -> tuple[str, ...]:
-    """Return the commits at which refs stand whose history does not hold ``commit``."""
+    """Return the tips of the refs whose history does not contain ``commit``."""
     listed = _hook_output(root, "for-each-ref", f"--no-contains={commit}", "--format=%(objectname)") or ""
     return tuple(sorted(set(listed.split())))
 
@@ -243,13 +247,11 @@ def refs_without(root: Path, commit: str) -> tuple[str, ...]:
 def list_changes(root: Path, revisions: Iterable[str]) -> list[AddedBlob]:
     """Return what the commits in ``revisions`` added or changed, oldest first; renames count as added.
 
-    Of a merge, what it holds and none of its parents.
+    For a merge, only the files that differ from all its parents are returned.
     """
-    log = _hook_run(
-        root,
-        *("log", "--reverse", "--topo-order", "-c", "--root", "--raw", "--no-abbrev", "--no-renames"),
-        *("-z", f"--format={COMMIT_START}%H", *revisions, "--"),
-    )
+    selection = ("--reverse", "--topo-order", "-c", "--root")
+    output = ("--raw", "--no-abbrev", "--no-renames", "-z", f"--format={COMMIT_START}%H")
+    log = _hook_run(root, "log", *selection, *output, *revisions, "--")
     return [
         change for commit in parse_raw_log(log) for change in _added_blobs(commit.head[0], commit.changes)
     ]
@@ -257,15 +259,15 @@ def list_changes(root: Path, revisions: Iterable[str]) -> list[AddedBlob]:
 
 def list_staged(root: Path) -> list[AddedBlob]:
     """Return what the next commit would add or change."""
-    listed = _hook_run(root, "diff", "--cached", "--raw", "--no-abbrev", "--no-renames", "-z")
+    options = ("--cached", "--raw", "--no-abbrev", "--no-renames", "-z")
+    listed = _hook_run(root, "diff", *options)
     return list(_added_blobs("", read_changes(listed)))
 
 
 def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[GitMessage]:
     """Yield the messages of the commits in ``revisions``, oldest first."""
-    log = _hook_run(
-        root, "log", "--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B", *revisions, "--"
-    )
+    options = ("--reverse", "--encoding=UTF-8", "-z", "--format=%H %e%n%B")
+    log = _hook_run(root, "log", *options, *revisions, "--")
     for entry in log.split(b"\0"):
         head, _break, text = entry.partition(b"\n")
         commit, _space, encoding = head.decode("ascii", "replace").partition(" ")
@@ -274,7 +276,7 @@ def list_messages(root: Path, revisions: Iterable[str]) -> Iterator[GitMessage]:
 
 
 def list_refs(root: Path) -> Iterator[GitMessage]:
-    """Yield the name of every branch and tag, and below it what an annotated tag says."""
+    """Yield the name of every branch and tag, followed by the message of an annotated tag."""
     form = "%(objectname)%00%(refname:short)%0a%(if:equals=tag)%(objecttype)%(then)%(contents)%(end)%00"
     fields = _hook_run(root, "for-each-ref", f"--format={form}").split(b"\0")
     for name, text in zip(fields[::2], fields[1::2], strict=False):
@@ -298,9 +300,8 @@ def list_named_files(root: Path, commit: str, names: Container[str]) -> Iterator
 def list_files_at(root: Path, commit: str, *below: str) -> Iterator[tuple[str, str]]:
     """Yield path and blob of all files at ``commit``, or of those ``below``; "" is the staging area."""
     arguments = ("ls-tree", "-r", "--full-tree", commit) if commit else ("ls-files", "--stage")
-    for entry in (
-        _hook_run(root, *arguments, "-z", "--", *below).decode("utf-8", "surrogateescape").split("\0")
-    ):
+    listing = _hook_run(root, *arguments, "-z", "--", *below)
+    for entry in listing.decode("utf-8", "surrogateescape").split("\0"):
         head, _tab, path = entry.partition("\t")
         if path:
             yield path, head.split()[2 if commit else 1]
@@ -319,7 +320,7 @@ def reaches(repo_root: Path, tip: str, commit: str) -> bool:
 
 def stored_setting(repository: Path, name: str) -> str:
     """Return the setting cunwu.``name`` of the bare repository, or ""."""
-    # By its file, since git does not open another user's repository for root.
+    # Read the file directly, because git refuses to open another user's repository for root.
     file = repository.absolute() / "config"
     return git_output(Path(file.anchor), "config", "--file", str(file), f"cunwu.{name}") or ""
 

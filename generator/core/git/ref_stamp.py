@@ -1,4 +1,4 @@
-"""Tells from git's own files, without starting git, whether refs may have moved."""
+"""Detects from git's own files, without starting git, whether refs may have moved."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _LOCKS = ("*.lock", "refs/**/*.lock", "logs/**/*.lock")
 def ref_stamp(store: Path, *folders: str) -> object:
     """Return a value that changes with HEAD, and with the refs directly in ``folders`` ("refs/heads/desk").
 
-    ``store`` is the git directory. Where its files cannot tell, the value equals no other.
+    ``store`` is the git directory. If it keeps its refs in another layout, the value equals no other.
     """
     head = _content(store / "HEAD")
     branch = os.fsdecode(head.removeprefix(b"ref: ").strip())
@@ -53,7 +53,7 @@ def _content(path: Path) -> bytes:
 
 
 def _listing(folder: Path) -> tuple[object, ...]:
-    # The names too: two changes in quick succession may leave the folder with one time.
+    # Include the names, because two changes in quick succession may give the folder the same timestamp.
     try:
         return file_stamp(folder), os.listdir(folder)  # noqa: PTH208 (there may be thousands)
     except OSError:

@@ -36,14 +36,16 @@ _UTF8 = ("-c", "i18n.commitEncoding=UTF-8")
 
 
 class GitRefusedError(WordedError):
-    """An operation was refused; ``message`` says why in words for anybody, where there are such.
+    """An operation was refused. ``message`` explains why to any user, and may be empty.
 
-    ``detail`` says it for whoever runs the machine, and is then the error's text. The county's desk logs it.
+    ``detail`` explains it to the server's administrator, and is the error's text if given. The county's desk
+    logs it.
     """
 
     def __init__(self, message: str = "", *, detail: str = "") -> None:
         super().__init__(detail or message)
-        self.message, self.detail = message, detail
+        self.message = message
+        self.detail = detail
 
 
 def busy_error(detail: str) -> GitRefusedError:
@@ -110,7 +112,7 @@ class Repository:
                 detail=_("git is not installed, so nothing can be submitted. Install git and try again.")
             )
         self.repo_root = repo_root
-        # Git's last answers, which hold while its files say the same: a hand-in asks dozens of times.
+        # Git's last answers, reused while its ref files are unchanged: one submission asks dozens of times.
         self._branch: str | None = None
         self._tips: dict[str, str] = {}
 
@@ -177,16 +179,19 @@ class Repository:
         """Return the ids of blobs named as commit:path, "" for what is not there."""
         if not names:
             return []
-        answer = try_git(
-            self.repo_root, "cat-file", "--batch-check", content="".join(f"{n}\n" for n in names).encode()
-        )
+        queries = "".join(f"{name}\n" for name in names).encode()
+        answer = try_git(self.repo_root, "cat-file", "--batch-check", content=queries)
         lines = answer.stdout.decode("utf-8", "replace").split("\n")
         return [line.split()[0] if line.endswith(tuple("0123456789")) else "" for line in lines[: len(names)]]
 
     def changes(self, old: str, new: str) -> dict[str, Blob | None]:
         """Return the files in which the commit ``new`` differs from ``old``; None for those that are gone."""
-        output = run_git(self.repo_root, "diff-tree", "-r", "-z", "--no-renames", "--no-abbrev", old, new)
-        return {c.path: None if c.is_gone else Blob(c.blob, c.mode) for c in read_changes(output)}
+        options = ("-r", "-z", "--no-renames", "--no-abbrev")
+        output = run_git(self.repo_root, "diff-tree", *options, old, new)
+        return {
+            change.path: None if change.is_gone else Blob(change.blob, change.mode)
+            for change in read_changes(output)
+        }
 
     def commit(
         self,

@@ -22,7 +22,9 @@ def require_git(*folders: Path) -> None:
 
     Pages that are made without the history have no corrections, as if nothing had ever been changed.
     """
-    if not has_git() and any(_lies_in_a_repository(folder) or (folder / LOG).is_file() for folder in folders):
+    if has_git():
+        return
+    if any(_is_in_a_repository(folder) or (folder / LOG).is_file() for folder in folders):
         raise SetupError(
             _(
                 "git is not installed, so neither history nor corrections can be read. "
@@ -45,7 +47,7 @@ def head_commit(folder: Path) -> str:
 
 
 def require_settled(folder: Path) -> None:
-    """Raise SetupError where a rebase is under way around ``folder``: what comes after is not in HEAD yet."""
+    """Raise SetupError during a rebase around ``folder``, since HEAD then lacks the later commits."""
     store = git_output(folder, "rev-parse", "--absolute-git-dir")
     if store and any((Path(store) / name).exists() for name in ("rebase-merge", "rebase-apply")):
         raise SetupError(
@@ -72,11 +74,10 @@ def _require_never_committed(folder: Path) -> None:
     """Raise SetupError where ``folder`` is in a repository that had commits once."""
     result = try_git(folder, "rev-parse", "--git-path", "logs/HEAD", "--git-path", "objects/pack")
     if result.returncode:
-        if not _lies_in_a_repository(folder):
+        if not _is_in_a_repository(folder):
             return
         error = last_line(result.stderr)
-        is_none = error.startswith("fatal: not a git repository (")
-        if is_none:
+        if error.startswith("fatal: not a git repository ("):
             raise SetupError(corruption_message(error))
         raise git_failure(result.returncode, result.stderr)
     log, packs = (folder / line for line in result.stdout.decode("utf-8", "surrogateescape").splitlines())
@@ -92,7 +93,7 @@ def _require_never_committed(folder: Path) -> None:
         raise SetupError(corruption_message(_("HEAD points to a branch that no longer exists")))
 
 
-def _lies_in_a_repository(folder: Path) -> bool:
+def _is_in_a_repository(folder: Path) -> bool:
     resolved = folder.resolve()
     paths = [parent / ".git" for parent in (resolved, *resolved.parents)]
     return any(path.is_file() or (path / "objects").is_dir() for path in paths)

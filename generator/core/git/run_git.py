@@ -1,7 +1,7 @@
 """Runs git independently of the user's configuration, and turns its errors into messages.
 
 ``try_git`` runs git to its end. ``run_git`` and ``git_text`` raise where it fails; ``git_output`` and
-``git_lines`` take a failure for the answer no. ``start_git`` leaves git running, for ``streaming_git``.
+``git_lines`` return None or no lines instead. ``start_git`` leaves git running, for ``streaming_git``.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _SETTINGS = (
     *("diff.relative=false", "diff.orderFile=/dev/null", "diff.ignoreSubmodules=untracked"),
     *("diff.renames=true", "diff.renameLimit=1000", "diff.noprefix=false", "diff.mnemonicPrefix=false"),
     *("status.relativePaths=false", "status.short=false", "status.branch=false", "status.showStash=false"),
-    # Whether a file holds the very bytes that were committed.
+    # Whether a file has exactly the bytes that were committed.
     *("core.autocrlf=false", "core.eol=lf", "core.safecrlf=false", "core.attributesFile=/dev/null"),
     *(
         "core.excludesFile=/dev/null",
@@ -41,7 +41,7 @@ _SETTINGS = (
         "core.checkStat=default",
         "core.trustctime=true",
     ),
-    # What else is checked out or sent, and which signatures hold.
+    # What else is checked out or sent, and which signatures are valid.
     *("submodule.recurse=false", "push.followTags=false", "gpg.minTrustLevel=undefined"),
     f"core.fsync={FLUSHED}",
 )
@@ -91,7 +91,7 @@ def try_git(
     seconds: float | None = None,
     in_hook: bool = False,
 ) -> subprocess.CompletedProcess[bytes]:
-    """Return how git ended in ``folder``, given ``content`` to read and ``extra`` variables.
+    """Run git in ``folder`` with ``content`` as input and ``extra`` variables, and return its result.
 
     Raises SetupError where git is missing, TimeoutError where it took longer than ``seconds``.
     """
@@ -117,12 +117,12 @@ def run_git(
 def git_text(
     folder: Path, *arguments: str, content: bytes = b"", extra: Mapping[str, str] | None = None
 ) -> str:
-    """Return what ``run_git`` does as text, less the white space around it."""
+    """Return the output of ``run_git`` as text, without the white space around it."""
     return run_git(folder, *arguments, content=content, extra=extra).decode().strip()
 
 
 def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | None:
-    """Return what git prints in ``folder``, less its last line break; None where git says no or is missing.
+    """Return git's output in ``folder``, without its last line break; None if git fails or is missing.
 
     Raises SetupError where git cannot read its own files.
     """
@@ -136,7 +136,7 @@ def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | No
 
 
 def git_lines(folder: Path, *arguments: str) -> tuple[str, ...]:
-    """Return the lines of ``git_output``, none where git says no."""
+    """Return the non-empty lines of ``git_output``; none if git fails."""
     return tuple(line for line in (git_output(folder, *arguments) or "").split("\n") if line)
 
 
@@ -198,7 +198,7 @@ def corruption_message(problem: str) -> str:
 
 
 def origin_unreachable_message() -> str:
-    """Return what to do where a partial clone lacks what only its origin has, which does not answer."""
+    """Return the message for a partial clone that needs an object from its unreachable origin."""
     return _(
         "This is a partial clone whose old versions come from the remote (origin), "
         "which cannot be reached now. Nothing was changed: run this again when it is reachable; "

@@ -35,16 +35,13 @@ _CAUSES = (
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """Whether a signature is valid; ``problem`` says why not.
+    """The result of verifying a signature."""
 
-    ``is_stranger`` means that the key is not listed, ``is_expired`` that it has expired.
-    """
-
-    holds: bool
-    problem: str = ""
-    is_stranger: bool = False
+    holds: bool  # whether the signature is valid
+    problem: str = ""  # why it is not
+    is_stranger: bool = False  # the key is not listed
     is_expired: bool = False
-    is_for_other_use: bool = False
+    is_for_other_use: bool = False  # the key is not allowed to sign in this namespace
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,10 +121,11 @@ def verify_signature(
     with tempfile.TemporaryDirectory() as folder:
         path = Path(folder) / "signature"
         path.write_bytes(signature)
-        # In this machine's own time: ssh-keygen before 9.1 knows no other.
-        at = moment.astimezone().strftime("verify-time=%Y%m%d%H%M%S") if moment is not None else ""
-        options = ("-f", str(allowed), "-I", signer, "-n", namespace, "-s", str(path))
-        result = _keygen(("-Y", "verify", *options, *(("-O", at) if at else ())), content)
+        options = ["-f", str(allowed), "-I", signer, "-n", namespace, "-s", str(path)]
+        if moment is not None:
+            # Use local time, because ssh-keygen before 9.1 accepts no other.
+            options += ["-O", moment.astimezone().strftime("verify-time=%Y%m%d%H%M%S")]
+        result = _keygen(("-Y", "verify", *options), content)
     if result.returncode == 0:
         return Verdict(True)
     unknown = _("Signature not valid: not signed by “{signer}”, or not a signature file").format(
@@ -136,7 +134,13 @@ def verify_signature(
     output = _output(result)
     is_expired = "key has expired" in output
     is_stranger = not is_expired and _is_unlisted(signature, allowed)
-    return Verdict(False, _cause(result) or unknown, is_stranger, is_expired, _OTHER_USE in output)
+    return Verdict(
+        holds=False,
+        problem=_cause(result) or unknown,
+        is_stranger=is_stranger,
+        is_expired=is_expired,
+        is_for_other_use=_OTHER_USE in output,
+    )
 
 
 def _is_unlisted(signature: bytes, allowed: Path) -> bool:

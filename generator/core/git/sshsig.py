@@ -27,9 +27,9 @@ def sign(key: UnlockedKey, content: bytes, namespace: str) -> bytes:
 
 
 def signing_key(armoured: bytes, content: bytes, namespace: str) -> str | None:
-    """Return the base64 of the public key that signed ``content``; "" if the signature does not hold.
+    """Return the base64 of the public key that signed ``content``; "" if the signature is not valid.
 
-    None means that the signature is not, byte for byte, of the one form that ``sign`` writes.
+    None means that the signature does not have exactly the form that ``sign`` writes.
     """
     from cryptography.exceptions import InvalidSignature
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
@@ -55,7 +55,8 @@ def _signed_data(content: bytes, namespace: str) -> bytes:
 def _armoured(public: bytes, signature: bytes, namespace: str) -> bytes:
     fields = _strings(_strings(_KIND, public), namespace.encode(), b"", _HASH, _strings(_KIND, signature))
     text = b64encode(_MAGIC + _VERSION + fields)
-    return _BEGIN + b"".join(text[at : at + _WIDTH] + b"\n" for at in range(0, len(text), _WIDTH)) + _END
+    lines = (text[start : start + _WIDTH] + b"\n" for start in range(0, len(text), _WIDTH))
+    return _BEGIN + b"".join(lines) + _END
 
 
 def _strings(*parts: bytes) -> bytes:

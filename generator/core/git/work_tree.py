@@ -44,7 +44,7 @@ def index_digests(folder: Path, *, across_clones: bool = False) -> dict[str, str
     but not its blob. It is "" where git does not watch every file: links, submodules, conflicts, and files
     marked assume-unchanged or skip-worktree.
 
-    With ``across_clones`` only the size counts of the stat data. Fresh checkouts of one commit then have the
+    With ``across_clones``, the size is the only stat data that counts. Fresh checkouts of a commit have the
     same digests, unless they convert line ends differently.
     """
     digests = {}

@@ -11,7 +11,7 @@ _M_ARENA_MAX = -8
 
 
 def share_memory_between_threads() -> None:
-    """Have glibc keep two heaps instead of one a thread, and give large blocks back; elsewhere nothing."""
+    """Make glibc use two heaps instead of one per thread, and release large blocks. Linux only."""
     mallopt = getattr(ctypes.CDLL(None), "mallopt", None) if sys.platform == "linux" else None
     if mallopt is not None:
         mallopt(_M_ARENA_MAX, 2)

@@ -86,7 +86,7 @@ def _in_place_of_folder(path: str, clears_folders: bool, action: Callable[[], _D
 
 
 def remove_leftovers(folder: Path, names: str) -> None:
-    """Remove what a process that was killed inside ``write_atomic`` left of the files ``names`` (a glob).
+    """Remove the temporary files that a killed ``write_atomic`` left for the files ``names`` (a glob).
 
     The temporary files of running processes stay.
     """

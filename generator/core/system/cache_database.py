@@ -110,7 +110,7 @@ class CacheDatabase:
         return json.loads(self.get(kind, name) or b"null")
 
     def replace_json(self, kind: str, name: str, value: object) -> None:
-        """Store ``value`` as the only entry of a kind; JSON's escapes hold file names that are no UTF-8."""
+        """Store ``value`` as the only entry of a kind. JSON's escapes preserve non-UTF-8 file names."""
         self.replace_all(kind, name, json.dumps(value).encode("ascii"))
 
     def commit(self) -> None:

@@ -1,4 +1,4 @@
-"""Where long work reports as it goes."""
+"""The callbacks through which long-running work reports its progress."""
 
 from __future__ import annotations
 

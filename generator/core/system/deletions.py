@@ -1,4 +1,4 @@
-"""Deletes what must not stay, and remembers what resists, such as a file that another program has open."""
+"""Deletes private files, and remembers the deletions that failed, as when another program has a file open."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _FILE = "undeleted.txt"
 
 
 class Deletions:
-    """The deletions below one folder; one that failed is owed until ``retry`` succeeds, across restarts."""
+    """The deletions below one folder. A failed one is "owed" until ``retry`` succeeds, across restarts."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -46,7 +46,7 @@ class Deletions:
             self._note(path, is_owed=not _is_gone(path))
 
     def cancel(self, path: Path) -> None:
-        """Owe nothing for a file that has been written anew."""
+        """Cancel the owed deletion of a file that has been written again."""
         with self._lock:
             self._note(path, is_owed=False)
 

@@ -21,7 +21,7 @@ _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 _FORBIDDEN = (errno.EACCES, errno.EPERM, errno.EROFS)
 _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
 _TEMPORARY_NAME = r"(?<=[/\\])\.([^/\\]+)\.[0-9]+$"
-# How git and SQLite say it.
+# The messages of git and SQLite for a full disk.
 _FULL_WORDS = lazy_regex("No space left on device|Disk quota exceeded|disk is full")
 _SQLITE_FULL = ("SQLITE_FULL", "SQLITE_IOERR_WRITE")
 _RESERVE = 4 * 1024 * 1024
@@ -34,9 +34,10 @@ def require_room(folder: Path) -> None:
 
 
 def is_disk_full(error: BaseException, *folders: Path) -> bool:
-    """Return whether ``error`` comes of a full disk; not every program says so, so ``folders`` are asked."""
-    is_said = (isinstance(error, OSError) and error.errno in _FULL) or _FULL_WORDS.search(str(error))
-    return bool(is_said) or any(map(_lacks_room, folders))
+    """Return whether a full disk caused ``error``. Not every program says so, so ``folders`` are checked."""
+    if isinstance(error, OSError) and error.errno in _FULL:
+        return True
+    return bool(_FULL_WORDS.search(str(error))) or any(map(_lacks_room, folders))
 
 
 def raise_if_database_is_full(error: Exception, path: Path) -> None:

@@ -19,7 +19,7 @@ class StatUnreliableError(Exception):
 def racy_threshold() -> int:
     """Return the time (ns) after which a change is too recent for stats to be trusted.
 
-    This is the only look at the clock below the commands: it decides what is read again, never what is
+    This is the only use of the clock below the commands. The time decides what is read again, never what is
     written.
     """
     return time.time_ns() - RACY_NS
@@ -37,7 +37,7 @@ def file_stat_digest(path: str, before: int) -> tuple[int, int, int, int]:
 
 
 def is_hidden(name: str) -> bool:
-    """Return whether a file or folder is one that no walk through records sees."""
+    """Return whether a file or folder is hidden, and so skipped when records are listed."""
     return name[0] == "."
 
 
@@ -81,7 +81,7 @@ def _name(entry: os.DirEntry[str]) -> str:
 def trusted_stat(status: os.stat_result, before: int) -> tuple[int, int, int, int]:
     """Return the size, times and inode in ``status``; raises StatUnreliableError as ``file_stat_digest``."""
     changed, written = status.st_ctime_ns, status.st_mtime_ns
-    # Only FAT and the like count in whole seconds; other clocks tick many times in a tenth of the margin.
+    # Only file systems such as FAT count in whole seconds. Others need only a tenth of the margin.
     if changed % 10**9 and written % 10**9:
         before += RACY_NS - RACY_NS // 10
     if changed > before or written > before:

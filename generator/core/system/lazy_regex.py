@@ -6,7 +6,7 @@ import re
 from functools import cached_property
 from typing import Any, cast
 
-_made: list[re.Pattern[str]] = []
+_all_patterns: list[re.Pattern[str]] = []
 
 
 class _LazyRegex:
@@ -28,11 +28,12 @@ def lazy_regex(pattern: str, flags: int = 0) -> re.Pattern[str]:
 
     Each range of Chinese characters takes milliseconds to compile, and clean records need few patterns.
     """
-    _made.append(regex := cast("re.Pattern[str]", _LazyRegex(pattern, flags)))
+    regex = cast("re.Pattern[str]", _LazyRegex(pattern, flags))
+    _all_patterns.append(regex)
     return regex
 
 
 def compile_all() -> None:
-    """Compile the patterns of the modules loaded so far, in a process whose forks would each do it."""
-    for regex in _made:
+    """Compile the patterns of all loaded modules before forking, so that each fork need not do it."""
+    for regex in _all_patterns:
         regex.search("")

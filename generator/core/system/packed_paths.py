@@ -10,7 +10,7 @@ _BATCH = 4096
 
 
 class PackedPaths:
-    """Paths, compressed, that can be gone through any number of times in the order in which they came."""
+    """A compressed list of paths, which can be iterated any number of times."""
 
     def __init__(self, paths: Iterable[str] = ()) -> None:
         self._batches: list[bytes] = []

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from concurrent.futures import Executor, Future
     from multiprocessing.context import BaseContext
 
-# So few tasks are not worth starting processes for.
+# Up to this many tasks are not worth starting processes for.
 _FEW = 4
 # Tasks queued for each process, so that none runs idle.
 _QUEUED_PER_WORKER = 4
@@ -46,11 +46,11 @@ def parallel_map(
     make_state: Callable[[], object] | None = None,
     lost: Callable[[_Task], _Result] | None = None,
 ) -> Iterator[_Result]:
-    """Yield what ``work`` makes of each of ``tasks``, in their order; raises what ``work`` raises.
+    """Yield the result of ``work`` for each of ``tasks``, in their order; raises what ``work`` raises.
 
-    Without ``workers`` there are as many processes as this machine has cores. ``make_state`` makes what each
-    process needs only once; ``work`` takes it before its task. ``lost`` gives the result of a task whose
-    process was killed; without it that raises SetupError.
+    ``workers`` defaults to the number of cores. ``make_state`` is called once in each process, and its result
+    is the first argument of ``work``. ``lost`` gives the result of a task whose process was killed; without
+    ``lost``, a killed process raises SetupError.
     """
     workers = min(workers or os.cpu_count() or 1, len(tasks))
     if workers <= 1 or len(tasks) <= _FEW:
@@ -82,7 +82,7 @@ def submit_in_order(
 ) -> Iterator[tuple[_Task, Future[_Result]]]:
     """Yield each task with its future; no more than ``most`` are in the ``pool`` at a time.
 
-    A submitted task is held twice, once of them pickled.
+    The limit saves memory: each submitted task also has a pickled copy.
     """
     from concurrent.futures import Future
     from concurrent.futures.process import BrokenProcessPool

@@ -20,7 +20,7 @@ _PREFERENCE_VARIABLES = frozenset(
         *("GIT_NOTES_REF", "GIT_REDIRECT_STDERR", "GIT_REDIRECT_STDIN", "GIT_REDIRECT_STDOUT"),
     )
 )
-# Set by git around a hook: they would turn a question about one repository into one about another.
+# Git sets these for a hook. They would redirect a command for any other repository to the hook's.
 _REPOSITORY_VARIABLES = frozenset(
     (
         *("GIT_ALTERNATE_OBJECT_DIRECTORIES", "GIT_COMMON_DIR", "GIT_CONFIG", "GIT_DIR", "GIT_GRAFT_FILE"),
@@ -57,7 +57,7 @@ def run_program(
     folder: Path | None = None,
     in_hook: bool = False,
 ) -> subprocess.CompletedProcess[bytes]:
-    """Return how a program ended, given ``content`` to read and ``extra`` variables.
+    """Run a program with ``content`` as input and ``extra`` variables, and return its result.
 
     Raises SetupError where it is not installed, TimeoutError where it took longer than ``seconds``.
     """
@@ -87,13 +87,16 @@ def run_while_alive(command: Sequence[str]) -> None:
 
 
 def log_program(command: Sequence[str]) -> None:
-    """Log, for --verbose, a program and its command; its other words may be names or addresses."""
-    if is_verbose():
-        command = command[3:] if command[0] == "setpriv" else command
+    """Log a program and its subcommand for --verbose. Other arguments may be names, and are left out."""
+    if not is_verbose():
+        return
+    if command[0] == "setpriv":
+        command = command[3:]
+    verb = ""
+    if command[0] in ("git", "restic", "openssl", "systemctl"):
         words = (word for before, word in pairwise(command) if not before.startswith("-"))
-        has_verbs = command[0] in ("git", "restic", "openssl", "systemctl")
-        verb = next((word for word in words if has_verbs and not word.startswith("-")), "")
-        log_step(f"  {Path(command[0]).name} {verb}".rstrip())
+        verb = next((word for word in words if not word.startswith("-")), "")
+    log_step(f"  {Path(command[0]).name} {verb}".rstrip())
 
 
 def not_installed(program: str) -> SetupError:

@@ -44,7 +44,7 @@ def find_user(name: str) -> ServerUser:
 
 
 def make_user(name: str, beside: Path) -> ServerUser:
-    """Return the user called ``name``, who is made where there is none, and then may only push.
+    """Return the user called ``name``. A missing user is created, with permission only to push.
 
     The home is ``beside``, the folder of the repositories, unless that holds other things.
     """
@@ -52,7 +52,7 @@ def make_user(name: str, beside: Path) -> ServerUser:
         return find_user(name)
     home_folder = Path("/var/lib") / name if beside.exists() and any(beside.iterdir()) else beside
     shell = shutil.which("git-shell") or "/usr/bin/git-shell"
-    # sshd lets no key into a locked account; "*" is no lock, and no password matches it.
+    # sshd refuses keys for a locked account. "*" does not lock it, and matches no password.
     user = _add_user(name, home_folder, "--shell", shell, "--password", "*")
     keys = home_folder / ".ssh/authorized_keys"
     keys.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -65,7 +65,7 @@ def make_user(name: str, beside: Path) -> ServerUser:
 
 
 def make_service_user(name: str, home_folder: Path) -> ServerUser:
-    """Return the user called ``name``, who is made where there is none, and then cannot log in."""
+    """Return the user called ``name``. A missing user is created, without permission to log in."""
     with suppress(SetupError):
         return find_user(name)
     return _add_user(name, home_folder, "--user-group", "--shell", "/usr/sbin/nologin")

@@ -63,13 +63,13 @@ def _script(name: str, template: str = "", **values: object) -> tuple[str, str]:
         chained=CHAINED,
         python=sys.executable,
         outcomes=Outcome,
-        said=_said,
+        said=_bilingual_word,
         **values,
     )
 
 
-def _said(message: str, **facts: object) -> str:
-    """Return a shell word for ``message`` in its reader's language: a hook also speaks where cunwu cannot."""
+def _bilingual_word(message: str, **facts: object) -> str:
+    """Return a shell word that expands to ``message`` in the reader's language, without starting cunwu."""
     chinese = message.format(**facts)
     english = load_language(_TEMPLATES, "en").say(message).format(**facts)
     return f'"$(either {shlex.quote(chinese)} {shlex.quote(english)})"'

@@ -1,4 +1,4 @@
-"""Tells a site's files from other people's on a pages branch, and keeps theirs in each new commit."""
+"""Separates a site's files from other files on a pages branch, and keeps the others in each new commit."""
 
 from __future__ import annotations
 
@@ -32,7 +32,8 @@ def require_usable_branch(root: Path, branch: str, tip: str) -> None:
 
 def with_other_files(root: Path, tree: str, tip: str) -> str:
     """Return ``tree``, which holds the new site, with the files added that others committed to ``tip``."""
-    missing = run_git(root, "diff-tree", "-r", "-z", "--name-only", "--diff-filter=D", tip, tree, "--", ":/")
+    options = ("-r", "-z", "--name-only", "--diff-filter=D")
+    missing = run_git(root, "diff-tree", *options, tip, tree, "--", ":/")
     dropped = {_decoded(path) for path in missing.split(b"\0") if path}
     others = dropped - _own_among(root, tip, dropped)
     if not others:
@@ -58,10 +59,12 @@ def _own_among(root: Path, tip: str, paths: Collection[str]) -> set[str]:
         # Every path of a village contains its slug, so the other villages' manifests need not be read.
         if part.partition("/")[0] in names and (village := _manifest_at(root, commit, part)):
             listed.update(village.files)
-    originals = {path: path.rpartition(".")[0] if path.endswith(_COMPRESSED) else path for path in paths}
-    return {
-        path for path, original in originals.items() if {path, original} & listed or is_log_file(original)
-    }
+    site_paths = set()
+    for path in paths:
+        original = path.rpartition(".")[0] if path.endswith(_COMPRESSED) else path
+        if path in listed or original in listed or is_log_file(original):
+            site_paths.add(path)
+    return site_paths
 
 
 def _last_site_commit(root: Path, tip: str) -> str:

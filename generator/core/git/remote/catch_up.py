@@ -17,27 +17,27 @@ from generator.core.values.publication_log import PURGES
 CONTINUES = "Continues"
 
 
-def catch_up(repo_root: Path, theirs: str) -> None:
-    """Put the commits of HEAD after those of ``theirs``; raises HaltError, and then nothing is changed."""
-    if commit_of(repo_root, theirs) is None or reaches(repo_root, "HEAD", theirs):
+def catch_up(repo_root: Path, upstream: str) -> None:
+    """Put the commits of HEAD after those of ``upstream``; raises HaltError, and then nothing is changed."""
+    if commit_of(repo_root, upstream) is None or reaches(repo_root, "HEAD", upstream):
         return
     arguments: tuple[str, ...] = ("merge", "--quiet", "--ff-only")
-    if commit_of(repo_root, "HEAD") is not None and not reaches(repo_root, theirs, "HEAD"):
-        _require_same_purges(repo_root, theirs)
+    if commit_of(repo_root, "HEAD") is not None and not reaches(repo_root, upstream, "HEAD"):
+        _require_same_purges(repo_root, upstream)
         # A rebase would drop the signatures of approvals, which are merges, and of the desk's other commits.
-        of_desk = ("log", "--format=raw", "--committer=role@desk.invalid", f"{theirs}..HEAD")
+        of_desk = ("log", "--format=raw", "--committer=role@desk.invalid", f"{upstream}..HEAD")
         is_signed = any(line.startswith("gpgsig") for line in git_lines(repo_root, *of_desk))
-        has_merges = bool(git_lines(repo_root, "rev-list", "--merges", f"{theirs}..HEAD"))
+        has_merges = bool(git_lines(repo_root, "rev-list", "--merges", f"{upstream}..HEAD"))
         arguments = ("merge", "--quiet", "--no-edit") if has_merges or is_signed else ("rebase", "--quiet")
-        if last_saved := _last_restored(repo_root, theirs):
-            arguments = ("rebase", "--quiet", "--onto", theirs)
-            theirs = last_saved
-    result = try_git(repo_root, *author_options(repo_root), *arguments, theirs)
+        if last_saved := _last_restored(repo_root, upstream):
+            arguments = ("rebase", "--quiet", "--onto", upstream)
+            upstream = last_saved
+    result = try_git(repo_root, *author_options(repo_root), *arguments, upstream)
     if result.returncode:
         conflicts = _(", ").join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
         if conflicts:
             try_git(repo_root, arguments[0], "--abort")
-        elif files := _uncommitted_obstacles(repo_root, theirs, is_rebase=arguments[0] == "rebase"):
+        elif files := _uncommitted_obstacles(repo_root, upstream, is_rebase=arguments[0] == "rebase"):
             message = _(
                 "{folder} has uncommitted changes in {files}, so it cannot take the remote's new commits. "
                 "Run git add --all and git commit there, then run cunwu sync"
@@ -51,12 +51,12 @@ def catch_up(repo_root: Path, theirs: str) -> None:
         )
 
 
-def _uncommitted_obstacles(repo_root: Path, theirs: str, *, is_rebase: bool) -> list[str]:
-    """Return the uncommitted files that ``theirs`` would overwrite. Any edited file stops a rebase."""
+def _uncommitted_obstacles(repo_root: Path, upstream: str, *, is_rebase: bool) -> list[str]:
+    """Return the uncommitted files that ``upstream`` would overwrite. Any edited file stops a rebase."""
     paths = partial(git_lines, repo_root, "-c", "core.quotePath=false")
     edited = set(paths("diff", "--name-only", "--no-renames", "HEAD", "--"))
     untracked = set(paths("ls-files", "--others", "--exclude-standard"))
-    incoming = set(paths("diff", "--name-only", "--no-renames", f"HEAD...{theirs}", "--"))
+    incoming = set(paths("diff", "--name-only", "--no-renames", f"HEAD...{upstream}", "--"))
     obstacles = (edited | untracked) & incoming
     if is_rebase:
         obstacles |= edited
@@ -71,21 +71,22 @@ def left_out_by_restore(repo_root: Path, former: str) -> tuple[str, ...]:
     return git_lines(repo_root, "-c", "core.quotePath=false", *arguments)
 
 
-def _last_restored(repo_root: Path, theirs: str) -> str | None:
-    """Return the last of our commits that ``theirs`` covers, if it was restored since we last joined it."""
+def _last_restored(repo_root: Path, upstream: str) -> str | None:
+    """Return the last local commit that ``upstream`` covers, if it was restored since the last sync."""
     trailer = f"--format=%(trailers:key={CONTINUES},valueonly)"
-    for saved in git_lines(repo_root, "log", "--max-parents=0", trailer, theirs, "^HEAD", "--"):
+    first_commits = ("log", "--max-parents=0", trailer)
+    for saved in git_lines(repo_root, *first_commits, upstream, "^HEAD", "--"):
         if saved.isalnum() and commit_of(repo_root, saved):
             return git_output(repo_root, "merge-base", "HEAD", saved)
-        # We are older than the backup: it has all that the remote had when we last looked.
-        return git_output(repo_root, "merge-base", "--fork-point", theirs, "HEAD")
+        # This clone is older than the backup, so the backup has all that the remote had at the last fetch.
+        return git_output(repo_root, "merge-base", "--fork-point", upstream, "HEAD")
     return None
 
 
-def _require_same_purges(repo_root: Path, theirs: str) -> None:
+def _require_same_purges(repo_root: Path, upstream: str) -> None:
     """Raise HaltError if only one side was purged: joining them would bring back what was erased."""
     local_purges, remote_purges = (
-        set(git_lines(repo_root, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", theirs)
+        set(git_lines(repo_root, "ls-tree", tip, "--", f"{PURGES}/")) for tip in ("HEAD", upstream)
     )
     if remote_purges - local_purges:
         message = _(

@@ -84,16 +84,9 @@ def copy_to_branch(
     if not before:
         changed = len((git_output(root, "ls-tree", "-r", "--name-only", tree) or "").split("\n"))
     parents = ("-p", before) if before and not forgets else ()
-    commit = git_text(
-        root,
-        *author_options(root, _("Publishing")),
-        "commit-tree",
-        tree,
-        *parents,
-        "-F",
-        "-",
-        content=message.encode(),
-    )
+    author = author_options(root, _("Publishing"))
+    commit_tree = ("commit-tree", tree, *parents, "-F", "-")
+    commit = git_text(root, *author, *commit_tree, content=message.encode())
     if remote:
         lease = (f"--force-with-lease={ref}:{before}",) if forgets else ()
         _transfer(root, "push", *lease, "--", remote, f"{commit}:{ref}")
@@ -117,9 +110,8 @@ def has_held(root: Path, tip: str, text: str, patterns: Iterable[str]) -> bool:
     """Return whether a file that matches ``patterns`` has ``text`` in a branch's first or last commit."""
     first = git_lines(root, "rev-list", "--max-parents=0", tip)
     paths = (f":(top){pattern}" for pattern in patterns)
-    return not try_git(
-        root, "grep", "--quiet", "--fixed-strings", "-e", text, tip, *first, "--", *paths
-    ).returncode
+    grep = ("grep", "--quiet", "--fixed-strings", "-e", text)
+    return try_git(root, *grep, tip, *first, "--", *paths).returncode == 0
 
 
 def is_remote_readable(root: Path, remote: str, variables: Mapping[str, str]) -> bool:

@@ -27,7 +27,8 @@ def outgoing_commits(repo_root: Path, remote: str, tracked: str) -> OutgoingComm
 
     A new branch is compared with a commit that another branch of the remote holds.
     """
-    listed = git_text(repo_root, "rev-list", "--boundary", "HEAD", "--not", f"--remotes={remote}", "--")
+    unpushed = ("HEAD", "--not", f"--remotes={remote}")
+    listed = git_text(repo_root, "rev-list", "--boundary", *unpushed, "--")
     if not listed:
         return None
     boundary = (line.removeprefix("-") for line in listed.splitlines() if line.startswith("-"))

@@ -20,10 +20,11 @@ def push_in_turn(
     fetch: Callable[[], object],
     follow: Callable[[], object],
 ) -> PushResult:
-    """Return the last ``push``; after one that lost to another's, ``follow`` ``tracked`` and try again.
+    """Call ``push``, and return its last result. If others pushed first, call ``follow`` and push again.
 
-    A server may refuse a push that was overtaken while it checked it, so only a ``fetch`` tells. The result
-    ``is_behind`` if others came first every time.
+    A server may refuse a push without saying that another one overtook it, so ``fetch`` is called to see
+    whether the remote-tracking branch ``tracked`` has moved. The result ``is_behind`` if others came first
+    every time.
     """
     for _try in range(_TRIES):
         seen = commit_of(repo_root, tracked)
@@ -31,9 +32,8 @@ def push_in_turn(
         if result.is_taken:
             return result
         fetch()
-        is_overtaken = commit_of(repo_root, tracked) not in (seen, None) and not reaches(
-            repo_root, tracked, "HEAD"
-        )
+        has_moved = commit_of(repo_root, tracked) not in (seen, None)
+        is_overtaken = has_moved and not reaches(repo_root, tracked, "HEAD")
         if not (result.is_behind or is_overtaken):
             return result
         follow()

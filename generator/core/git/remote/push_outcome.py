@@ -1,4 +1,4 @@
-"""What became of a push, and the status line in which a server tells it.
+"""The outcome of a push, and the status line in which a server reports it.
 
 Git passes on the output of a server's hook, but not its exit code.
 """
@@ -11,7 +11,7 @@ from enum import StrEnum
 from generator.core.git.remote.receipt_refs import PUBLISHING_HOOK
 
 STATUS = "cunwu-status: "
-# Follows the outcome where the backups that hold what was just erased could not be replaced.
+# This line follows the outcome if backups that contain newly erased data could not be replaced.
 NOT_BACKED_UP = f"{STATUS}not-backed-up"
 
 
@@ -42,7 +42,7 @@ _BY_LINE = {outcome.line: outcome for outcome in Outcome}
 
 
 def read_outcome(output: Iterable[str]) -> Outcome | None:
-    """Return the last outcome in the lines of a push; None if the remote told none, as code hosts do."""
+    """Return the last outcome in the output of a push; None if there is none, as with code hosts."""
     lines = [line.removeprefix("remote:").strip() for line in output]
     for line in reversed(lines):
         if line in _BY_LINE:

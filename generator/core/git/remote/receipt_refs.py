@@ -57,7 +57,7 @@ class Carrier:
     def git(
         self, *words: str, objects: Mapping[str, str] | None = None
     ) -> subprocess.CompletedProcess[bytes]:
-        """Return how a git that talks to the remote ended."""
+        """Run a git command that contacts the remote, and return its result."""
         return try_git(self.repo_root, *self.options, *words, extra={**self.extra, **(objects or {})})
 
     def push(
@@ -69,7 +69,7 @@ class Carrier:
     def try_push(
         self, refspecs: Sequence[str], *, publishes: bool, objects: Mapping[str, str] | None = None
     ) -> PushResult:
-        """Push and return the result; git's last line stands in for a remote that said nothing."""
+        """Push and return the result. If the remote printed nothing, the output is git's last line."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
         result = push_with_options(partial(self.git, objects=objects), words, [PUBLISH] * publishes)
         lines = result.stderr.decode("utf-8", "replace").splitlines()
@@ -136,10 +136,12 @@ def in_batches(names: Sequence[str]) -> Iterator[Sequence[str]]:
 def named_digests(content: Path, *, with_proposals: bool, commit: str = "HEAD") -> set[str]:
     """Return the receipts that the committed records in ``content`` name, and those of other branches."""
     pattern = f"{RECEIPT_MARK}[[:cntrl:]0123456789abcdef]+"
-    text = git_output(content, "grep", "--text", "-h", "-o", "-E", pattern, commit, "--", ".") or ""
+    grep = ("grep", "--text", "-h", "-o", "-E", pattern)
+    text = git_output(content, *grep, commit, "--", ".") or ""
     if with_proposals:
         plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
-        patches = git_output(content, "log", *plain, "--branches", "--not", "HEAD", "--", ".") or ""
+        proposals = ("--branches", "--not", "HEAD")
+        patches = git_output(content, "log", *plain, *proposals, "--", ".") or ""
         text += "".join(line for line in patches.split("\n") if line.startswith("+"))
     return set(_RECEIPT_DIGEST.findall(text.replace("\0", "")))
 
@@ -169,7 +171,9 @@ def remote_settings(name: str, address: str) -> dict[str, str]:
 def gate_settings(name: str, clone: Path) -> dict[str, str]:
     """Return the settings that send the remote ``name`` through the gate of ``clone``, if it has one."""
     gate = git_output(clone, "config", GATE)
-    return {f"remote.{name}.{verb}pack": f"{gate} {verb}-pack" for verb in ("upload", "receive") if gate}
+    if not gate:
+        return {}
+    return {f"remote.{name}.{verb}pack": f"{gate} {verb}-pack" for verb in ("upload", "receive")}
 
 
 def push_with_options(

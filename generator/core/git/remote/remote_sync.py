@@ -23,16 +23,13 @@ _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 
 @dataclass(frozen=True, slots=True)
 class PushResult:
-    """The result of a push: the refs that the remote refused, and its output lines (``output_lines``).
-
-    ``is_behind`` is true if the remote has commits that we lack, ``is_declined`` if a hook there said no.
-    """
+    """The result of a push."""
 
     has_arrived: bool
-    is_behind: bool = False
-    refused: tuple[str, ...] = ()
-    output_lines: tuple[str, ...] = ()
-    is_declined: bool = False
+    is_behind: bool = False  # whether the remote has commits that this clone lacks
+    refused: tuple[str, ...] = ()  # the refs that the remote refused
+    output_lines: tuple[str, ...] = ()  # what the remote printed
+    is_declined: bool = False  # whether a hook on the remote rejected the push
 
     @property
     def is_taken(self) -> bool:
@@ -61,7 +58,9 @@ def remote_of(repo_root: Path, branch: str) -> str | None:
 def push_address(top: Path) -> str:
     """Return the address to which the checked-out branch is pushed, "" where there is none."""
     remote = remote_of(top, git_output(top, "symbolic-ref", "HEAD") or "")
-    return (remote and git_output(top, "remote", "get-url", "--push", "--", remote)) or ""
+    if not remote:
+        return ""
+    return git_output(top, "remote", "get-url", "--push", "--", remote) or ""
 
 
 def upstream_branch(repo_root: Path, branch: str) -> str:
@@ -121,7 +120,7 @@ def push(
             seconds=seconds,
         )
     except TimeoutError:
-        return PushResult(False)
+        return PushResult(has_arrived=False)
     lines = result.stdout.decode("utf-8", "replace").split("\n")
     statuses = [line.split("\t") for line in lines if "\t" in line]
     rejected = [fields for fields in statuses if fields[0].startswith("!")]
@@ -131,7 +130,13 @@ def push(
     remote_lines = [line.removeprefix("remote:").strip() for line in errors if line.startswith("remote:")]
     messages = tuple(line for line in remote_lines if line)
     is_declined = any("hook declined" in field for fields in rejected for field in fields[2:])
-    return PushResult(result.returncode == 0 or bool(statuses), is_behind, refused, messages, is_declined)
+    return PushResult(
+        has_arrived=result.returncode == 0 or bool(statuses),
+        is_behind=is_behind,
+        refused=refused,
+        output_lines=messages,
+        is_declined=is_declined,
+    )
 
 
 def refs_below(repo_root: Path, *prefixes: str) -> dict[str, str]:
@@ -146,9 +151,9 @@ def refs_holding(repo_root: Path, commit: str, prefix: str) -> set[str]:
     return set(output)
 
 
-def merge_base(repo_root: Path, ours: str, theirs: str) -> str | None:
+def merge_base(repo_root: Path, first: str, second: str) -> str | None:
     """Return the last commit that both histories hold, or None where they have nothing in common."""
-    return git_output(repo_root, "merge-base", ours, theirs)
+    return git_output(repo_root, "merge-base", first, second)
 
 
 def create_bundle(repo_root: Path, path: Path, refs: Iterable[str], known: Iterable[str]) -> bool:

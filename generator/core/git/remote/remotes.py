@@ -28,14 +28,14 @@ class Remote:
 
 
 def repository_root(folder: Path) -> Path | None:
-    """Return the top folder of the repository in which ``folder`` lies, None where it is in none.
+    """Return the top folder of the repository that contains ``folder``, or None if there is none.
 
     Raises SetupError where there is one that git does not open, such as another user's.
     """
     repo_root = git_output(folder, "rev-parse", "--show-toplevel")
     if repo_root:
         return Path(os.path.realpath(repo_root))
-    folder = Path(os.path.realpath(folder))  # county/../lists does not lie in county
+    folder = Path(os.path.realpath(folder))  # county/../lists is not inside county
     if has_git() and any((path / ".git").exists() for path in (folder, *folder.parents)):
         run_git(folder, "rev-parse", "--show-toplevel")
     return None
@@ -55,11 +55,10 @@ def is_ignored(repo_root: Path, folder: Path) -> bool:
 def list_remotes(repo_root: Path) -> Iterator[Remote]:
     """Yield where ``repo_root`` fetches from and pushes to, as its configuration rewrites it."""
     for name in git_lines(repo_root, "remote"):
-        urls = [
-            *git_lines(repo_root, "remote", "get-url", "--all", "--", name),
-            *git_lines(repo_root, "remote", "get-url", "--push", "--all", "--", name),
-        ]
-        for url in dict.fromkeys(urls):
+        get_urls = ("remote", "get-url", "--all")
+        fetch_urls = git_lines(repo_root, *get_urls, "--", name)
+        push_urls = git_lines(repo_root, *get_urls, "--push", "--", name)
+        for url in dict.fromkeys((*fetch_urls, *push_urls)):
             yield Remote(name, host_of(url))
     for line in git_lines(repo_root, "config", "--get-regexp", _PUSHING):
         key, _space, value = line.partition(" ")
