@@ -33,13 +33,13 @@ class PageAllowances:
         for leak in leaks:
             top_folder, _slash, rest = leak.file.partition("/")
             path = rest if top_folder in self.languages else leak.file
-            village_kinds = [self.kinds.get(path.partition("/")[0], frozenset())]
-            if not any(
-                leak.kind in kinds
-                for kinds in (
-                    self.kinds.values() if path.startswith(_PORTAL_FILES_WITH_RECORDS) else village_kinds
-                )
-            ):
+            if path.startswith(_PORTAL_FILES_WITH_RECORDS):
+                # These files quote the records of every village.
+                is_allowed = any(leak.kind in kinds for kinds in self.kinds.values())
+            else:
+                slug = path.partition("/")[0]
+                is_allowed = leak.kind in self.kinds.get(slug, ())
+            if not is_allowed:
                 yield leak
 
 
@@ -51,21 +51,16 @@ def page_allowances(
     roots = [
         config.display_path(root) for root in (settings.content, settings.private_content) if root is not None
     ]
-    entries = [
-        entry
-        for entry in allowlist.entries
-        if (entry.until or day) >= day and entry.file.lower().endswith(_RECORD_SUFFIXES)
-    ]
+    entries = [entry for entry in allowlist.in_force(day) if entry.file.lower().endswith(_RECORD_SUFFIXES)]
     if not entries:
         return PageAllowances({}, settings.languages)
-    kinds = {
-        village.slug: frozenset(
-            entry.kind
-            for entry in entries
-            if any(_can_match_below(entry.file, f"{root}/{village.folder}") for root in roots)
-        )
-        for village in villages
-    }
+    kinds = {}
+    for village in villages:
+        village_kinds = set()
+        for entry in entries:
+            if any(_can_match_below(entry.file, f"{root}/{village.folder}") for root in roots):
+                village_kinds.add(entry.kind)
+        kinds[village.slug] = frozenset(village_kinds)
     return PageAllowances({slug: allowed for slug, allowed in kinds.items() if allowed}, settings.languages)
 
 
@@ -75,7 +70,7 @@ def _can_match_below(pattern: str, folder: str) -> bool:
     names = folder.split("/")
     for position, (part, name) in enumerate(zip(parts, names, strict=False)):
         if "**" in part:
-            # Of "**/qingshi/finance/*.csv" the folders behind the stars still name one village.
+            # In "**/qingshi/finance/*.csv", the folders after the stars still name one village.
             named = [name for name in parts[position + 1 : -2] if "*" not in name]
             return set(named) <= set(names)
         if not fnmatchcase(name, part):

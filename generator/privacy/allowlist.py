@@ -46,14 +46,15 @@ class AllowlistEntry:
         if leak.where == TOO_MANY_ROWS:
             return False
         # Whether a file is called a list depends on how much of it we can read. An allowance for its people
-        # holds under either name, and also lets the file stay where it is.
+        # applies under either name, and also lets the file stay where it is.
         kinds = (leak.kind, PERSON_LIST, PARTY_COLUMN) if leak.kind in _ABOUT_FILES else (leak.kind,)
-        return (
-            self.kind in kinds
-            and (self.column is None or leak.column in (self.column, *labels_of([self.column])))
-            and (self.until is None or day <= self.until)
-            and _pattern(self.file).fullmatch(file) is not None
-        )
+        if self.kind not in kinds:
+            return False
+        if self.column is not None and leak.column not in (self.column, *labels_of([self.column])):
+            return False
+        if self.until is not None and day > self.until:
+            return False
+        return _pattern(self.file).fullmatch(file) is not None
 
 
 @dataclass(slots=True)
@@ -74,9 +75,12 @@ class Allowlist:
 
     def of_file(self, file: str, day: date) -> Callable[[str, str], bool]:
         """Return a test of whether a column of ``file`` may hold a kind of leak on ``day``."""
-        return lambda column, kind: (
-            not any(self.keep([Leak(file, kind, Severity.WARNING, column=column or None)], day))
-        )
+
+        def is_allowed(column: str, kind: str) -> bool:
+            leak = Leak(file, kind, Severity.WARNING, column=column or None)
+            return not any(self.keep([leak], day))
+
+        return is_allowed
 
     def in_force(self, day: date) -> list[AllowlistEntry]:
         """Return the entries that have not expired by ``day``."""
@@ -105,12 +109,12 @@ def load_allowances(root: Path) -> Allowlist:
             entry.fail(_("An exception cannot cover all files; specify a folder or file"), "file")
         entries.append(
             AllowlistEntry(
-                file,
-                entry.choice("kind", tuple(KINDS)),
-                entry.text("reason"),
-                entry.text("role"),
-                entry.text("column", "") or None,
-                entry.day("until"),
+                file=file,
+                kind=entry.choice("kind", tuple(KINDS)),
+                reason=entry.text("reason"),
+                role=entry.text("role"),
+                column=entry.text("column", "") or None,
+                until=entry.day("until"),
             )
         )
         entry.close()

@@ -1,6 +1,6 @@
-"""What a county's settings tell the privacy scan: its public contacts, and where its records are.
+"""Reads the settings that the privacy scan needs: a county's public contacts, and where its records are.
 
-The files are read leniently, because a county that cannot be built is scanned all the same.
+The files are read leniently, because a county that cannot be built must still be scanned.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.read.formats.decode_text import decode_or_none
 
 SETTINGS = "site_config/county.yaml"
-# Files whose contacts are telephones of offices.
+# The files that list the phone numbers of offices.
 NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
 _PHONES = ("phone", "office_phone")
 _ROOTS = {"content": "content", "private_content": ""}

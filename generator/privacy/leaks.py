@@ -54,13 +54,9 @@ class Match:
 
 @dataclass(frozen=True, slots=True)
 class Leak:
-    """Personal data in a file: its position, kind and severity.
+    """Personal data in a file. A file name or heading that itself holds a value is redacted."""
 
-    A leak in a commit message has no file. A file name or heading that itself holds a value is redacted.
-    ``is_maskable`` means that the leak is an error only where it is new. ``advice`` is a message that
-    replaces the usual advice for its kind.
-    """
-
+    # The file is "" for a leak in a commit message.
     file: str
     kind: str
     severity: Severity
@@ -68,8 +64,11 @@ class Leak:
     column: str | None = None
     cell: str | None = None
     sheet: str | None = None
+    # Any other position, such as "page:2" or "comment". Nested positions are joined by semicolons.
     where: str | None = None
+    # Whether pages can mask the leak, which is then an error only in new text.
     is_maskable: bool = False
+    # A message that replaces the usual advice for this kind of leak.
     advice: str = ""
 
     @property

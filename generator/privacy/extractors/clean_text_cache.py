@@ -88,7 +88,7 @@ class CleanTextCache:
     def _tables(self, fragments: Sequence[str]) -> tuple[set[int], set[int]]:
         """Return the fragments that open or head a table, and the rows below a heading like 年龄.
 
-        There even a bare number is personal, also if the same row was harmless in another table.
+        Below such a heading even a bare number is personal, although the same row may be harmless elsewhere.
         """
         headings = [
             number for number, markup in enumerate(fragments) if "<th" in markup or "<table" in markup

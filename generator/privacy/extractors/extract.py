@@ -173,7 +173,7 @@ class _FileExtractor:
         elif len(texts) == 1:
             yield from self._read_text(name, texts[0])
         else:
-            # Any reading of a tie may be the true one, so all are scanned.
+            # Several encodings fit equally well, so the text of each is scanned.
             yield from dict.fromkeys(piece for text in texts for piece in self._read_text(name, text))
 
 
@@ -199,7 +199,7 @@ def extract_text(
         text = _PINNED_HASH.sub("", text)
     if suffix in (*_MARKDOWN, "txt"):
         yield from read_as_shown(text)
-    # Tags, emphasis, escapes and line breaks can part any word, so no shortcut can judge such a source.
+    # Tags, emphasis, escapes and line breaks can split any word, so markup and Markdown skip the prefilter.
     if is_markup(name, text):
         yield from read_markup(text)
     elif suffix in _MARKDOWN:

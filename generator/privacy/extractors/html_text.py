@@ -14,14 +14,14 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.masking import may_need_mask
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
-# Tags inside a line of text: a number goes on across them.
+# Tags inside a line of text. A number may continue across them.
 _INLINE_NAMES = (
     "a abbr b bdi bdo big code data del dfn em font i ins kbd mark q s samp small span strong sub sup time"
     " tspan tt u var wbr"
 )
 _INLINE = frozenset(_INLINE_NAMES.split())
 _NAME = lazy_regex(r"[^\s/>]+")
-# Possessive, and only from where a name begins: hostile tags must not be read twice.
+# Possessive, and anchored at the start of a name, so that a malformed tag takes linear time.
 _ATTRIBUTE = lazy_regex(r"""(?<![^\s=<>"'/])([^\s=<>"'/]++)\s*+=\s*+(?:"([^"]*)"|'([^']*)'|([^\s"'>]++))""")
 _TABLE_TAGS = ("table", "tr", "td", "th")
 _SHORT_TAG = 200
@@ -40,7 +40,7 @@ def hides_numbers(text: str) -> bool:
 
 
 def read_markup(text: str) -> Iterator[Extracted]:
-    """Yield visible text, attributes, comments and the rows of tables, in the order they stand."""
+    """Yield visible text, attributes, comments and the rows of tables, in document order."""
     yield from _MarkupReader(text).read()
 
 
@@ -125,7 +125,7 @@ class _MarkupReader:
         yield from self._close_row()
 
     def _tag_end(self, opening: int, missing_from: dict[str, int]) -> int:
-        """Return where the tag ends: at the first bracket after it that no quotation marks hold."""
+        """Return where the tag ends: at the first closing bracket that is not inside quotation marks."""
         closing = self._end_of(">", opening, missing_from)
         quoted = self._text[opening:closing]
         for quote in "\"'":
@@ -159,7 +159,7 @@ class _MarkupReader:
         inside = self._text[opening + 1 : closing].removesuffix(">")
         tag = _read_short_tag(inside) if len(inside) <= _SHORT_TAG else _read_tag(inside)
         if tag.name == "small" and self._text_chunks:
-            # A note below a title: its first digits do not lengthen the title's last number.
+            # A <small> note follows a title. Its first digits must not be joined to the title's last number.
             self._add(" ", opening)
         elif tag.name not in _INLINE:
             if self._text_chunks:
@@ -204,7 +204,7 @@ class _MarkupReader:
             self._text_chunks.append(decoded)
             self._length += len(decoded)
             position += len(line) + 1
-        # The last line goes on behind the next tag.
+        # The last line continues after the next tag.
         self._text_chunks[-1] = self._text_chunks[-1][:-1]
         self._length -= 1
 

@@ -32,18 +32,11 @@ logging.getLogger("PIL").setLevel(logging.CRITICAL)
 _FORMATS = ("JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP", "AVIF")
 _LATITUDE = 2
 _LONGITUDE = 4
-_UTF16_TAGS = range(
-    0x9C9B, 0x9CA0
-)  # what Windows writes: XPTitle, XPComment, XPAuthor, XPKeywords, XPSubject
+# The tags that Windows writes: XPTitle, XPComment, XPAuthor, XPKeywords and XPSubject.
+_UTF16_TAGS = range(0x9C9B, 0x9CA0)
 _COMMENT_TAG = 0x9286
-_CONTAINER_TAGS = {
-    0x02BC,
-    0x83BB,
-    0x8649,
-    0x8769,
-    0x8773,
-    0x8825,
-}  # XMP, IPTC, pictures inside, further lists
+# The tags that hold XMP, IPTC, embedded pictures or further lists of tags.
+_CONTAINER_TAGS = {0x02BC, 0x83BB, 0x8649, 0x8769, 0x8773, 0x8825}
 _COMMENT_CODES = {b"UNICODE\0": "utf-16", b"JIS\0\0\0\0\0": "iso2022_jp"}
 _PNG_MAGIC = b"\x89PNG\r\n\x1a\n"
 
@@ -119,7 +112,7 @@ def _tags(tags: Iterable[tuple[int, Any]], names: dict[int, str]) -> Iterator[Ex
 
 
 def _value(value: Any, location: str) -> Iterator[Extracted]:
-    """Yield a tag's value as text: Pillow takes every byte for a Latin letter, whatever was written."""
+    """Yield a tag's value as text. Pillow decodes every tag as Latin-1, whatever its real encoding."""
     if isinstance(value, str):
         try:
             value = value.encode("latin-1")
@@ -133,7 +126,7 @@ def _value(value: Any, location: str) -> Iterator[Extracted]:
 
 
 def _png_texts(content: bytes, limits: ReadingLimits) -> Iterator[Extracted]:
-    """Yield the text chunks of a PNG, those behind the pixels too, which Pillow reads only with them."""
+    """Yield the text chunks of a PNG. Pillow would read those after the pixels only if it decoded them."""
     position = len(_PNG_MAGIC)
     bytes_left = limits.unpacked_bytes
     while position + 8 <= len(content):

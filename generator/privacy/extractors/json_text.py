@@ -52,7 +52,7 @@ def without_repeats(text: str, is_suspicious: Callable[[str], bool]) -> str:
 
 
 def read_json(text: str, is_clean: IsClean = never_clean) -> Iterator[Extracted]:
-    """Yield each key and value unless it ``is_clean``; what is no valid JSON is read all the same."""
+    """Yield each key and value unless it ``is_clean``. Invalid JSON is read too."""
     line = counted = 0
     column: str | None = None
     for match in _TOKEN.finditer(text):
@@ -60,10 +60,13 @@ def read_json(text: str, is_clean: IsClean = never_clean) -> Iterator[Extracted]
         value = unescaped(string if string is not None else number or word)
         if is_key:
             column = value or None
-        if (is_key or value) and not is_clean(None if is_key else column, value):
-            line += text.count("\n", counted, match.start())
-            counted = match.start()
-            yield Piece(value, line + 1, where="key") if is_key else Piece(value, line + 1, column)
+        elif not value:
+            continue
+        if is_clean(None if is_key else column, value):
+            continue
+        line += text.count("\n", counted, match.start())
+        counted = match.start()
+        yield Piece(value, line + 1, where="key") if is_key else Piece(value, line + 1, column)
 
 
 def _unescape_match(match: re.Match[str]) -> str:

@@ -13,7 +13,7 @@ from generator.privacy.extractors.html_text import hides_numbers, read_markup
 from generator.privacy.extractors.wrapped_text import wrapped_paragraphs
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
-# One pair of marks around a stretch of one line; stars that mask a number stand four together and stay.
+# One pair of emphasis marks within a line. The stars that mask a number come in fours, and do not match.
 _EMPHASIS = lazy_regex(
     r"(?<!\*)(\*\*?)(?!\*)([^*\n]+)(?<!\*)\1(?!\*)|(?<!_)(__?)(?!_)([^_\n]+)(?<!_)\3(?!_)|`([^`\n]+)`|~~([^~\n]+)~~"
 )
@@ -43,12 +43,11 @@ def _lines_and_rows(text: str) -> Iterator[Extracted]:
         cells = [_without_emphasis(cell.strip()) for cell in line.strip().strip("|").split("|")]
         is_heading = number < len(lines) and "-" in lines[number] and _RULER.match(lines[number]) is not None
         names = [] if is_heading else headings
-        yield PieceRow(
-            tuple(
-                Piece(cell, number, (names[column] or None) if column < len(names) else None)
-                for column, cell in enumerate(cells)
-            )
-        )
+        pieces = []
+        for column, cell in enumerate(cells):
+            heading = names[column] if column < len(names) else ""
+            pieces.append(Piece(cell, number, heading or None))
+        yield PieceRow(tuple(pieces))
         if is_heading:
             headings = cells
 

@@ -63,7 +63,7 @@ def read_pdf(
             return
         yield from _document(reader, limits, read_member)
     except SetupError:
-        raise  # a broken model is no fault of the file
+        raise  # a broken OCR model does not mean that the file is damaged
     except Exception as error:  # pypdf may raise any exception on a broken file
         yield unreadable(ENCRYPTED if "crypt" in f"{type(error).__name__} {error}".lower() else DAMAGED)
     yield from raw_runs(_WIDTHS.sub(b"[", content))
@@ -103,7 +103,7 @@ def _document(
 
 
 def _picture_texts(page: PageObject, *, is_readable: bool) -> Iterator[Extracted]:
-    """Yield the text in the pictures of a page; on a scanned one there is nothing else."""
+    """Yield the text in the pictures of a page. A scanned page has no other text."""
     is_scan = not is_readable and "/Contents" in page
     pictures = list(page.images.keys())
     if ocr_problem() or not pictures:
@@ -187,7 +187,7 @@ def _placed_page(page: PageObject) -> tuple[list[PlacedText], list[str]]:
 
 
 def _is_readable(text: str) -> bool:
-    """Return whether a page's text is text, and not what a font without a table of characters leaves."""
+    """Return whether a page's text is real text. A font without a character map yields garbage."""
     stripped = text.strip()
     if not stripped:
         return False

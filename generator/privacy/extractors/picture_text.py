@@ -104,26 +104,32 @@ def code_pieces(codes: Sequence[Code] | None, place_of: Callable[[Code], str]) -
 
 def _is_read_turned(text: PictureText, area: Area) -> bool:
     """Return whether a line that made no sense was read with confidence in another direction."""
-    return any(
-        line.sureness > _HIGH_CONFIDENCE
-        and all(min(math.dist(at, coordinate) for coordinate in area) < 1 for at in view.corners(line.box))
-        for view in text.turned
-        for line in view.lines
-    )
+    for view in text.turned:
+        for line in view.lines:
+            if line.sureness <= _HIGH_CONFIDENCE:
+                continue
+            corners = view.corners(line.box)
+            if all(min(math.dist(corner, other) for other in area) < 1 for corner in corners):
+                return True
+    return False
 
 
 def _is_centred_in(area: Area, other: Area) -> bool:
     """Return whether the centre of an area is inside another."""
     x, y = (sum(axis) / len(area) for axis in zip(*area, strict=True))
     edges = zip(other, (*other[1:], other[0]), strict=True)
-    return len({(b[0] - a[0]) * (y - a[1]) > (b[1] - a[1]) * (x - a[0]) for a, b in edges}) == 1
+    # The centre is inside if it is on the same side of every edge.
+    sides = {
+        (end[0] - start[0]) * (y - start[1]) > (end[1] - start[1]) * (x - start[0]) for start, end in edges
+    }
+    return len(sides) == 1
 
 
 def is_unclear(line: TextLine) -> bool:
     """Return whether a line may hold an unread number: the line is faint, or its number is doubtful."""
-    return (
-        len(line.text) >= _NUMBER_LENGTH and line.sureness < _MIN_LINE_CONFIDENCE
-    ) or holds_doubtful_number(line)
+    if len(line.text) >= _NUMBER_LENGTH and line.sureness < _MIN_LINE_CONFIDENCE:
+        return True
+    return holds_doubtful_number(line)
 
 
 def holds_doubtful_number(line: TextLine) -> bool:
@@ -133,7 +139,7 @@ def holds_doubtful_number(line: TextLine) -> bool:
     digits = [
         confidence for character, confidence in zip(line.text, line.sure, strict=True) if character.isdigit()
     ]
-    # A stamp's own number has no label, and the print beneath takes digits out of it.
+    # The number on a red stamp has no label, and the print beneath the stamp obscures some of its digits.
     if line.is_red and len(digits) > _NUMBER_LENGTH and min(line.sure) < _HIGH_CONFIDENCE:
         return True
     is_doubtful = len(digits) >= _MIN_DIGITS and min(line.sure) < _MIN_CHAR_CONFIDENCE
@@ -162,10 +168,8 @@ def _is_harmless(text: PictureText) -> bool:
             if extracted.where.endswith(UNCLEAR):
                 return False
             continue
-        cells = [
-            ("", piece.text)
-            for piece in (extracted.pieces if isinstance(extracted, PieceRow) else (extracted,))
-        ]
+        pieces = extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
+        cells = [("", piece.text) for piece in pieces]
         if any(hit.is_error for _index, hit in detect_row(cells)):
             return False
     return True

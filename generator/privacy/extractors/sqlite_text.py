@@ -16,15 +16,14 @@ _ROWS_AT_ONCE = 2_000
 def read_database(content: bytes) -> Iterator[Extracted]:
     """Yield the definitions and cells that may hold personal data.
 
-    Raw bytes would not do: cells lie there without a separator, so two amounts read as one long number.
+    The raw bytes have no separator between cells, so two amounts would look like one long number.
     """
     try:
         with closing(sqlite3.connect(":memory:")) as database:
             database.deserialize(content)
             database.execute("PRAGMA trusted_schema = OFF")
-            for kind, name, definition in database.execute(
-                "SELECT type, name, sql FROM sqlite_master"
-            ).fetchall():
+            definitions = database.execute("SELECT type, name, sql FROM sqlite_master").fetchall()
+            for kind, name, definition in definitions:
                 yield from with_location("member", lines_of(definition or ""))
                 if kind == "table":
                     yield from with_location("member", _cells(database, name))

@@ -52,7 +52,7 @@ def titles_of(path: str, texts: Iterable[str]) -> tuple[str, ...]:
     return tuple(filter(None, titles))[:_MOST_TITLES]
 
 
-def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
+def with_titles(path: str, extracts: Iterable[Extracted]) -> Iterator[Extracted]:
     """Yield what was extracted from a file, each row with its titles, and a record's fields with its name."""
     name = name_title(path)
     of_file: tuple[Piece, ...] = (Piece(name, where=FILENAME),) if name else ()
@@ -61,7 +61,7 @@ def with_titles(path: str, lifted: Iterable[Extracted]) -> Iterator[Extracted]:
     titles = of_file
     # The last row before the first that has headings is the heading itself.
     above: tuple[Piece, ...] = ()
-    for extracted in lifted:
+    for extracted in extracts:
         if isinstance(extracted, PieceRow) and extracted.pieces:
             if extracted.pieces[0].sheet != sheet:
                 sheet = extracted.pieces[0].sheet
@@ -94,7 +94,7 @@ def _title_pieces(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
 
 
 def _as_title(text: str) -> str:
-    """Return a title without what is reported in the title itself; "" if it cannot matter to any row."""
+    """Return a title with its own leaks masked; "" if it has no keyword or name that could affect a row."""
     if len(text) > _LONGEST_TITLE:
         return ""
     analysis = analyse_text(text)

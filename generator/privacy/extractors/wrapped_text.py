@@ -29,7 +29,9 @@ def wrapped_paragraphs(text: str, where: str | None = None) -> Iterator[Piece]:
         is_listing = bool(lines) and lines[0][1].endswith(_INTRODUCTION)
         if is_listing and not line and len(lines) == 1:
             continue
-        if not line or (_OWN_LINE.match(line) and not is_listing) or (lines and lines[0][1][0] in "#|"):
+        starts_paragraph = not is_listing and _OWN_LINE.match(line)
+        follows_heading_or_row = lines and lines[0][1][0] in "#|"
+        if not line or starts_paragraph or follows_heading_or_row:
             if len(lines) > 1:
                 yield _paragraph(lines, where)
             lines = []

@@ -46,7 +46,8 @@ def comments_by_subject(text: str) -> dict[int, list[Piece]]:
     for number, line in enumerate(lines, start=1):
         comment = comments.get(number)
         if not line.removesuffix(comment.text if comment else "").strip():
-            waiting += [comment] if comment else []
+            if comment:
+                waiting.append(comment)
             continue
         for above in waiting:
             is_of_previous = previous and _indent(lines, above.line or number) > _indent(lines, number)

@@ -17,7 +17,7 @@ from generator.read.formats.csv_layout import labels_of
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 from generator.read.formats.yaml_table import YamlTable, yaml_table
 
-# A mapping with more fields is no record, and comparing each with all others would take long.
+# A mapping with more fields is not a record, and comparing each field with all others would be slow.
 _MAX_FIELDS = 60
 _UNMASKED_CHAR = lazy_regex(r"[^*\s]")
 _DIGIT = lazy_regex(r"\d")
@@ -123,7 +123,9 @@ def read_yaml_masks(text: str) -> Iterator[Extracted]:
 def column_of(line: str) -> str | None:
     """Return the key that a line sets, if it sets one."""
     match = _KEY.match(line)
-    return match[1].strip(" \"'") or None if match else None
+    if match is None:
+        return None
+    return match[1].strip(" \"'") or None
 
 
 def _values(

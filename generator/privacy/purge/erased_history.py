@@ -62,7 +62,7 @@ def proved_records(repo_root: Path, commit: str, trusted: str) -> list[PurgeReco
 def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     """Return the part of the range ``pushed`` that is new, and where it brings back what was erased.
 
-    The commits that a purge rewrote are not new: another leak in them must not keep the purge out.
+    The commits that a purge rewrote are not new: another leak in them must not block the push of the purge.
     """
     old, _dots, new = pushed.rpartition("..")
     new = new or "HEAD"
@@ -104,7 +104,8 @@ def _reintroduced(repo_root: Path, records: Sequence[PurgeRecord], revisions: li
                 if not record.names(change.path):
                     continue
                 digests = line_digests(reader.read(change.blob) or b"")
-                line = next((n for n, digest in enumerate(digests, 1) if digest in record.lines), None)
+                erased = (number for number, digest in enumerate(digests, 1) if digest in record.lines)
+                line = next(erased, None)
                 if line is not None or replacements.is_erased(change.blob):
                     details = {"commit": change.commit[:_SHORT], "day": record.day.isoformat()}
                     yield Finding.of("push-erased", Place(change.path, line), **details)
@@ -145,20 +146,21 @@ def stale_refs(repo_root: Path, remains: set[str]) -> list[str]:
 
 
 def unseen_refs(repo_root: Path, records: Sequence[PurgeRecord], *prefixes: str) -> list[str]:
-    """Return the refs below ``prefixes`` that are from before a purge, and that none has searched."""
+    """Return the refs below ``prefixes`` that predate a purge, and that no purge has searched."""
     replacements = Replacements(records)
+    added_files = ("diff", "--name-only", "--diff-filter=A")
     return [
         ref
         for ref, tip in refs_below(repo_root, *prefixes).items()
         if not replacements.is_searched_by_any(tip)
-        and git_output(repo_root, "diff", "--name-only", "--diff-filter=A", tip, "HEAD", "--", PURGES)
+        and git_output(repo_root, *added_files, tip, "HEAD", "--", PURGES)
     ]
 
 
 def prune(repo_root: Path) -> None:
     """Delete the remains of an old history: reflogs, message files and unreachable objects.
 
-    Where git fails they stay, so the caller checks again.
+    A failure of git is not reported, so the caller must check again.
     """
     folder = git_folder(repo_root)
     for name in (*_MESSAGE_FILES, *_POINTER_FILES):

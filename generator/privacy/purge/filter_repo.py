@@ -66,7 +66,7 @@ def rewrite_refs(
             "edits": str(state_folder / _EDITS),
         }
     )
-    # -P: nothing of the repository itself is ever imported.
+    # -P stops Python from importing anything from the repository.
     command = [sys.executable, "-P", "-m", "generator.privacy.purge.filter_repo"]
     try:
         # With an earlier run's files present, git-filter-repo would ask whether to continue that run.
@@ -153,7 +153,7 @@ class _Filter:
             self._edits[blob_id] = (hashlib.sha256(old).hexdigest(), hashlib.sha256(blob.data).hexdigest())
 
     def _new_name(self, name: bytes) -> bytes | None:
-        """Return a file's new name, None when it is dropped; names that differ in the value stay apart."""
+        """Return a file's new name, or None to drop it. Names that differ only in the value get numbers."""
         old = name.decode("utf-8", "surrogateescape")
         if is_below(old, self._files):
             return None

@@ -24,41 +24,43 @@ _SHORT = 7
 
 @dataclass(frozen=True, slots=True)
 class SearchResult:
-    """Where the values occur; no field repeats a value.
+    """Where the values occur. No field repeats a value."""
 
-    ``texts`` and ``packed`` map paths to the commits that wrote a value there: a text can be
-    edited, a packed file must be removed. ``files`` are the files requested for removal, with their
-    commits, and ``missing`` those that never existed. ``names`` are paths that contain a value.
-    ``loose`` counts unreachable objects, and ``notes`` are git's own files. ``unread`` are packed
-    files with an unreadable part. ``shared`` are other paths with the same content as ``files``;
-    ``gone`` are the blob ids of ``files`` that are not shared. ``edited`` are the blob ids of ``texts``.
-    ``chained`` are the log and earlier purge records where they hold a value. ``spared`` are the blob ids of
-    all versions of the log and those records: hashes and signatures prove them, so they are never edited.
-    """
-
+    # The text files that hold a value, each with the commits that wrote it there. These can be edited.
     texts: Mapping[str, tuple[str, ...]]
+    # The same for packed files, which must be removed.
     packed: Mapping[str, tuple[str, ...]]
+    # The files whose removal was requested, with their commits.
     files: Mapping[str, tuple[str, ...]]
+    # The requested files that never existed.
     missing: tuple[str, ...]
+    # The paths that contain a value.
     names: tuple[str, ...]
+    # The short ids of the commits and tags that contain a value.
     messages: tuple[str, ...]
+    # The number of unreachable objects that contain a value.
     loose: int
+    # Git's own files that contain a value, such as the reflog.
     notes: tuple[str, ...]
+    # The packed files that have an unreadable part.
     unread: tuple[str, ...]
+    # The other paths that have the same content as one of ``files``.
     shared: tuple[str, ...]
+    # The blob ids of the ``files`` that are not shared.
     gone: frozenset[str]
+    # The blob ids of ``texts``.
     edited: frozenset[str] = frozenset()
+    # The log and the earlier purge records, if they hold a value.
     chained: tuple[str, ...] = ()
+    # The blob ids of all versions of the log and of the purge records. Hashes and signatures prove these
+    # files, so they are never edited.
     spared: frozenset[str] = frozenset()
 
     @property
     def is_empty(self) -> bool:
         """Return whether there is nothing to remove."""
-        return not (
-            *(self.texts or self.packed or self.files or ()),
-            *(*self.names, *self.messages, *self.notes, *self.chained),
-            *range(self.loose),
-        )
+        places = (self.texts, self.packed, self.files, self.names, self.messages, self.notes, self.chained)
+        return not any(places) and not self.loose
 
     @property
     def is_purgeable(self) -> bool:
@@ -87,7 +89,7 @@ def find_values(
     changes = list_changes(root, everything)
     uncommitted = reachable - {change.blob for change in changes}
     changes += [
-        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob in uncommitted
+        AddedBlob("", blob, path, is_link=False) for blob, path in list_all_blobs(root) if blob in uncommitted
     ]
     paths: dict[str, set[str]] = {}
     for change in changes:
@@ -101,20 +103,30 @@ def find_values(
     spared = frozenset(change.blob for change in chained)
     edited = frozenset(change.blob for change in staying if change.blob in matches.texts) - spared
     redact = patterns.removed_from_text
+
+    def staying_paths(blobs: set[str]) -> tuple[str, ...]:
+        return tuple(sorted({redact(change.path) for change in staying if change.blob in blobs}))
+
+    missing = []
+    for file in files:
+        if not any(is_below(change.path, (file,)) for change in leaving):
+            missing.append(redact(file))
+    names = {redact(change.path) for change in staying if patterns.occur_in_text(change.path)}
+    chained_paths = {change.path for change in chained if change.blob in matches.texts}
     return SearchResult(
         texts=_by_path(staying, edited, redact),
         packed=_by_path(staying, matches.packed, redact),
         files=_by_path(leaving, frozenset(paths), redact),
-        missing=tuple(redact(f) for f in files if not any(is_below(c.path, (f,)) for c in leaving)),
-        names=tuple(sorted({redact(c.path) for c in staying if patterns.occur_in_text(c.path)})),
+        missing=tuple(missing),
+        names=tuple(sorted(names)),
         messages=tuple(sorted(oid[:_SHORT] for oid in matches.messages & reachable)),
         loose=len((matches.messages | matches.texts | matches.packed | matches.trees) - reachable),
         notes=tuple(_git_files_with_value(root, patterns)),
-        unread=tuple(sorted({redact(change.path) for change in staying if change.blob in matches.unread})),
-        shared=tuple(sorted({redact(change.path) for change in staying if change.blob in shared})),
+        unread=staying_paths(matches.unread),
+        shared=staying_paths(shared),
         gone=frozenset(change.blob for change in leaving) - shared,
         edited=edited,
-        chained=tuple(sorted({change.path for change in chained if change.blob in matches.texts})),
+        chained=tuple(sorted(chained_paths)),
         spared=spared,
     )
 

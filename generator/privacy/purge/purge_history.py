@@ -52,18 +52,14 @@ class PurgeRequest:
 
 @dataclass(frozen=True, slots=True)
 class PurgeResult:
-    """What a purge did: the record's path, what a rescan still found, and the rewritten commits.
+    """What a purge did."""
 
-    ``id_list`` is the file with the ids of the replaced commits. ``citations`` are the places in the
-    repository that still cite one of those ids.
-    """
-
-    record: str
-    left: SearchResult
+    record: str  # the path of the purge record
+    left: SearchResult  # what a rescan still found
     is_clean: bool
-    commits: Mapping[str, str]
-    id_list: Path | None = None
-    citations: tuple[str, ...] = ()
+    commits: Mapping[str, str]  # the new id of each rewritten commit, by its old id
+    id_list: Path | None = None  # the file with the ids of the replaced commits
+    citations: tuple[str, ...] = ()  # the places in the repository that still cite one of those ids
 
 
 def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
@@ -77,12 +73,9 @@ def require_rewritable(root: Path, patterns: ValuePatterns) -> None:
                 "To purge a server repository, clone it, run the purge in the clone, then push"
             )
         )
-    for obstacle in (
-        *_incomplete_history(root),
-        *_unfinished_changes(root),
-        *_unrewritable_refs(root, patterns),
-    ):
-        raise PurgeRefusedError(obstacle)
+    obstacles = (*_incomplete_history(root), *_unfinished_changes(root), *_unrewritable_refs(root, patterns))
+    if obstacles:
+        raise PurgeRefusedError(obstacles[0])
 
 
 def _incomplete_history(root: Path) -> Iterator[str]:
@@ -277,8 +270,9 @@ def _erased_lines(root: Path, blobs: frozenset[str], patterns: ValuePatterns) ->
 
 
 def _commit(root: Path, names: list[str]) -> None:
-    # The county's own hooks and settings must not keep the record out: the history is rewritten already.
+    # The history is already rewritten, so the county's hooks and ignore rules must not block the record.
     run_git(root, "add", "--force", "--", *names)
     with county_language(root):
         message = _("Purge personal information from the history, recorded in {name}").format(name=names[0])
-    run_git(root, *_NO_HOOKS, "commit", "--quiet", "--no-verify", "--message", message, "--", *names)
+    options = ("--quiet", "--no-verify", "--message", message)
+    run_git(root, *_NO_HOOKS, "commit", *options, "--", *names)

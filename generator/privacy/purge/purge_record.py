@@ -34,36 +34,37 @@ _OPTIONAL = ("versions", "lines", "objects", "examined")
 
 @dataclass(frozen=True, slots=True)
 class PurgeRecord:
-    """One purge: the kind of what was removed, on which day, by which role, why, and what changed.
-
-    ``paths`` are the files in which a value was replaced, ``removed`` those that were dropped whole,
-    ``unread`` those that no program could read. ``is_clean`` says that the rescan found nothing left.
-    ``commits`` maps every rewritten commit's old id to its new one. ``signer`` is "" if unsigned.
-    ``versions`` maps the SHA-256 of each rewritten file to its new one. ``lines`` are the digests of the
-    lines that held a value, ``objects`` git's ids of the files and tags that are gone: by these a server
-    refuses to take them again. ``examined`` are the commits beside the main branch that the rescan covered,
-    such as waiting submissions.
-
-    With ``has_digests``, each of git's ids is given by its ``id_digest``. ``Replacements`` reads both forms.
-    """
+    """One purge: the kind of what was removed, on which date, by which role, why, and what changed."""
 
     day: date
     kind: str
     role: str
     reason: str
+    # The files in which a value was replaced.
     paths: tuple[str, ...]
+    # The files that were dropped whole.
     removed: tuple[str, ...]
+    # The files that could not be read.
     unread: tuple[str, ...]
+    # The number of commit and tag messages that held a value.
     messages: int
+    # Whether the rescan found nothing left.
     is_clean: bool
     head_before: str
     head_after: str
+    # The new id of every rewritten commit, by its old id.
     commits: Mapping[str, str]
+    # The signer's name, or "" if the record is unsigned.
     signer: str
+    # The new SHA-256 of each rewritten file, by its old one.
     versions: Mapping[str, str] = field(default_factory=dict)
+    # The digests of the lines that held a value, and git's ids of the files and tags that are gone. A server
+    # uses both to refuse a push that brings them back.
     lines: tuple[str, ...] = ()
     objects: tuple[str, ...] = ()
+    # The commits outside the main branch that the rescan covered, such as waiting submissions.
     examined: tuple[str, ...] = ()
+    # Whether each of git's ids is given by its ``id_digest``. ``Replacements`` reads both forms.
     has_digests: bool = False
 
     def with_digests(self) -> PurgeRecord:
@@ -129,7 +130,7 @@ def write_record(root: Path, record: PurgeRecord, signer: Signer | None) -> list
 
 
 def read_purge_record(path: Path) -> PurgeRecord:
-    """Return the record at ``path``; raises SetupError where it is none."""
+    """Return the record at ``path``; raises SetupError if the file is not a valid record."""
     try:
         stored = json.loads(path.read_bytes())
         record_format = stored.pop("format")

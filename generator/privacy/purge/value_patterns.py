@@ -19,7 +19,7 @@ _SPACES = " \t\r\n\x85\xa0\u2028\u2029\u202f\u205f\u3000" + "".join(map(chr, ran
 _INVISIBLE = "\xad\u200b\u200c\u200d\u200e\u200f\u2060\u3164\ufe00\ufe0e\ufe0f\ufeff"
 _SEPARATORS = f"{_SPACES}{_INVISIBLE}-‐‑‒–—―−－_＿.．·・•‧"
 _WITHOUT_SEPARATORS = dict.fromkeys(map(ord, _SEPARATORS))
-# What a file may hold there and a page does not show: YAML's escapes, Markdown's emphasis, entities.
+# Separators that a file may contain but a page does not show: YAML's escapes, Markdown's emphasis, entities.
 _ESCAPES = (
     *(f"\\{letter}" for letter in "\r\n tnr_LP"),
     *(f"\\u{ord(character):04x}" for character in _SPACES + _INVISIBLE),
@@ -35,7 +35,7 @@ _SHORTEST_CHINESE = 2
 _INVISIBLE_CATEGORIES = ("Cc", "Cf", "Mn", "Zs")
 _NO_TEXT = re.compile(r"[\x00-\x08\ufffd]")
 _BOMS = {"utf-16-le": b"\xff\xfe", "utf-16-be": b"\xfe\xff"}
-# Archives, documents and images of which some, small or unpacked, hold no zero byte.
+# The signatures of archives, documents and images. A small or uncompressed one may contain no zero byte.
 _BINARY_SIGNATURES = (
     b"PK\x03\x04",
     b"PK\x05\x06",
@@ -83,8 +83,9 @@ class ValuePatterns:
 
     def occur_in(self, content: bytes) -> bool:
         """Return whether a value occurs in ``content``, in any spelling and any encoding."""
-        if any(True for encoding in _ENCODINGS for _match in self._matches(content, encoding)):
-            return True
+        for encoding in _ENCODINGS:
+            if next(self._matches(content, encoding), None) is not None:
+                return True
         return any(map(self.occur_in_text, _code_page_texts(content)))
 
     def occur_in_text(self, text: str) -> bool:
@@ -151,11 +152,9 @@ def is_text(content: bytes) -> bool:
     """Return whether words can be replaced in ``content`` without breaking it: no archive, image or PDF."""
     if content.startswith(tuple(_BOMS.values())):
         return True
-    return (
-        (b"\0" not in content or bool(_unmarked_utf16(content)))
-        and not content.startswith(_BINARY_SIGNATURES)
-        and _PDF not in content[:_PDF_WINDOW]
-    )
+    if b"\0" in content and not _unmarked_utf16(content):
+        return False
+    return not content.startswith(_BINARY_SIGNATURES) and _PDF not in content[:_PDF_WINDOW]
 
 
 def _code_page_texts(content: bytes) -> list[str]:
@@ -190,9 +189,10 @@ def _encodings_of(content: bytes) -> tuple[str, ...]:
 
 
 def _replacement(match: re.Match[bytes], encoding: str, mark: str) -> bytes:
-    """Return what stands for a value; tabs within one line stay, since they may separate a table's cells."""
+    """Return the replacement of a value. Tabs within one line stay, since they may separate cells."""
     matched_text = match[0].decode(encoding, "replace")
-    return (mark + ("" if "\n" in matched_text else "\t" * matched_text.count("\t"))).encode(encoding)
+    tabs = 0 if "\n" in matched_text else matched_text.count("\t")
+    return (mark + "\t" * tabs).encode(encoding)
 
 
 def _is_inside_character(match: re.Match[bytes], encoding: str) -> bool:

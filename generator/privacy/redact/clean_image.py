@@ -14,7 +14,7 @@ from PIL import Image, ImageCms, ImageDraw, ImageOps, ImageSequence
 
 from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
-# Phones of ten years ago and every version of WeChat show JPEG; WebP would save a quarter and lose those.
+# Old phones and every version of WeChat show JPEG. WebP is a quarter smaller, but not all of them show it.
 KIND = "jpg"
 LONGEST_SIDE = 1_600
 PIXEL_LIMIT = 89_478_485  # Pillow's own: beyond it, a file of a few kB may be made to fill the memory
@@ -47,9 +47,9 @@ def small_copy(content: bytes, size: tuple[int, int]) -> bytes:
 
 
 def clean_illustration(content: bytes) -> bytes:
-    """Return only what a picture shows, in its own format and size; raises as ``clean_image`` does.
+    """Return a picture without metadata, in its own format and size; raises as ``clean_image`` does.
 
-    A page was laid out with it, so what was transparent or moved still does.
+    Transparency and animation are kept, because a page's layout may depend on them.
     """
     with _opened(content) as image:
         form = (image.format or "").replace("MPO", "JPEG")
@@ -62,8 +62,10 @@ def clean_illustration(content: bytes) -> bytes:
         options: dict[str, object] = {"quality": _ILLUSTRATION_QUALITY}
         if len(frames) > 1:
             options |= {"save_all": True, "append_images": frames[1:], "duration": durations}
-            options |= {"loop": image.info["loop"]} if "loop" in image.info else {}
-            options |= {"disposal": _CLEAR_FRAME} if form == "GIF" else {}
+            if "loop" in image.info:
+                options["loop"] = image.info["loop"]
+            if form == "GIF":
+                options["disposal"] = _CLEAR_FRAME
         frames[0].save(buffer, form, **options)
         return buffer.getvalue()
 
@@ -81,7 +83,7 @@ def _visible_pixels(image: Image.Image) -> Image.Image:
 
 @contextmanager
 def _opened(content: bytes) -> Iterator[Image.Image]:
-    Image.init()  # a format that is asked for by name is not looked for where it is not yet loaded
+    Image.init()  # load every format's plug-in, since Pillow does not load one that is asked for by name
     try:
         with warnings.catch_warnings():
             # The size is checked below, and odd metadata is dropped anyway.
@@ -128,7 +130,7 @@ def _blacked_out(image: Image.Image, bars: Sequence[Bar]) -> Image.Image:
 def _in_srgb(image: Image.Image) -> Image.Image:
     profile = image.info.get("icc_profile")
     if image.mode.startswith("I") or image.mode == "F":
-        # Sixteen bits of grey: taken as they are, all but the darkest would be white.
+        # Scale 16-bit grey to 8 bits. A plain conversion would turn all but the darkest pixels white.
         return image.convert("I").point(lambda grey: grey / _SIXTEEN_BITS).convert("L").convert("RGB")
     if image.mode in ("P", "PA", "LA", "RGBa", "La") or "transparency" in image.info:
         image = image.convert("RGBA")
@@ -144,7 +146,7 @@ def _in_srgb(image: Image.Image) -> Image.Image:
             )
             return converted or image.convert("RGB")
         except (ImageCms.PyCMSError, OSError):
-            pass  # a broken profile: the colours are those that it would have corrected
+            pass  # the profile is broken, so the colours stay uncorrected
     return image.convert("RGB")
 
 

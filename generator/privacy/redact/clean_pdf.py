@@ -68,7 +68,7 @@ def clean_pdf(content: bytes, *, most_pages: int = PAGE_LIMIT, most_bytes: int =
 def covered_pdf(content: bytes, bars_on: Callable[[bytes], Sequence[Bar]]) -> tuple[bytes, int]:
     """Return a cleaned PDF with the areas from ``bars_on`` blacked out in each picture, and their count.
 
-    A picture through which the page shows stays as it is: an opaque copy would hide what is under it.
+    A picture with transparency is left as it is, because an opaque copy would hide what is under it.
     """
     from generator.privacy.redact.clean_image import covered_copy
 

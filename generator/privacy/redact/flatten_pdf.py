@@ -1,6 +1,6 @@
 """Turns a PDF with seals, boxes or hidden content into pictures of its pages.
 
-The letters that can be read in a picture lie over it without ink, so that the privacy scan needs no OCR.
+The readable letters are laid over each picture as invisible text, so that the privacy scan needs no OCR.
 """
 
 from __future__ import annotations
@@ -93,12 +93,18 @@ def _drawing(mark: Any) -> str:
         return ""
     corners = _entry(mark, "/Vertices") or _entry(mark, "/L", ())
     path = " ".join(
-        f"{_numbers(corners[at : at + 2])} {'l' if at else 'm'}" for at in range(0, len(corners), 2)
+        f"{_numbers(corners[index : index + 2])} {'l' if index else 'm'}"
+        for index in range(0, len(corners), 2)
     )
     width = _entry(_entry(mark, "/BS", {}), "/W", _entry(mark, "/Border", (0, 0, 1))[2])
     stroke = _colour(_entry(mark, "/C", ())).upper()
     fill = _colour(_entry(mark, "/IC", ()))
-    painting = "S" if kind != "/Polygon" else "b" if fill else "s"
+    if kind != "/Polygon":
+        painting = "S"  # stroke
+    elif fill:
+        painting = "b"  # close, fill and stroke
+    else:
+        painting = "s"  # close and stroke
     return f"{stroke} {fill} {width} w {path} {painting}"
 
 
@@ -111,7 +117,8 @@ def _numbers(numbers: Sequence[float]) -> str:
 
 
 def _add_page(writer: PdfWriter, seen: SeenPage) -> None:
-    (width, height), (across, down) = seen.size, seen.pixels
+    width, height = seen.size
+    across, down = seen.pixels
     picture = _stream(
         writer,
         f"/Type/XObject/Subtype/Image/Width {across}/Height {down}"
@@ -132,7 +139,8 @@ def _inkless_text(letters: Sequence[Letter]) -> Iterator[str]:
     size = 1.0
     for letter, following in zip_longest(letters, letters[1:]):
         if not letter.joins:
-            size, (across, up) = letter.size, letter.direction
+            size = letter.size
+            across, up = letter.direction
             yield f"BT 3 Tr /Text {size:.3f} Tf {_numbers((across, up, -up, across, *letter.start))} Tm"
         goes_on = following is not None and following.joins
         width = math.dist(letter.start, following.start) if goes_on else letter.width

@@ -39,8 +39,10 @@ def masked_file(
         masked = _masked_yaml_table(name, text, table, is_allowed, offices)
     else:
         masked = masked_document(name, text, is_allowed, offices)
-    if masked is None or masked == text:
-        return None if masked is None else content
+    if masked is None:
+        return None
+    if masked == text:
+        return content
     return encoded_like(masked, content)
 
 
@@ -56,7 +58,9 @@ def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[
     masked_titles: dict[str, str] = {}
     for index, (row, _source) in enumerate(written):
         headings = labels if index > position else []
-        cells = [(headings[n] if n < len(headings) else "", cell) for n, cell in enumerate(row)]
+        cells = [
+            (headings[column] if column < len(headings) else "", cell) for column, cell in enumerate(row)
+        ]
         beside = titles if index > position else []
         masked = masked_cells([*cells, *beside], is_allowed, offices)
         masked_rows.append(masked[: len(row)])
@@ -111,7 +115,7 @@ def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozen
         first = (piece.line_at(hit.start) or 1) - 1
         # The line of a part of a folded or quoted text is not always known.
         last = first + 1 if piece.is_prose else len(lines)
-        number = next((n for n in range(first, last) if value in lines[n]), None)
+        number = next((candidate for candidate in range(first, last) if value in lines[candidate]), None)
         if number is not None:
             masks.setdefault((number, piece.column or ""), {})[value] = hit.mask
     for (number, key), of_line in masks.items():
@@ -122,7 +126,7 @@ def masked_document(name: str, text: str, is_allowed: IsAllowed, offices: frozen
 
 
 def _masked_line(line: str, key: str, masks: Mapping[str, str]) -> str:
-    """Return a line with the values in ``masks`` replaced, after its ``key`` if they all stand there."""
+    """Return a line with the values in ``masks`` replaced. If all follow its ``key``, the key is kept."""
     start = line.find(f"{key}:") if key else 0
     if start < 0 or any(line.find(value, start) < 0 for value in masks):
         start = 0

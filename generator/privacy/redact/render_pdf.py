@@ -41,19 +41,15 @@ class Letter:
 
 @dataclass(frozen=True, slots=True)
 class SeenPage:
-    """A page as a picture, with the letters that can be read on it.
-
-    ``is_plain`` if its copy looks the same and hides nothing. ``lacks_font`` and ``lacks_mark`` say that
-    letters or an annotation could not be drawn.
-    """
+    """A page as a picture, with the letters that can be read on it."""
 
     size: Point
     pixels: tuple[int, int]
     jpeg: bytes
     letters: tuple[Letter, ...]
-    is_plain: bool
-    lacks_font: bool
-    lacks_mark: bool
+    is_plain: bool  # whether the copy without annotations looks the same and hides nothing
+    lacks_font: bool  # whether some letters could not be drawn
+    lacks_mark: bool  # whether an annotation could not be drawn
 
 
 def seen_pages(content: bytes, copy: bytes, *, most_bytes: int) -> list[SeenPage]:
@@ -98,7 +94,7 @@ def _undrawn_marks(page: Any) -> Iterator[bool]:
 
 
 class _Layers:
-    """A page drawn with and without some of its parts: what makes no difference is hidden."""
+    """A page drawn with and without some of its parts. A part that makes no visible difference is hidden."""
 
     def __init__(self, page: Any, seen: Image.Image) -> None:
         self._page = page
@@ -108,7 +104,7 @@ class _Layers:
         texts = [part for part in parts if part.type == raw.FPDF_PAGEOBJ_TEXT]
         others = [part for part in parts if part.type != raw.FPDF_PAGEOBJ_TEXT]
         # A scanner's program puts the text that it recognised behind the scan, or over it without ink.
-        scan = next((at for at, part in enumerate(parts) if self._is_scan(part)), 0)
+        scan = next((index for index, part in enumerate(parts) if self._is_scan(part)), 0)
         inkless = [part for part in texts if _is_inkless(part)]
         self._recognised = {_address(part.raw) for part in (*parts[:scan], *inkless)}
         self._covered = self._covered_pixels(parts, seen)
@@ -126,7 +122,10 @@ class _Layers:
         return (right - left) * (bottom - top) > _SCAN_SHARE * _PIXELS
 
     def _covered_pixels(self, parts: Sequence[Any], seen: Image.Image) -> Image.Image:
-        """Return where pictures and drawings are painted over; note if any is, or is cut off."""
+        """Return a mask of the pictures and drawings that are painted over.
+
+        Sets ``hides`` if there are any, or if one is cut off.
+        """
         pictured = Image.new("L", seen.size)
         covers = []
         for part in parts:
@@ -146,7 +145,7 @@ class _Layers:
         return covered
 
     def shown_letters(self) -> Iterator[Letter]:
-        """Yield the letters that can be read; note if any cannot."""
+        """Yield the letters that can be read, and set ``hides`` if any cannot."""
         text = self._page.get_textpage()
         last: Letter | None = None
         last_part = None

@@ -1,7 +1,7 @@
-"""Says which masks the digests of the publication log include: only those that version 0.6 made.
+"""Selects the masks that the digests of the publication log include: only those that version 0.6 made.
 
-Those hide a Chinese name in a row that has a Chinese keyword. The digests are of the stored text in the place
-of all other masks, so that masking more in a published record does not log a correction.
+Those masks hide a Chinese name in a row that has a Chinese keyword. In place of any other mask, the stored
+text is digested, so that masking more in a published record does not log a correction.
 """
 
 from __future__ import annotations
