@@ -19,19 +19,19 @@ _MAX_DISTANCE = 40
 
 @lru_cache(maxsize=8_192)
 def analyse_text(text: str) -> TextAnalysis:
-    """Analyse a text as it is written, and also without the addresses that may part a name from a fact."""
+    """Analyse a text as it is written, and also without the link addresses that may split a statement."""
     written = _analyse_words(text)
     if "://" not in text:
         return written
-    hidden = {at for address in _LINK_ADDRESS.finditer(text) for at in range(*address.span())}
-    offsets = [at for at in range(len(text)) if at not in hidden]
-    shown = _analyse_words("".join(text[at] for at in offsets))
+    hidden = {offset for address in _LINK_ADDRESS.finditer(text) for offset in range(*address.span())}
+    offsets = [offset for offset in range(len(text)) if offset not in hidden]
+    shown = _analyse_words("".join(text[offset] for offset in offsets))
     linked = [
         ((offsets[start], offsets[end - 1] + 1), kind)
         for (start, end), kind in shown.names
         if kind and (start, end) not in shown.doubtful
     ]
-    covered = {at for span, _kind in linked for at in range(*span)}
+    covered = {offset for span, _kind in linked for offset in range(*span)}
     others = [(span, kind) for span, kind in written.names if covered.isdisjoint(range(*span))]
     doubtful = written.doubtful.difference(span for span, _kind in linked)
     return TextAnalysis(written.facts, tuple(sorted(linked + others)), doubtful)

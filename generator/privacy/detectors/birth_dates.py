@@ -77,4 +77,5 @@ def _is_day_of_last_century(date: str) -> bool:
     """Return whether a date is too exact for an age group, and too early for livestock."""
     parts = _NUMERAL.findall(date)
     has_day = len(parts) == 3 or (date.isdigit() and len(date) == len("19510304"))
-    return has_day and any(len(part) > 2 and part.startswith(("19", "一九")) for part in parts)
+    is_last_century = any(len(part) > 2 and part.startswith(("19", "一九")) for part in parts)
+    return has_day and is_last_century

@@ -19,7 +19,7 @@ _YEARS = range(1900, 2051)
 _MOD_11_2 = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _ORGANISATION_WEIGHTS = (3, 7, 9, 10, 5, 8, 4, 2)
 _CREDIT_PREFIX = lazy_regex("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8[19]|9[123]|A[19]|N[1239]|Y1")
-# For these issuers the check digit suffices; the others also need the absence of a document label.
+# For these issuers the check digit is enough. Other issuers count only without a document label.
 _DOMESTIC_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
 _OTHER_ISSUER = lazy_regex("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
 _SHORT_AREA = lazy_regex("010|02[0-5789]")

@@ -26,7 +26,7 @@ _OFFICIAL_BEFORE = lazy_regex(
 )
 _OFFICIAL_AFTER = lazy_regex(
     f"{_JOB_TITLES}|等?(?:带队|带领|一行|陪同|入户|上门)|"
-    # Who goes somewhere is on duty only if they go to see somebody: 到医院治疗 is said of the patient.
+    # A person who goes somewhere is on duty only if they visit somebody: 到医院治疗 describes a patient.
     r"等?(?:到|赴|前往)[^,;。]{0,12}?(?:走访|[看探]望|慰问|入户|调研|检查工作|核[实查]|宣[传讲]|送|家[中里]?)|"
     r"等?(?:走访|看望|探望|慰问|资助|帮扶|照[顾料护])"
     r"(?![金品费款物资])[^,;。()0-9]{2}|捐(?![肾肝])|垫付|负责|"
@@ -37,7 +37,7 @@ _OFFICIAL_AFTER = lazy_regex(
     rf"(?:等|[两二三四五]人|同志|共同|[已于对]|[0-9年月日]){{0,12}}(?:{_OFFICE_WORK})(?![后未不]|通过|合格|符合)|"
     rf"[^,;。]{{0,3}}?对[^,;。]{{1,20}}?(?:{_OFFICE_WORK})"
 )
-# 付张三修五保户房屋, 张三为困难户捐款: the fact is of those whom the named person serves.
+# In 付张三修五保户房屋 and 张三为困难户捐款, the fact is about those whom the named person serves.
 _SERVES = lazy_regex("维?修|[运拉]送?|接送|护送")
 _SERVICE = lazy_regex(".{1,2}(?:修|捐|送|买|建房|理发|服务)")
 # 张三带队清淤，她患……: a pronoun that can mean nobody else.
@@ -66,10 +66,11 @@ def analyse_chinese(original: str) -> TextAnalysis:
     spans = find_names(text, fact_spans)
     names: list[tuple[Span, str]] = []
     for group in _groups(text, spans):
-        start, end = group[0][0], group[-1][1]
-        nearby = facts[
-            bisect_left(starts, start - 2 * _MAX_DISTANCE) : bisect_left(starts, end + _MAX_DISTANCE)
-        ]
+        start = group[0][0]
+        end = group[-1][1]
+        lowest = bisect_left(starts, start - 2 * _MAX_DISTANCE)
+        highest = bisect_left(starts, end + _MAX_DISTANCE)
+        nearby = facts[lowest:highest]
         acts_officially = _OFFICIAL_AFTER.match(text, end) and not _is_helped(text, start, end)
         if acts_officially or _OFFICIAL_BEFORE.search(text, max(0, start - 8), start):
             nearby = tuple(fact for fact in nearby if _is_about_official(text, start, end, fact))
@@ -101,17 +102,16 @@ def _is_helped(text: str, start: int, end: int) -> bool:
 
 
 def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:
-    """Return whether a fact is about an official, and not of those whom they look after."""
+    """Return whether a fact is about an official, and not about those whom they look after."""
     if fact.end <= start:
-        return start - fact.end <= _ADJACENT_DISTANCE and not _OFFICIAL_BEFORE.search(
-            text, max(0, start - 8), start
-        )
+        is_adjacent = start - fact.end <= _ADJACENT_DISTANCE
+        return is_adjacent and not _OFFICIAL_BEFORE.search(text, max(0, start - 8), start)
     between = text[end : fact.start]
     if _OF_SAME_PERSON.fullmatch(between) or (between.startswith(("的", "之")) and between.isalpha()):
         return True
-    return (len(between) <= _ADJACENT_DISTANCE + 2 and not _OFFICIAL_AFTER.match(text, end)) or between[
-        -1:
-    ] == "因"
+    if between.endswith("因"):
+        return True
+    return len(between) <= _ADJACENT_DISTANCE + 2 and not _OFFICIAL_AFTER.match(text, end)
 
 
 def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
@@ -124,6 +124,6 @@ def _is_about(text: str, start: int, end: int, fact: Match) -> bool:
             return False
         return all(_SAME_SUBJECT.match(text, stop.end()) for stop in stops)
     between = text[fact.end : start]
-    return bool(_LIST_FOLLOWS.search(between)) or (
-        len(between) <= _MAX_DISTANCE and not _SENTENCE_END.search(between)
-    )
+    if _LIST_FOLLOWS.search(between):
+        return True
+    return len(between) <= _MAX_DISTANCE and not _SENTENCE_END.search(between)

@@ -78,7 +78,7 @@ _FEWEST_DIGITS_FROM_ABROAD = 13
 _AMOUNT_OR_DATE = lazy_regex(r"[^.]*\.[0-9]{1,2}|(?:19|20)[0-9]{2}[.-][0-9]{2}[.-][0-9]{2}.*")
 _NON_DIGIT = lazy_regex("[^0-9]")
 
-# The prefilter maps digits to 0 and letters to A, and deletes what may part the groups of a number.
+# The prefilter maps digits to 0 and letters to A, and deletes the separators between a number's groups.
 _CLASSES = bytes.maketrans((string.digits + string.ascii_letters).encode(), b"0" * 10 + b"A" * 52)
 _SEPARATORS = b" .-()"
 _IBAN_TRACE = re.compile(rb"AA00[A0]{11}")

@@ -90,7 +90,7 @@ def detect_row(
 ) -> list[tuple[int, Match]]:
     """Return what is personal in a row of (heading, text), each hit with the index of its cell.
 
-    This is the verdict on every text, whatever carries it. ``offices`` are the public contacts, as
+    Every text gets its verdict here, whatever file it is in. ``offices`` are the public contacts, as
     :func:`office_lines` returns them. ``beside`` are titles, or the other fields of a record. They count as
     further cells, but only for what can be masked. A number that is cut over cells is a hit in each of them.
     """
@@ -114,12 +114,15 @@ def detect_row(
             (index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error
         ]
     # A number that is refused anyway needs no second finding as a value to mask.
-    refused = {(index, at) for index, hit in row_hits if hit.is_error for at in range(hit.start, hit.end)}
+    refused: set[tuple[int, int]] = set()
+    for index, hit in row_hits:
+        if hit.is_error:
+            refused.update((index, offset) for offset in range(hit.start, hit.end))
     for index, hit in maskable:
         is_value = hit.kind in _VALUE_KINDS
-        if not is_value or refused.isdisjoint((index, at) for at in range(hit.start, hit.end)):
+        if not is_value or refused.isdisjoint((index, offset) for offset in range(hit.start, hit.end)):
             row_hits.append((index, hit))
-    return sorted(row_hits, key=lambda key: (key[0], key[1].start))
+    return sorted(row_hits, key=lambda pair: (pair[0], pair[1].start))
 
 
 @lru_cache(maxsize=4096)
@@ -131,7 +134,9 @@ def _heading_sensitivity(heading: str) -> tuple[bool, bool]:
 def _is_sensitive_by_heading(heading: str, text: str) -> bool:
     """Return whether the column alone is reason enough to look at a text."""
     for_numbers, for_any_text = _heading_sensitivity(heading)
-    return (for_any_text and bool(text)) or (for_numbers and bool(_DIGITS.search(text)))
+    if for_any_text and text:
+        return True
+    return for_numbers and bool(_DIGITS.search(text))
 
 
 def _needs_detectors(heading: str, text: str) -> bool:
@@ -184,12 +189,12 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
     numbers = Numbers.of(row, NumberLabel.NONE, offices)
     headings = [label_of_heading(heading) for heading, _ in cells]
     is_generic_column = [bool(FREE_HEADING.fullmatch(heading.strip().upper())) for heading, _ in cells]
-    for at in numbers.joined.starts:
-        split = _split_at(numbers, at)
+    for position in numbers.joined.starts:
+        split = _split_at(numbers, position)
         if split is None:
             continue
         kind, length = split
-        runs = numbers.joined.runs_within(at, length)
+        runs = numbers.joined.runs_within(position, length)
         indexes = [bisect_right(starts, run.start) - 1 for run in runs]
         if kind not in ("citizen-id", "residence-permit"):
             wanted = {
@@ -197,28 +202,27 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
                 "bank-card": NumberLabel.ACCOUNT,
                 "citizen-id-15": NumberLabel.ID,
             }[kind]
-            labels = {numbers.near(at), *(headings[index] for index in indexes)}
+            labels = {numbers.near(position), *(headings[index] for index in indexes)}
             has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
-            is_likely = kind != "citizen-id-15" and (
-                has_zero or all(is_generic_column[index] for index in indexes)
-            )
+            has_generic_headings = all(is_generic_column[index] for index in indexes)
+            is_likely = kind != "citizen-id-15" and (has_zero or has_generic_headings)
             if wanted not in labels and not is_likely:
                 continue
-        numbers.mark_taken(at, length)
+        numbers.mark_taken(position, length)
         for index in dict.fromkeys(indexes):
             cell_runs = [run for run, other in zip(runs, indexes, strict=True) if other == index]
             yield index, error(kind, cell_runs[0].start - starts[index], cell_runs[-1].end - starts[index])
 
 
-def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
-    """Return the kind and the length of the number that begins at ``at`` and crosses a border of cells."""
-    if numbers.taken[at]:
+def _split_at(numbers: Numbers, position: int) -> tuple[str, int] | None:
+    """Return the kind and length of the number that begins at ``position`` and spans several cells."""
+    if numbers.taken[position]:
         return None
     for length in (18, 11, 19, 17, 16, 15):
-        if numbers.gap(at, length) != WIDE or not _is_split_only_by_cells(numbers, at, length):
+        if numbers.gap(position, length) != WIDE or not _is_split_only_by_cells(numbers, position, length):
             continue
-        digits = numbers.digits_at(at, length)
-        group_lengths = numbers.joined.shape(at, length)
+        digits = numbers.digits_at(position, length)
+        group_lengths = numbers.joined.shape(position, length)
         if (
             length == 18
             and digits[:17].isdigit()
@@ -246,13 +250,13 @@ def _split_at(numbers: Numbers, at: int) -> tuple[str, int] | None:
     return None
 
 
-def _is_split_only_by_cells(numbers: Numbers, at: int, length: int) -> bool:
+def _is_split_only_by_cells(numbers: Numbers, position: int, length: int) -> bool:
     """Return whether the only wide gaps are borders of cells, and no digit group is a date or an amount."""
-    joined, text = numbers.joined, numbers.text
-    runs = joined.runs_within(at, length)
+    joined = numbers.joined
+    text = numbers.text
+    runs = joined.runs_within(position, length)
     for before, after in pairwise(runs):
-        if joined.gaps[after.at] == FAR or (
-            joined.gaps[after.at] == WIDE and CELL not in text[before.end : after.start]
-        ):
+        gap = joined.gaps[after.at]
+        if gap == FAR or (gap == WIDE and CELL not in text[before.end : after.start]):
             return False
     return not is_part_of_date_or_amount(text, runs)

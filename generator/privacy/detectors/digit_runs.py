@@ -1,6 +1,6 @@
 """Joins the digits of a text across separators, keeping the position of each digit.
 
-``at`` is always an index into the joined digits; ``start`` and ``end`` are offsets in the text.
+A ``position`` is always an index into the joined digits; ``start`` and ``end`` are offsets in the text.
 """
 
 from __future__ import annotations
@@ -24,9 +24,10 @@ _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
 @dataclass(frozen=True, slots=True)
 class DigitRun:
-    """A run of digits, or one check digit X: where it appears in the joined digits and in the text."""
+    """A run of digits, or one check digit X."""
 
-    at: int
+    at: int  # its position in the joined digits
+    # Its span in the text.
     start: int
     end: int
 
@@ -41,34 +42,36 @@ class JoinedDigits:
     runs: tuple[DigitRun, ...]
     starts: tuple[int, ...]
 
-    def gap_within(self, at: int, length: int) -> int:
-        """Return the widest gap inside ``length`` digits from ``at``; FAR when too few digits remain."""
-        if at + length > len(self.digits):
+    def gap_within(self, position: int, length: int) -> int:
+        """Return the widest gap inside ``length`` digits from ``position``; FAR if too few remain."""
+        if position + length > len(self.digits):
             return FAR
-        return max(self.gaps[at + 1 : at + length], default=NEAR)
+        return max(self.gaps[position + 1 : position + length], default=NEAR)
 
-    def is_edge(self, at: int) -> bool:
-        """Return whether a run begins or the digits end at ``at``."""
-        return self.gaps[at] != NEAR or at == len(self.digits)
+    def is_edge(self, position: int) -> bool:
+        """Return whether a run begins or the digits end at ``position``."""
+        return self.gaps[position] != NEAR or position == len(self.digits)
 
-    def shape(self, at: int, length: int) -> tuple[int, ...]:
-        """Return the lengths of the groups into which gaps cut ``length`` digits from ``at``."""
-        cuts = [at, *(i for i in range(at + 1, at + length) if self.gaps[i] != NEAR), at + length]
+    def shape(self, position: int, length: int) -> tuple[int, ...]:
+        """Return the lengths of the groups into which gaps cut ``length`` digits from ``position``."""
+        stop = position + length
+        inner_cuts = (index for index in range(position + 1, stop) if self.gaps[index] != NEAR)
+        cuts = [position, *inner_cuts, stop]
         return tuple(after - before for before, after in pairwise(cuts))
 
-    def run_index(self, at: int) -> int:
-        """Return the index of the run that holds the digit ``at``."""
-        return bisect_right(self.starts, at) - 1
+    def run_index(self, position: int) -> int:
+        """Return the index of the run that holds the digit ``position``."""
+        return bisect_right(self.starts, position) - 1
 
-    def runs_within(self, at: int, length: int) -> tuple[DigitRun, ...]:
-        """Return the runs that hold ``length`` digits from ``at``."""
-        return self.runs[self.run_index(at) : self.run_index(at + length - 1) + 1]
+    def runs_within(self, position: int, length: int) -> tuple[DigitRun, ...]:
+        """Return the runs that hold ``length`` digits from ``position``."""
+        return self.runs[self.run_index(position) : self.run_index(position + length - 1) + 1]
 
-    def span(self, at: int, length: int) -> tuple[int, int]:
-        """Return the span in the text of ``length`` digits from ``at``."""
-        first = self.runs[self.run_index(at)]
-        last = self.runs[self.run_index(at + length - 1)]
-        return first.start + at - first.at, last.start + at + length - last.at
+    def span(self, position: int, length: int) -> tuple[int, int]:
+        """Return the span in the text of ``length`` digits from ``position``."""
+        first = self.runs[self.run_index(position)]
+        last = self.runs[self.run_index(position + length - 1)]
+        return first.start + position - first.at, last.start + position + length - last.at
 
 
 def join_digits(text: str) -> JoinedDigits:
@@ -76,7 +79,8 @@ def join_digits(text: str) -> JoinedDigits:
     chunks: list[str] = []
     gaps = bytearray()
     runs: list[DigitRun] = []
-    at = previous_end = 0
+    position = 0
+    previous_end = 0
     for match in _RUN.finditer(text):
         start, end = match.span()
         gap = _gap(text, previous_end, start) if runs else FAR
@@ -86,8 +90,8 @@ def join_digits(text: str) -> JoinedDigits:
         chunks.append(chunk)
         gaps.append(gap)
         gaps.extend(bytes(end - start - 1))
-        runs.append(DigitRun(at, start, end))
-        at += end - start
+        runs.append(DigitRun(position, start, end))
+        position += end - start
         previous_end = end
     gaps.append(FAR)
     return JoinedDigits(text, "".join(chunks), bytes(gaps), tuple(runs), tuple(run.at for run in runs))

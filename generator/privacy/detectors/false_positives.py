@@ -43,7 +43,8 @@ def _blank(match: re.Match[str]) -> str:
 
 def is_part_of_date_or_amount(text: str, runs: Sequence[DigitRun]) -> bool:
     """Return whether a run of digits is part of a date, an amount or a count."""
-    start, end = runs[0].start, runs[-1].end
+    start = runs[0].start
+    end = runs[-1].end
     spans = [
         match.span() for match in _DATE_OR_AMOUNT.finditer(text, max(0, start - 16), min(len(text), end + 8))
     ]
@@ -79,7 +80,7 @@ def is_coordinate(text: str, start: int, end: int, label: NumberLabel) -> bool:
 
 
 def is_quantity(text: str, start: int, end: int) -> bool:
-    """Return whether the digits between ``start`` and ``end`` are an amount, by what stands around them."""
+    """Return whether the digits between ``start`` and ``end`` are an amount, judging by their context."""
     return text[max(0, start - 1) : start] in ("¥", "￥") or bool(_QUANTITY.match(text, end, end + 6))
 
 

@@ -45,11 +45,12 @@ def paper_hits(text: str, heading: NumberLabel) -> Iterator[Match]:
         previous = label
         end = match.end()
         label = heading if label is NumberLabel.NONE else label
-        is_all_digits = match[0].isdigit()
-        if label in _KIND_BY_LABEL and not (
-            is_all_digits and (label is not NumberLabel.PASSPORT or _DAY.match(match[0]))
-        ):
-            yield error(_KIND_BY_LABEL[label], *match.span())
+        if label not in _KIND_BY_LABEL:
+            continue
+        # A number without letters counts only as a passport's, and only if it is not a date.
+        if match[0].isdigit() and (label is not NumberLabel.PASSPORT or _DAY.match(match[0])):
+            continue
+        yield error(_KIND_BY_LABEL[label], *match.span())
 
 
 def plate_hits(text: str) -> Iterator[Match]:

@@ -31,16 +31,15 @@ _NON_ID_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 class Numbers:
     """The digits of one normalised text, their labels, and which digits are claimed.
 
-    A detector claims digits so that later detectors skip them; ``taken`` flags those. A label is the word
-    that says what a number is, and ``heading`` is the label of the column. ``offices`` are the public
-    telephone numbers. ``at`` is an index in the joined digits.
+    A detector claims digits so that later detectors skip them. A label is the word that says what a number
+    is. A ``position`` is an index into the joined digits.
     """
 
     joined: JoinedDigits
-    heading: NumberLabel
-    offices: frozenset[str]
-    labels: list[NumberLabel]
-    taken: bytearray
+    heading: NumberLabel  # the label of the column
+    offices: frozenset[str]  # the public phone numbers
+    labels: list[NumberLabel]  # the label before each run of digits
+    taken: bytearray  # 1 for each claimed digit
     hits: list[Match] = field(default_factory=list)
 
     @classmethod
@@ -54,55 +53,55 @@ class Numbers:
         """Return the normalised text."""
         return self.joined.text
 
-    def digits_at(self, at: int, length: int) -> str:
-        """Return ``length`` joined digits from ``at``."""
-        return self.joined.digits[at : at + length]
+    def digits_at(self, position: int, length: int) -> str:
+        """Return ``length`` joined digits from ``position``."""
+        return self.joined.digits[position : position + length]
 
-    def gap(self, at: int, length: int) -> int:
+    def gap(self, position: int, length: int) -> int:
         """Return the widest gap inside ``length`` digits; FAR unless they are unclaimed and end a run."""
-        if self.taken.find(1, at, at + length) >= 0:
+        if self.taken.find(1, position, position + length) >= 0:
             return FAR
-        gap = self.joined.gap_within(at, length)
-        if gap == FAR or not self.joined.is_edge(at + length):
+        gap = self.joined.gap_within(position, length)
+        if gap == FAR or not self.joined.is_edge(position + length):
             return FAR
-        return WIDE if gap == WEAK and not self._is_plausibly_grouped(at, length) else gap
+        return WIDE if gap == WEAK and not self._is_plausibly_grouped(position, length) else gap
 
-    def _is_plausibly_grouped(self, at: int, length: int) -> bool:
+    def _is_plausibly_grouped(self, position: int, length: int) -> bool:
         """Return whether all groups have the same separator, or else none is a date or an amount."""
-        runs = self.joined.runs_within(at, length)
+        runs = self.joined.runs_within(position, length)
         between = {self.text[before.end : after.start] for before, after in pairwise(runs)} - {""}
         return len(between) == 1 or not is_part_of_date_or_amount(self.text, runs)
 
-    def near(self, at: int) -> NumberLabel:
-        """Return the label in the words before the run at ``at``."""
-        return self.labels[self.joined.run_index(at)]
+    def near(self, position: int) -> NumberLabel:
+        """Return the label in the words before the run at ``position``."""
+        return self.labels[self.joined.run_index(position)]
 
-    def label(self, at: int) -> NumberLabel:
-        """Return the label before the run at ``at``, or else the label of its column."""
-        preceding_label = self.near(at)
+    def label(self, position: int) -> NumberLabel:
+        """Return the label before the run at ``position``, or else the label of its column."""
+        preceding_label = self.near(position)
         return self.heading if preceding_label is NumberLabel.NONE else preceding_label
 
-    def run_length(self, at: int) -> int:
-        """Return the length of the run at ``at``."""
-        run = self.joined.runs[self.joined.run_index(at)]
+    def run_length(self, position: int) -> int:
+        """Return the length of the run at ``position``."""
+        run = self.joined.runs[self.joined.run_index(position)]
         return run.end - run.start
 
-    def mark_taken(self, at: int, length: int) -> None:
-        """Claim ``length`` digits from ``at`` without a hit, so that other detectors skip them."""
-        self.taken[at : at + length] = b"\1" * length
+    def mark_taken(self, position: int, length: int) -> None:
+        """Claim ``length`` digits from ``position`` without a hit, so that other detectors skip them."""
+        self.taken[position : position + length] = b"\1" * length
 
-    def take(self, kind: str, at: int, length: int) -> bool:
-        """Claim ``length`` digits from ``at`` as a personal number of ``kind``."""
-        self.mark_taken(at, length)
-        self.hits.append(error(kind, *self.joined.span(at, length)))
+    def take(self, kind: str, position: int, length: int) -> bool:
+        """Claim ``length`` digits from ``position`` as a personal number of ``kind``."""
+        self.mark_taken(position, length)
+        self.hits.append(error(kind, *self.joined.span(position, length)))
         return True
 
     def claim(self, claim: Callable[[Numbers, int], bool]) -> None:
         """Call the detector ``claim`` on every run of digits that is still unclaimed."""
         digits = self.joined.digits
-        for at in self.joined.starts:
-            if not self.taken[at] and digits[at] != "X":
-                claim(self, at)
+        for position in self.joined.starts:
+            if not self.taken[position] and digits[position] != "X":
+                claim(self, position)
 
 
 def _labels(joined: JoinedDigits) -> list[NumberLabel]:
@@ -121,36 +120,38 @@ def _labels(joined: JoinedDigits) -> list[NumberLabel]:
     return labels
 
 
-def claim_identity(numbers: Numbers, at: int) -> bool:
-    """Claim a citizen's or a foreigner's identity number that begins at ``at``."""
-    digits = numbers.digits_at(at, 18)
+def claim_identity(numbers: Numbers, position: int) -> bool:
+    """Claim a citizen's or a foreigner's identity number that begins at ``position``."""
+    digits = numbers.digits_at(position, 18)
     kind = _kind(digits)
-    if kind and not _is_credit_code(numbers, at, digits):
-        gap = numbers.gap(at, 18)
-        if gap < WIDE or (gap == WIDE and _is_one_number(numbers, at)):
-            return numbers.take(kind, at, 18)
-    length = numbers.run_length(at)
-    if numbers.digits_at(at + length, 1) == "X" and numbers.joined.gaps[at + length] == NEAR:
+    if kind and not _is_credit_code(numbers, position, digits):
+        gap = numbers.gap(position, 18)
+        if gap < WIDE or (gap == WIDE and _is_one_number(numbers, position)):
+            return numbers.take(kind, position, 18)
+    length = numbers.run_length(position)
+    if numbers.digits_at(position + length, 1) == "X" and numbers.joined.gaps[position + length] == NEAR:
         length += 1
-    if length > 18 and _claim_inside(numbers, at, length):
+    if length > 18 and _claim_inside(numbers, position, length):
         return True
-    return _claim_old(numbers, at) or _claim_labelled(numbers, at)
+    return _claim_old(numbers, position) or _claim_labelled(numbers, position)
 
 
-def _is_credit_code(numbers: Numbers, at: int, digits: str) -> bool:
-    return numbers.label(at) is NumberLabel.CREDIT and is_credit_code(digits) and has_organisation(digits)
+def _is_credit_code(numbers: Numbers, position: int, digits: str) -> bool:
+    return (
+        numbers.label(position) is NumberLabel.CREDIT and is_credit_code(digits) and has_organisation(digits)
+    )
 
 
-def _claim_inside(numbers: Numbers, at: int, length: int) -> bool:
+def _claim_inside(numbers: Numbers, position: int, length: int) -> bool:
     """Claim an identity number that begins or ends a longer run, as where columns have run together."""
-    digits = numbers.digits_at(at, length)
+    digits = numbers.digits_at(position, length)
     if "citizen-id" in _concatenated_kinds(digits):
-        return numbers.take("citizen-id", at, length)
-    if numbers.label(at) in _NON_ID_LABELS or length > 60:
+        return numbers.take("citizen-id", position, length)
+    if numbers.label(position) in _NON_ID_LABELS or length > 60:
         return False
     for start in (0, length - 18):
         if is_citizen_id(digits[start : start + 18]):
-            return numbers.take("citizen-id", at + start, 18)
+            return numbers.take("citizen-id", position + start, 18)
     return False
 
 
@@ -162,54 +163,54 @@ def _kind(digits: str) -> str:
     return "residence-permit" if is_foreign_permit(digits) else ""
 
 
-def _is_one_number(numbers: Numbers, at: int) -> bool:
+def _is_one_number(numbers: Numbers, position: int) -> bool:
     """Return whether 18 digits separated by words come in few and long enough groups to be one number."""
     joined = numbers.joined
-    group_lengths = joined.shape(at, 18)
-    if numbers.label(at) is NumberLabel.ID:
+    group_lengths = joined.shape(position, 18)
+    if numbers.label(position) is NumberLabel.ID:
         return len(group_lengths) <= 8
     if len(group_lengths) > 4 or max(group_lengths) < 6:
         return False
-    return not is_part_of_date_or_amount(joined.text, joined.runs_within(at, 18))
+    return not is_part_of_date_or_amount(joined.text, joined.runs_within(position, 18))
 
 
-def _claim_old(numbers: Numbers, at: int) -> bool:
-    digits = numbers.digits_at(at, 15)
+def _claim_old(numbers: Numbers, position: int) -> bool:
+    digits = numbers.digits_at(position, 15)
     if len(digits) < 15 or not digits.isdigit() or not is_old_citizen_id(digits):
         return False
-    gap = numbers.gap(at, 15)
-    label = numbers.label(at)
+    gap = numbers.gap(position, 15)
+    label = numbers.label(position)
     if gap == FAR or label in _NON_ID_LABELS:
         return False
-    if (
-        label is not NumberLabel.ID
-        and gap != NEAR
-        and (gap == WIDE or numbers.joined.shape(at, 15) not in _OLD_ID_GROUPINGS)
-    ):
-        return False
-    start, _ = numbers.joined.span(at, 15)
+    if label is not NumberLabel.ID and gap != NEAR:
+        is_grouped_as_id = gap != WIDE and numbers.joined.shape(position, 15) in _OLD_ID_GROUPINGS
+        if not is_grouped_as_id:
+            return False
+    start, _ = numbers.joined.span(position, 15)
     is_decimal = numbers.text[start + 6] == "."
-    return not is_decimal and numbers.take("citizen-id-15", at, 15)
+    return not is_decimal and numbers.take("citizen-id-15", position, 15)
 
 
-def _claim_labelled(numbers: Numbers, at: int) -> bool:
+def _claim_labelled(numbers: Numbers, position: int) -> bool:
     """Claim what its label calls an identity number although its check digit or its day is wrong."""
-    if numbers.label(at) is not NumberLabel.ID:
+    if numbers.label(position) is not NumberLabel.ID:
         return False
     for size in (18, 15):
-        if numbers.gap(at, size) <= WEAK and numbers.joined.shape(at, size)[0] >= 4:
-            return numbers.take("citizen-id", at, size)
-    size = numbers.run_length(at)
-    return 14 <= size <= 20 and numbers.gap(at, size) == NEAR and numbers.take("citizen-id", at, size)
+        if numbers.gap(position, size) <= WEAK and numbers.joined.shape(position, size)[0] >= 4:
+            return numbers.take("citizen-id", position, size)
+    size = numbers.run_length(position)
+    return (
+        14 <= size <= 20
+        and numbers.gap(position, size) == NEAR
+        and numbers.take("citizen-id", position, size)
+    )
 
 
 def _concatenated_kinds(digits: str) -> list[str]:
     """Return the kinds of the numbers that an overlong run concatenates; [] when it does not split."""
     if not digits:
         return ["end"]
-    if len(digits) > 60:
-        return []
-    if digits == "X":
+    if len(digits) > 60 or digits == "X":
         return []
     if len(digits) == 2:  # a 残疾人证 adds kind and grade to the citizen's number
         return ["grade"] if digits[0] in "1234567" and digits[1] in "1234" else []

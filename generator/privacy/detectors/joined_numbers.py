@@ -17,7 +17,7 @@ from generator.privacy.detectors.normalise import normalise
 from generator.privacy.detectors.number_labels import NumberLabel, label_before, label_of_heading
 
 MOST_DIGITS = 24
-# A group of digits that is no part of an amount, a date, a time or a code with letters.
+# A group of digits that is not part of an amount, a date, a time or a code with letters.
 GROUP = lazy_regex(
     r"(?<![0-9])(?<![0-9][.A-WYZ])(?<![¥￥])(?:[0-9]+X?|(?<![A-Z])X)"
     r"(?![0-9]|[A-Z][0-9A-Z]|[.:][0-9]|,[0-9]{3}(?![0-9])| ?[元万亩年月日%])"
@@ -54,9 +54,9 @@ def joined_number(
 ) -> str:
     """Return ``groups`` as one labelled text for the detectors, or "" unless they are one personal number.
 
-    Figures in neighbouring cells join to anything, so a check digit or a label must say so; where the groups
-    run on as text does (``is_running``), the form of a mobile number is enough. ``is_column`` says that
-    more figures of their length appear above or below them.
+    Figures in neighbouring cells can join to any number by chance, so a check digit or a label is required.
+    If the groups continue as running text does (``is_running``), the form of a mobile number is enough.
+    ``is_column`` means that more figures of their length appear above or below them.
     """
     digits = "".join(groups)
     if "X" in digits[:-1] or len(digits) > MOST_DIGITS:
@@ -67,13 +67,17 @@ def joined_number(
         and len(digits) in (16, 19)
         and _is_laid_out_as_one(groups, is_running=is_running, is_column=is_column)
     )
-    if _is_identity(digits) or (is_proven(digits) and (is_card or label in _LABEL_WORDS)):
+    if _is_identity(digits):
         return digits
-    if len(groups) > 1 and any(is_proven(group) or is_mobile(group) for group in groups):
-        return ""
-    if is_mobile(digits) and (
-        label is NumberLabel.PHONE or (is_running and label is not NumberLabel.DOCUMENT)
-    ):
+    if is_proven(digits) and (is_card or label in _LABEL_WORDS):
+        return digits
+    if len(groups) > 1:
+        # A group that is a whole number by itself is not part of a longer one.
+        for group in groups:
+            if is_proven(group) or is_mobile(group):
+                return ""
+    may_be_phone = label is NumberLabel.PHONE or (is_running and label is not NumberLabel.DOCUMENT)
+    if may_be_phone and is_mobile(digits):
         return digits
     return _labelled_number(groups, label)
 
@@ -90,10 +94,13 @@ def _labelled_number(groups: Sequence[str], label: NumberLabel) -> str:
     digits = "".join(groups)
     is_account = label in (NumberLabel.ACCOUNT, NumberLabel.SOCIAL)
     is_short = len(digits) < (_SHORTEST_ACCOUNT if is_account else 10)
-    if label not in _LABEL_WORDS or (len(groups) > 1 and (is_short or any(map(_DAY.fullmatch, groups)))):
+    if label not in _LABEL_WORDS:
+        return ""
+    if len(groups) > 1 and (is_short or any(map(_DAY.fullmatch, groups))):
         return ""
     text = f"{_LABEL_WORDS[label]} {digits}"
-    return text if any(hit.is_error and hit.end == len(text) for hit in detect(text)) else ""
+    is_reported = any(hit.is_error and hit.end == len(text) for hit in detect(text))
+    return text if is_reported else ""
 
 
 def is_serial(text: str, label: NumberLabel) -> bool:
@@ -123,27 +130,30 @@ def rejoined_lines(text: str) -> Iterator[tuple[int, str]]:
         has_phones = has_phones or label_of_heading(line) is NumberLabel.PHONE
         if index > last_joined and texts[index][-1:].isdigit():
             wrapped_number, count = _wrapped(texts, index, above, has_phones=has_phones)
-            if wrapped_number and (count > 1 or not any(hit.is_error for hit in detect(line))):
+            if not wrapped_number:
+                continue
+            # A number on a single line is yielded only if the detectors miss it in that line.
+            if count > 1 or not any(hit.is_error for hit in detect(line)):
                 last_joined = index + count - 2
                 yield number, wrapped_number
 
 
-def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
-    """Return the personal number that begins at the end of line ``at``, and how many lines it takes."""
-    prefix = lines[at].rstrip("0123456789 -")
+def _wrapped(lines: Sequence[str], index: int, above: NumberLabel, *, has_phones: bool) -> tuple[str, int]:
+    """Return the personal number that begins at the end of line ``index``, and how many lines it takes."""
+    prefix = lines[index].rstrip("0123456789 -")
     label = label_alone(prefix) if prefix else above
-    digit_groups = lines[at][len(prefix) :].replace("-", " ").split()
-    follows_figure = at > 0 and lines[at - 1].isdigit()
+    digit_groups = lines[index][len(prefix) :].replace("-", " ").split()
+    follows_figure = index > 0 and lines[index - 1].isdigit()
     # The figures of the cells before it may appear on the same line.
     for tail in dict.fromkeys(("".join(digit_groups), digit_groups[-1])):
         groups = [tail]
-        for end, line in enumerate(lines[at + 1 : at + MOST_DIGITS], at + 2):
+        for end, line in enumerate(lines[index + 1 : index + MOST_DIGITS], index + 2):
             packed = re.sub("(?<=[0-9])[ -]+(?=[0-9X]{1,4}(?![0-9.]))", "", line)
             head = GROUP.match(packed)
             if head is None:
                 break
             groups.append(head[0])
-            around = (*lines[max(0, at - 1) : at], *lines[end : end + 1])
+            around = (*lines[max(0, index - 1) : index], *lines[end : end + 1])
             is_column = any(other.isdigit() and len(other) == len(tail) for other in around)
             is_cell = has_phones and not follows_figure and _is_phone_in_cell(groups)
             is_prose = bool(prefix) and bool(packed[head.end() :].strip())
@@ -151,7 +161,9 @@ def _wrapped(lines: Sequence[str], at: int, above: NumberLabel, *, has_phones: b
                 return number, len(groups)
             if head.end() < len(packed):
                 break
-    return ("" if prefix else joined_number(["".join(digit_groups)], label, is_running=False)), 1
+    if prefix:
+        return "", 1
+    return joined_number(["".join(digit_groups)], label, is_running=False), 1
 
 
 def _is_phone_in_cell(groups: Sequence[str]) -> bool:

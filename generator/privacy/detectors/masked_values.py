@@ -59,10 +59,12 @@ def masked_values(text: str, heading: NumberLabel) -> Iterator[MaskedValue]:
         token = re.sub("[ -]", "", match[0])
         if not _HIDDEN.search(token) or sum(char.isdigit() for char in token) < 3:
             continue
-        body, last = token[:-1], token[-1]
-        pattern = re.sub("[×X]", "*", body) + (
-            "*" if last == "×" or (last == "X" and body.endswith("X")) else last
-        )
+        body = token[:-1]
+        last = token[-1]
+        # A single final X is the check digit of an identity number, and not a mask.
+        if last == "×" or (last == "X" and body.endswith("X")):
+            last = "*"
+        pattern = re.sub("[×X]", "*", body) + last
         if "*" not in pattern or ("**" not in pattern and len(pattern) not in (11, 15, 16, 17, 18, 19)):
             continue
         label = label_before(text, match.start())
@@ -174,8 +176,8 @@ def _recombine(values: list[str]) -> bool:
             if len(first) != len(second) or first == second:
                 continue
             pairs = list(zip(first, second, strict=True))
-            if all("*" in (a, b) or a == b for a, b in pairs):
-                together = sum(a != "*" or b != "*" for a, b in pairs)
+            if all("*" in (left, right) or left == right for left, right in pairs):
+                together = sum(left != "*" or right != "*" for left, right in pairs)
                 if together > max(len(first) - first.count("*"), len(second) - second.count("*")):
                     return True
     return False

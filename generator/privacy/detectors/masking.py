@@ -1,4 +1,4 @@
-"""Finds and masks what a page can do without: names that are linked to a fact, and personal details.
+"""Finds and masks the text that a page can omit: names that are linked to a fact, and personal details.
 
 Such text is refused when it is new, because git would never forget it, and masked when it is stored already.
 ``offices`` are the public phone numbers and e-mail addresses, as ``office_lines`` returns them.
@@ -87,7 +87,7 @@ def with_masks(text: str, hits: Iterable[Match]) -> str:
 
 
 def without_any_name(text: str) -> str:
-    """Return a text without all that looks like a name: in a reason about a list, the list is the fact."""
+    """Return a text with every name masked. In a reason about a list, any name reveals who is listed."""
     for start, end in reversed(every_name(text)):
         text = text[:start] + name_placeholder(text[start:end]) + text[end:]
     return text

@@ -9,7 +9,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.normalise_label import normalise_label
 
 _HAN = "\u3400-\u9fff\U00020000-\U000323af"
-# A name has no digit and no small letter at its start. Most cells fail here, and need no slow finder.
+# The beginning of a name. Most cells fail this quick test, and need no slower search.
 _NAME_SHAPE = lazy_regex(rf"\s*(?:[{_HAN}]|(?:the )?[A-ZÀ-Þ]|[a-z]+ [a-z]+\s*$)")
 _NOTE = lazy_regex(r"[(（][^()（）]*[)）]")
 # A household may be called after its head.

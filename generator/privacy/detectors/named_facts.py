@@ -48,9 +48,9 @@ _SHORT_CELL = 120
 def named_hits(cells: Cells) -> list[tuple[int, Match]]:
     """Return the names to mask in a row of (heading, text), each hit with the index of its cell.
 
-    A hit is the name; one without a mask may be a name or ordinary words. Where the row is a line of a list
-    of persons, whose name is meant to be read, the hit is the whole cell that states the fact, except welfare
-    that the row's own category states: the statute requires that to be displayed.
+    A hit is normally the name; one without a mask may be a name or ordinary words. In a list of persons, the
+    name is meant to be read, so the hit is the whole cell that states the fact. Welfare that the row's own
+    category states is not a hit, because the statute requires it to be displayed.
     """
     if not may_state_facts("\n".join([text for _heading, text in cells])):
         return []
@@ -99,8 +99,10 @@ def names_and_facts(cells: Collection[tuple[str, str]]) -> set[str]:
     cells = with_chinese_headings(cells)
     free_texts = {text for heading, text in cells if _is_free_text(heading, text, cells)}
     facts = {text for text in free_texts if may_state_facts(text) and analyse_text(text).facts}
-    names = facts and {text for text in free_texts if analyse_text(text).names}
-    return names and names | facts
+    if not facts:
+        return set()
+    names = {text for text in free_texts if analyse_text(text).names}
+    return names | facts if names else set()
 
 
 def _name_hits(text: str, analysis: TextAnalysis, neighbour_kind: str) -> list[Match]:
@@ -143,11 +145,11 @@ def _headings_by_english_name() -> Mapping[str, str]:
     from generator.core.values.english_names import english_name, named_words
 
     patterns = (_FIXED_HEADING, _CATEGORY_HEADING, _OFFICIAL_HEADING)
-    return {
-        english_name(word): word
-        for word in named_words()
-        if is_person_heading(word) or any(pattern.search(word) for pattern in patterns)
-    }
+    headings = {}
+    for word in named_words():
+        if is_person_heading(word) or any(pattern.search(word) for pattern in patterns):
+            headings[english_name(word)] = word
+    return headings
 
 
 @cache
@@ -196,7 +198,7 @@ def _is_name(text: str) -> bool:
 
 
 def _is_free_text(heading: str, text: str, row: Collection[tuple[str, str]], is_listed: bool = False) -> bool:
-    """Return whether a cell is free text; any is that links a name to a fact, whatever its heading."""
+    """Return whether a cell is free text. A cell that links a name to a fact is, whatever its heading."""
     if heading == TITLE:
         # The title of a list names its scheme.
         return not any(is_person_heading(other) for other, _text in row)
@@ -204,17 +206,17 @@ def _is_free_text(heading: str, text: str, row: Collection[tuple[str, str]], is_
         word = _standard_words_in_english().get(text.lower(), text) if text.isascii() else text
         if word in _STANDARD_IN_LISTS:
             return word not in _STANDARD_WORDS and not any(is_person_heading(other) for other, _text in row)
-    return not _is_fixed(heading, is_listed) or (
-        may_state_facts(text) and any(kind for _span, kind in analyse_text(text).names)
-    )
+    if not _is_fixed(heading, is_listed):
+        return True
+    return may_state_facts(text) and any(kind for _span, kind in analyse_text(text).names)
 
 
 @lru_cache(maxsize=4_096)
 def _is_fixed(heading: str, is_listed: bool = False) -> bool:
     # 项目 is a free text in most tables; in a list it names the scheme. A ledger names its books freely.
-    return bool(_FIXED_HEADING.search(heading)) and (
-        is_listed or not heading.endswith(("项目", "主体", "账户"))
-    )
+    if not _FIXED_HEADING.search(heading):
+        return False
+    return is_listed or not heading.endswith(("项目", "主体", "账户"))
 
 
 def are_one_statement(fact_text: str, text: str) -> bool:

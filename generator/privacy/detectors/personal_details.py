@@ -86,10 +86,10 @@ def _is_born_person_named(text: str, span: Span, others: Cells) -> bool:
     """Return whether anybody is named with a date of birth, which is private for an official too."""
     if _has_name_nearby(text, span, every_name):
         return True
-    return any(
-        _is_name_cell(heading, other) or (are_one_statement(text, other) and every_name(other))
-        for heading, other in with_chinese_headings(others)
-    )
+    for heading, other in with_chinese_headings(others):
+        if _is_name_cell(heading, other) or (are_one_statement(text, other) and every_name(other)):
+            return True
+    return False
 
 
 def _is_home(heading: str, text: str, span: Span, others: Cells) -> bool:
@@ -128,7 +128,7 @@ def _private_names(text: str) -> Sequence[Span]:
 
 
 def _has_name_nearby(text: str, span: Span, find_names: Callable[[str], Sequence[Span]]) -> bool:
-    """Return whether somebody is named near a detail. A street that is named after a person is nobody."""
+    """Return whether somebody is named near a detail. A name within a street's name does not count."""
     before, after = _surroundings(text, span, _NAME_DISTANCE)
     detail = text[slice(*span)]
     names = find_names(before + detail + after)

@@ -51,7 +51,7 @@ _SERIALS = lazy_regex(r"[A-Z]{2,10}://|CZ-EI-")
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """Digits that stand together on a line, from ``start`` to ``end``."""
+    """Adjacent digits on a line, from ``start`` to ``end``."""
 
     line: TextLine
     start: int
@@ -160,7 +160,7 @@ def _label_of(view: PictureText, line: TextLine, words: str) -> NumberLabel:
 
 
 def _best_readings(view: PictureText, numbers: list[tuple[str, Phrase]]) -> Iterator[ShownRow]:
-    """Yield a row for each number ``numbers``; of numbers that share a digit group, only the most certain."""
+    """Yield a row for each of ``numbers``. Of those that share a digit group, only the most certain stays."""
     # A valid check digit outweighs a label, because a label would also accept extra digits.
     numbers.sort(key=lambda number: (not number[0][0].isdigit(), -len(number[0])))
     taken: set[Group] = set()
@@ -228,9 +228,11 @@ def _below(
     phrase: Phrase, phrases: Sequence[Phrase], firsts: Container[Box], lasts: Container[Box]
 ) -> Iterator[Phrase]:
     """Yield what may continue a phrase below; ``firsts`` and ``lasts`` are the rows' outer lines."""
-    first, last = phrase[0], phrase[-1]
-    middle, height = last.box.middle, last.box.height
-    # The lines of a ruled form lie far apart; there words lead up to the number.
+    first = phrase[0]
+    last = phrase[-1]
+    middle = last.box.middle
+    height = last.box.height
+    # The lines of a ruled form are far apart. On such a form, words precede the number.
     has_words = bool(first.line.text[: first.start].strip())
     reach = (_MAX_RULED_LINE_STEP if has_words or len(phrase) > _FULL_LINE else _MAX_LINE_STEP) * height
     near = [other for other in phrases if 0.5 * height < other[0].box.middle - middle < reach]
@@ -242,18 +244,16 @@ def _below(
     is_prose = last.line.box in lasts or has_words
     wrapped = []
     if is_prose and not last.line.text[last.end :].strip(" -"):
-        wrapped = [
-            other
-            for other in near
-            if other[0].box.left < last.box.right
-            and not other[0].line.text[: other[0].start].strip()
-            and (other[0].line.box in firsts or other[-1].line.box.right > first.line.box.left)
-        ]
+        for other in near:
+            head = other[0]
+            if head.box.left >= last.box.right or head.line.text[: head.start].strip():
+                continue
+            if head.line.box in firsts or other[-1].line.box.right > first.line.box.left:
+                wrapped.append(other)
     for others in (under, [other for other in wrapped if other not in under]):
         nearest = min((other[0].box.middle for other in others), default=0)
-        yield from [other for other in others if other[0].box.middle < nearest + height / 2][
-            :_MAX_CONTINUATIONS
-        ]
+        on_next_line = [other for other in others if other[0].box.middle < nearest + height / 2]
+        yield from on_next_line[:_MAX_CONTINUATIONS]
 
 
 def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
@@ -261,7 +261,7 @@ def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
     box = line.box
     size = box.width if line.stands else box.height
     others = [other for other in view.lines if other.box != box and other.sureness > _MIN_CONFIDENCE]
-    # The label of a cell of two lines stands between them.
+    # The label of a cell of two lines is level with the space between them.
     left = [
         other
         for other in others
@@ -274,7 +274,7 @@ def _label_near(view: PictureText, line: TextLine) -> NumberLabel:
     ]
     if left and not line.stands:
         beside = max(left, key=lambda other: other.box.right)
-        # A second reading of boxes lies on the first, which begins with the label.
+        # A second reading of boxed digits overlaps the first reading, which begins with the label.
         words = beside.text.partition(next(filter(str.isdigit, beside.text), "\0"))[0]
         if (label := label_alone(words if beside.box.overlaps(box) else beside.text)) is not NumberLabel.NONE:
             return label

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-# Not 李某某: in a village a surname and an illness are enough to tell who is meant.
+# The surname is not kept, as in 李某某: in a village, a surname and an illness identify a person.
 NO_NAME = "某某"
 NO_FACT = "（不公开）"
 NO_ENGLISH_NAME = "(name withheld)"

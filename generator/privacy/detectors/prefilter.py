@@ -116,18 +116,18 @@ def _has_latin_word(text: str) -> bool:
 
 
 def _has_odd_chars(raw: bytes) -> bool:
-    return any(map(raw.__contains__, _RARE_LEAD_BYTES)) or any(
-        first in raw and odd.search(raw) for first, odd in _ODD_BYTES
-    )
+    if any(map(raw.__contains__, _RARE_LEAD_BYTES)):
+        return True
+    return any(first in raw and odd.search(raw) for first, odd in _ODD_BYTES)
 
 
 def _has_number(text: str, raw: bytes) -> bool:
     written = raw.translate(_AS_WRITTEN, _QUOTES)
     if b"000000" in written and _LONG_RUN.search(written):
         return True
-    if any(cells in written for cells in _SPLIT_NUMBERS) or b"0000000000" in raw.translate(
-        _WITHOUT_SEPARATORS, _SEPARATORS
-    ):
+    if any(cells in written for cells in _SPLIT_NUMBERS):
+        return True
+    if b"0000000000" in raw.translate(_WITHOUT_SEPARATORS, _SEPARATORS):
         return True
     if _STAR in written and any(stars in written for stars in _STAR_MASKS):
         return True

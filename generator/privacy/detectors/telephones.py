@@ -1,6 +1,7 @@
 """Detects mobile and landline numbers, other than those of offices.
 
-The ``claim_*`` functions are detectors that ``Numbers.claim`` runs; ``at`` is an index in the joined digits.
+The ``claim_*`` functions are detectors that ``Numbers.claim`` runs. A ``position`` is an index into the
+joined digits.
 """
 
 from __future__ import annotations
@@ -52,52 +53,53 @@ _OTHER_LABELS = (NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.ID, Numb
 _NON_PHONE_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 
 
-def claim_mobile(numbers: Numbers, at: int) -> bool:
-    """Claim a mobile number that begins at ``at``, with or without the code of the country."""
-    if numbers.joined.digits[at] not in "018":
+def claim_mobile(numbers: Numbers, position: int) -> bool:
+    """Claim a mobile number that begins at ``position``, with or without the code of the country."""
+    if numbers.joined.digits[position] not in "018":
         return False
     for code, length in _COUNTRY:
-        subscriber = at + len(code)
+        subscriber = position + len(code)
         digits = numbers.digits_at(subscriber, 11)
         if (
             not is_mobile(digits)
-            or not numbers.joined.digits.startswith(code, at)
-            or (code and _is_decimal(numbers, at))
+            or not numbers.joined.digits.startswith(code, position)
+            or (code and _is_decimal(numbers, position))
         ):
             continue
-        gap = numbers.gap(at, length)
-        if gap == FAR or not _is_mobile_in_context(numbers, at, subscriber, gap):
+        gap = numbers.gap(position, length)
+        if gap == FAR or not _is_mobile_in_context(numbers, position, subscriber, gap):
             continue
         if digits in numbers.offices:
-            numbers.mark_taken(at, length)
+            numbers.mark_taken(position, length)
             return False
-        return numbers.take("mobile", at, length)
+        return numbers.take("mobile", position, length)
     return False
 
 
-def _is_decimal(numbers: Numbers, at: int) -> bool:
-    """Return whether the run at ``at`` is what appears before a decimal point."""
-    end = numbers.joined.runs[numbers.joined.run_index(at)].end
+def _is_decimal(numbers: Numbers, position: int) -> bool:
+    """Return whether the run at ``position`` is what appears before a decimal point."""
+    end = numbers.joined.runs[numbers.joined.run_index(position)].end
     return numbers.text[end : end + 1] == "."
 
 
-def _is_country_code(numbers: Numbers, at: int) -> bool:
-    """Return whether the run at ``at`` is written as the code of a country."""
-    start = numbers.joined.span(at, 1)[0]
-    is_code = numbers.joined.digits[at] == "0" or numbers.text[max(0, start - 1) : start] == "+"
-    return is_code and not _is_decimal(numbers, at)
+def _is_country_code(numbers: Numbers, position: int) -> bool:
+    """Return whether the run at ``position`` is written as the code of a country."""
+    start = numbers.joined.span(position, 1)[0]
+    is_code = numbers.joined.digits[position] == "0" or numbers.text[max(0, start - 1) : start] == "+"
+    return is_code and not _is_decimal(numbers, position)
 
 
-def _is_mobile_in_context(numbers: Numbers, at: int, subscriber: int, gap: int) -> bool:
-    joined, text = numbers.joined, numbers.text
-    start, end = joined.span(at, subscriber + 11 - at)
-    label = numbers.label(at)
+def _is_mobile_in_context(numbers: Numbers, position: int, subscriber: int, gap: int) -> bool:
+    joined = numbers.joined
+    text = numbers.text
+    start, end = joined.span(position, subscriber + 11 - position)
+    label = numbers.label(position)
     if gap == WIDE:
         return label is NumberLabel.PHONE and min(joined.shape(subscriber, 11)) >= 3
-    if gap == WEAK and not _is_mobile_grouping(numbers, at, subscriber, label):
+    if gap == WEAK and not _is_mobile_grouping(numbers, position, subscriber, label):
         return False
     if (
-        numbers.near(at) is NumberLabel.DOCUMENT
+        numbers.near(position) is NumberLabel.DOCUMENT
         or is_coordinate(text, start, end, label)
         or _CENTS.match(text, end, end + 4)
     ):
@@ -111,98 +113,99 @@ def _is_mobile_in_context(numbers: Numbers, at: int, subscriber: int, gap: int) 
     )
 
 
-def _is_mobile_grouping(numbers: Numbers, begin: int, at: int, label: NumberLabel) -> bool:
+def _is_mobile_grouping(numbers: Numbers, begin: int, position: int, label: NumberLabel) -> bool:
     joined = numbers.joined
-    group_lengths = joined.shape(at, 11)
+    group_lengths = joined.shape(position, 11)
     if group_lengths not in _MOBILE_GROUPINGS:
         return False
     if len(group_lengths) == 11:
-        return joined.gaps[at] >= WIDE and joined.gaps[at + 11] >= WIDE
-    if label is NumberLabel.PHONE or len(group_lengths) == 1 or at - begin > 1:
+        return joined.gaps[position] >= WIDE and joined.gaps[position + 11] >= WIDE
+    if label is NumberLabel.PHONE or len(group_lengths) == 1 or position - begin > 1:
         return True
     return (
         group_lengths in _USUAL_GROUPINGS
-        and not is_in_hyphens(numbers.text, joined.span(at, 11)[0])
-        and _is_apart(numbers, at)
+        and not is_in_hyphens(numbers.text, joined.span(position, 11)[0])
+        and _is_apart(numbers, position)
     )
 
 
-def _is_apart(numbers: Numbers, at: int) -> bool:
+def _is_apart(numbers: Numbers, position: int) -> bool:
     """Return whether the digit groups of a mobile number are not part of a longer list of figures."""
-    joined, text = numbers.joined, numbers.text
-    start, end = joined.span(at, 11)
-    inner = text[joined.runs[joined.run_index(at)].end]
-    is_first = joined.gaps[at] != WEAK or bool(numbers.taken[at - 1]) or text[start - 1] != inner
-    after = at + 11
+    joined = numbers.joined
+    text = numbers.text
+    start, end = joined.span(position, 11)
+    inner = text[joined.runs[joined.run_index(position)].end]
+    is_first = joined.gaps[position] != WEAK or bool(numbers.taken[position - 1]) or text[start - 1] != inner
+    after = position + 11
     is_last = joined.gaps[after] != WEAK or text[end] != inner or is_mobile(numbers.digits_at(after, 11))
     return is_first and is_last
 
 
-def claim_landline(numbers: Numbers, at: int) -> bool:
+def claim_landline(numbers: Numbers, position: int) -> bool:
     """Claim a landline with its area code, or without one where the words or the column say telephone."""
-    if numbers.joined.digits[at] == "0":
+    if numbers.joined.digits[position] == "0":
         for length in (12, 11, 10):
-            if not is_landline(numbers.digits_at(at, length)):
+            if not is_landline(numbers.digits_at(position, length)):
                 continue
-            gap = numbers.gap(at, length)
+            gap = numbers.gap(position, length)
             if gap <= WEAK:
-                is_area = gap == NEAR or numbers.joined.shape(at, length)[0] in (3, 4)
-                return is_area and _claim_unless_office(numbers, at, length, gap)
-    return _claim_with_country_code(numbers, at) or _claim_local(numbers, at)
+                is_area = gap == NEAR or numbers.joined.shape(position, length)[0] in (3, 4)
+                return is_area and _claim_unless_office(numbers, position, length, gap)
+    return _claim_with_country_code(numbers, position) or _claim_local(numbers, position)
 
 
-def _claim_with_country_code(numbers: Numbers, at: int) -> bool:
+def _claim_with_country_code(numbers: Numbers, position: int) -> bool:
     for code in ("0086", "86"):
-        if not numbers.joined.digits.startswith(code, at) or not _is_country_code(numbers, at):
+        if not numbers.joined.digits.startswith(code, position) or not _is_country_code(numbers, position):
             continue
         for length in (len(code) + 11, len(code) + 10, len(code) + 9):
-            line = "0" + numbers.digits_at(at + len(code), length - len(code))
-            if numbers.gap(at, length) == WEAK and is_landline(line):
-                return _claim_unless_office(numbers, at, length, WEAK, code)
+            line = "0" + numbers.digits_at(position + len(code), length - len(code))
+            if numbers.gap(position, length) == WEAK and is_landline(line):
+                return _claim_unless_office(numbers, position, length, WEAK, code)
     return False
 
 
-def _claim_local(numbers: Numbers, at: int) -> bool:
-    if numbers.label(at) is not NumberLabel.PHONE or numbers.joined.gaps[at] <= WEAK:
+def _claim_local(numbers: Numbers, position: int) -> bool:
+    if numbers.label(position) is not NumberLabel.PHONE or numbers.joined.gaps[position] <= WEAK:
         return False
     for length in (8, 7):
-        gap = numbers.gap(at, length)
-        digits = numbers.digits_at(at, length)
+        gap = numbers.gap(position, length)
+        digits = numbers.digits_at(position, length)
         is_whole = gap == NEAR or (
             gap == WEAK
-            and numbers.joined.shape(at, length) in ((4, 4), (3, 4))
-            and not _is_decimal(numbers, at)
+            and numbers.joined.shape(position, length) in ((4, 4), (3, 4))
+            and not _is_decimal(numbers, position)
         )
         if not is_whole or digits[0] not in "2345678":
             continue
         is_day = is_dated_serial(digits) and numbers.heading is not NumberLabel.PHONE
-        if not is_day and not is_quantity(numbers.text, *numbers.joined.span(at, length)):
-            return _claim_unless_office(numbers, at, length, gap)
+        if not is_day and not is_quantity(numbers.text, *numbers.joined.span(position, length)):
+            return _claim_unless_office(numbers, position, length, gap)
     return False
 
 
-def _claim_unless_office(numbers: Numbers, at: int, length: int, gap: int, code: str = "") -> bool:
-    digits = numbers.digits_at(at, length)
+def _claim_unless_office(numbers: Numbers, position: int, length: int, gap: int, code: str = "") -> bool:
+    digits = numbers.digits_at(position, length)
     if code:
         digits = "0" + digits.removeprefix(code)
-    if digits in numbers.offices or (length < 9 and any(line.endswith(digits) for line in numbers.offices)):
-        numbers.mark_taken(at, length)
+    # A number without its area code is compared with the ends of the offices' numbers.
+    is_local_office = length < 9 and any(line.endswith(digits) for line in numbers.offices)
+    if digits in numbers.offices or is_local_office:
+        numbers.mark_taken(position, length)
         return False
     text = numbers.text
-    label = numbers.label(at)
-    start, end = numbers.joined.span(at, length)
+    label = numbers.label(position)
+    start, end = numbers.joined.span(position, length)
     before = text[max(0, start - 1) : start]
-    if (
-        (gap == NEAR and label in _NON_PHONE_LABELS)
-        or is_coordinate(text, start, end, label)
-        or (before.isascii() and before.isalpha())
-    ):
+    follows_letter = before.isascii() and before.isalpha()
+    if gap == NEAR and label in _NON_PHONE_LABELS:
         return False
-    if label is not NumberLabel.PHONE and (
-        is_in_hyphens(text, start) or (gap == NEAR and label in _OTHER_LABELS)
-    ):
+    if follows_letter or is_coordinate(text, start, end, label):
         return False
-    numbers.take("landline", at, length)
+    has_other_label = gap == NEAR and label in _OTHER_LABELS
+    if label is not NumberLabel.PHONE and (has_other_label or is_in_hyphens(text, start)):
+        return False
+    numbers.take("landline", position, length)
     beside = text[max(0, start - _CONTEXT_LENGTH) : start]
     if _OFFICE.search(beside) and not _HOME.search(beside):
         # Probably an office missing from the contacts: a warning, so that nothing is held back.

@@ -12,10 +12,10 @@ _COMMON = frozenset(
 
 
 def by_rare_char(words: list[str]) -> str:
-    """Return an expression that matches where any of the words stands, though not at its start."""
+    """Return an expression that matches within any of the words, from the word's first rare character."""
     endings: dict[str, list[str]] = {}
     for word in words:
-        index = next((i for i, char in enumerate(word) if char not in _COMMON), 0)
+        index = next((offset for offset, char in enumerate(word) if char not in _COMMON), 0)
         before = f"(?<={re.escape(word[: index + 1])})" if index else ""
         endings.setdefault(word[index], []).append(before + word[index + 1 :])
     return "|".join(f"{re.escape(char)}(?:{'|'.join(rest)})" for char, rest in endings.items())

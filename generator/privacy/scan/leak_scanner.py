@@ -36,7 +36,7 @@ from generator.read.formats.text_piece import (
     joined,
 )
 
-# Not the 某 of 张某: it stands for a name in every example and newspaper, and hides no number.
+# The 某 of 张某 is not a mask: it is the usual placeholder for a name, and hides no number.
 _MASK = re.compile("[*＊×xX•●]")
 _NON_WORD = re.compile(r"\W+")
 # These files name those who commit, sign or review, by the addresses that git's author lines have too.
@@ -67,7 +67,8 @@ class LeakScanner:
     ) -> None:
         self._offices = offices
         self._prefilter = prefilter
-        self.unseen = self._masked = 0
+        self.unseen = 0
+        self._masked = 0
         self._styles: MaskStyles[Leak] = MaskStyles()
         self._clean_hashes = set() if clean is None else clean
         # Every file repeats the same headings.
@@ -83,7 +84,7 @@ class LeakScanner:
         return hash((column, text, ())) in self._clean_hashes
 
     def scan(
-        self, file: str, lifted: Iterable[Extracted], *, is_content: bool, is_new: IsNew = never_new
+        self, file: str, extracts: Iterable[Extracted], *, is_content: bool, is_new: IsNew = never_new
     ) -> list[Leak]:
         """Return the leaks in the pieces extracted from ``file``, in reading order.
 
@@ -94,25 +95,22 @@ class LeakScanner:
         leaks: list[Leak] = []
         reported: set[tuple[str, str]] = set()
         raw: list[Piece] = []
-        for extracted in lifted:
+        for extracted in extracts:
             if isinstance(extracted, Notice) and extracted.kind == UNSEEN:
                 self.unseen += 1
             elif isinstance(extracted, Notice):
                 is_error = _stops_file(extracted, is_content=is_content, is_new=is_new)
                 severity = Severity.ERROR if is_error else Severity.WARNING
-                leaks.append(
-                    Leak(
-                        redacted_path, extracted.kind, severity, where=self._redacted_cached(extracted.where)
-                    )
-                )
+                where = self._redacted_cached(extracted.where)
+                leaks.append(Leak(redacted_path, extracted.kind, severity, where=where))
             elif isinstance(extracted, Piece) and (extracted.is_raw or extracted.is_prose):
                 raw.append(extracted)
             else:
                 # Clean texts are remembered: a schema's texts and headings recur in a hundred tables.
                 text_hash = _hash_of(extracted)
-                if text_hash not in self._clean_hashes and not self._scan_piece_or_row(
-                    extracted, redacted_path, leaks, reported, is_new
-                ):
+                if text_hash in self._clean_hashes:
+                    continue
+                if not self._scan_piece_or_row(extracted, redacted_path, leaks, reported, is_new):
                     self._clean_hashes.add(text_hash)
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
             self._clean_hashes.clear()
@@ -133,20 +131,20 @@ class LeakScanner:
         return leaks
 
     def scan_schema(
-        self, file: str, content: bytes, lifted: Iterable[Extracted], *, is_content: bool
+        self, file: str, content: bytes, extracts: Iterable[Extracted], *, is_content: bool
     ) -> list[Leak]:
-        """Return what ``scan`` does, without reading clean ``content`` twice: every build asks again."""
+        """Scan a schema as ``scan`` does. Clean content is remembered, because every build scans it again."""
         key = (self._offices, hashlib.sha256(content).digest())
         before = (self.unseen, self._masked)
         if key in _clean_schemas or is_shipped_schema(file, content):
             return []
-        leaks = self.scan(file, lifted, is_content=is_content)
+        leaks = self.scan(file, extracts, is_content=is_content)
         if not leaks and (self.unseen, self._masked) == before:
             _clean_schemas.add(key)
         return leaks
 
     def refuse_unopened(self, file: str, where: str | None = None) -> Leak:
-        """Return the error of a file too large to be opened, wherever it lies: nothing in it was seen."""
+        """Return the error for a file that is too large to be scanned. It is an error in any folder."""
         return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=joined(where or "", TOO_LARGE))
 
     def refuse_long_table(self, file: str) -> Leak:
@@ -259,7 +257,7 @@ def _stops_file(notice: Notice, *, is_content: bool, is_new: IsNew) -> bool:
     """Return whether a notice about a file is an error."""
     if notice.kind != UNREADABLE:
         return True
-    # Many receipts have faint writing, and a person reviews them.
+    # Many receipts have faint writing, so a person must review them instead.
     if not is_content or notice.where.endswith(LEFT_TO_A_PERSON):
         return False
     # A damaged text is searched in every encoding, so a stored one need not hold up its village.

@@ -1,9 +1,13 @@
-"""Finds the persons of a list in a reason that is given about it. The list expires; the reason never does."""
+"""Finds the names of listed persons in a reason or note about their list.
+
+The list expires, but the reason stays in the history.
+"""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.finding import Severity
@@ -64,14 +68,13 @@ def listed_name_leaks(
         return
     items = item_by_name(config.catalogue)
     for line, (title, note) in notes:
-        item = config.catalogue.versions[items[title]][-1] if title in items else None
-        if item is not None and item.is_private:
-            lists = (
-                read_bytes(str(p), "")
-                for p in (private / folder / item.name).glob("*.[cC][sS][vV]")
-                if p.is_file()
-            )
-            if any(
-                isinstance(content, bytes) and names_listed(note, content, item.schema) for content in lists
-            ):
+        if title not in items:
+            continue
+        item = config.catalogue.versions[items[title]][-1]
+        if not item.is_private:
+            continue
+        for path in filter(Path.is_file, (private / folder / item.name).glob("*.[cC][sS][vV]")):
+            content = read_bytes(str(path), "")
+            if isinstance(content, bytes) and names_listed(note, content, item.schema):
                 yield Leak(file, LISTED_NAME, severity, line, NOTE)
+                break

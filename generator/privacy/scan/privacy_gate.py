@@ -47,10 +47,11 @@ _LONG_RUN = re.compile(
     rb"(?<![0-9A-Fa-f.])(?:1[ -]?[3-9](?:[ -]?[0-9]){9}(?![0-9])|[0-9](?:[ -]?[0-9]){13,})(?![0-9A-Fa-f])"
 )
 # Maps digits and their separators to one byte, so that candidates are found by length alone.
-_CANDIDATE_TABLE = bytes(48 if 48 <= code <= 57 or code in b" -" else 126 for code in range(256))
+_CANDIDATE_TABLE = bytes(48 if code in b"0123456789 -" else 126 for code in range(256))
 _CANDIDATE = re.compile(_RUN + b"0*")
 _WIDE_DIGIT = re.compile(rb"\xef\xbc[\x90-\x99]")
-# Bytes at the end of a page, where it names the offices; a number further up costs only the slower search.
+# The number of bytes at the end of a page in which the offices are named. A number further up is still
+# found, by the slower search.
 _PAGE_END = 12_000
 
 
@@ -86,12 +87,15 @@ class PrivacyGate:
         return leaks + self._not_allowed(self._named_totals(files))
 
     def _named_totals(self, files: VillageFiles) -> Iterator[Leak]:
-        for file in (file for file in files.files if file.item in self._totals):
+        for file in files.files:
+            if file.item not in self._totals:
+                continue
             from generator.privacy.scan.admission.named_totals import named_row
 
-            if isinstance(content := file.read(), bytes) and (
-                row := named_row(content, self._totals[file.item])
-            ):
+            content = file.read()
+            if not isinstance(content, bytes):
+                continue
+            if row := named_row(content, self._totals[file.item]):
                 yield Leak(file.display_path, PERSON_LIST, Severity.ERROR, row)
 
     def leaks_of_named(self, paths: Sequence[str]) -> list[Leak]:
@@ -158,10 +162,10 @@ class PrivacyGate:
         return [leak for leak in leaks if leak.is_maskable]
 
     def _published_paths(self, mkdocs_file: MkDocsFile) -> list[Path]:
-        return [
-            *mkdocs_file.files.values(),
-            *([self._config.root / FILE] if mkdocs_file.menu or mkdocs_file.copyright else []),
-        ]
+        paths = list(mkdocs_file.files.values())
+        if mkdocs_file.menu or mkdocs_file.copyright:
+            paths.append(self._config.root / FILE)
+        return paths
 
     def _setup_paths(self, published: Sequence[Path]) -> list[Path]:
         root = self._config.root
@@ -169,24 +173,19 @@ class PrivacyGate:
         return [*folders, *(path for path in published if not any(map(path.is_relative_to, folders)))]
 
     def leaks_beside(self, county: County) -> list[Leak]:
-        """Return the leaks in files that lie in the content roots but in no village."""
+        """Return the leaks in files that are in the content roots but in no village."""
         village_folders = {village.folder for village in county.villages}
         stray_paths: list[Path] = []
         for root in self._roots():
             for path in sorted(root.glob("*")):
                 if path.name == ".git":
                     continue
-                if path.is_dir():
-                    inner = path.relative_to(root).as_posix()
-                    stray_paths += (
-                        []
-                        if inner in village_folders
-                        else sorted(
-                            p for p in path.glob("*") if p.relative_to(root).as_posix() not in village_folders
-                        )
-                    )
-                else:
+                if not path.is_dir():
                     stray_paths.append(path)
+                elif path.relative_to(root).as_posix() not in village_folders:
+                    for inner in sorted(path.glob("*")):
+                        if inner.relative_to(root).as_posix() not in village_folders:
+                            stray_paths.append(inner)
         return list(map(oversized_as_warning, self._scan_paths(stray_paths, self._offices(None))))
 
     def leaks_of_receipts(

@@ -15,7 +15,7 @@ _RECEIPTS = "receipts"
 
 
 def require_private_root(config: CountyConfig) -> None:
-    """Raise SetupError when the private content folder lies where it would be published or kept for ever.
+    """Raise SetupError if the private content folder is where it would be published or kept permanently.
 
     The demonstration county keeps a made-up one beside the public records, so that a clone works.
     """
@@ -101,7 +101,7 @@ def require_known_hosts(repo_root: Path, hosts: tuple[str, ...]) -> None:
 
 
 def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> None:
-    """Raise SetupError when the receipt folder lies among the records, or where git would track it.
+    """Raise SetupError if the receipt folder is among the records, or where git would track it.
 
     A folder that does not exist yet cannot be in git, so git is asked only if it ``is_needed``.
     """
@@ -112,9 +112,9 @@ def require_receipt_store(config: CountyConfig, *, is_needed: bool = False) -> N
     if folder.exists() and not folder.is_dir():
         raise SetupError(_("This is not a folder"), file=_FILE, key=_RECEIPTS)
     for root in (settings.content, settings.private_content):
-        if root is not None and (
-            folder.is_relative_to(root.resolve()) or root.resolve().is_relative_to(folder)
-        ):
+        if root is None:
+            continue
+        if folder.is_relative_to(root.resolve()) or root.resolve().is_relative_to(folder):
             raise SetupError(
                 _("Receipt images cannot be in the same folder as the public records; give another folder"),
                 file=_FILE,

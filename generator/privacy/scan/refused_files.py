@@ -30,8 +30,8 @@ Earlier = Callable[[], Iterable[tuple[str, bytes]]]
 def refusals(admission: Admission, path: str, content: bytes, earlier: Earlier | None) -> Iterator[Leak]:
     """Yield why a file is refused. ``earlier`` is None for a file that is in the history already.
 
-    What the history holds must block nothing, not even a correction of the same file. So stored names get a
-    warning, and a stored file may stay where it is.
+    Content that is already in the history must block nothing, not even a correction of the same file. So
+    stored names get a warning, and a stored file may stay where it is.
     """
     if is_shipped_schema(path, content):
         return
@@ -85,12 +85,12 @@ class WorkTree:
         self.admission = Admission(layout, self._read, self._page_files)
 
     def refused(self, paths: Iterable[str]) -> Iterator[Leak]:
-        """Yield what the hook would say of these files, given what is committed."""
+        """Yield the hook's findings for these files, compared with their committed versions."""
         for path in paths:
             yield from refusals(self.admission, path, self._read(path), self._committed_version(path))
 
     def refused_records(self, files: Mapping[str, bytes]) -> Iterator[Leak]:
-        """Yield what the hook would say if the records among ``files`` replaced those in the folder."""
+        """Yield the hook's findings for the records among ``files``, compared with those in the folder."""
         for path, content in files.items():
             if self.admission.use_of(path) is Use.RECORD:
                 yield from refusals(self.admission, path, content, partial(self._present_version, path))

@@ -217,8 +217,8 @@ def _scan(
             )
         elif not site_filter and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
             name = entry.display_path
-            lifted = read_file(_name(entry.path), content, limits)
-            leaks += scanner.scan_schema(name, content, lifted, is_content=context.holds(name))
+            extracts = read_file(_name(entry.path), content, limits)
+            leaks += scanner.scan_schema(name, content, extracts, is_content=context.holds(name))
         else:
             pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
             leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
@@ -246,10 +246,11 @@ def _extract(
 
 def _limited(entry: _Entry, limits: ReadingLimits, of_records: ReadLimits) -> _Entry:
     """Return ``entry`` with a problem if its file is too large to be opened."""
+    if entry.problem:
+        return entry
     with suppress(OSError):
-        if not entry.problem and os.lstat(entry.path).st_size > size_limit(
-            entry.path, limits.file_bytes, of_records
-        ):
+        size = os.lstat(entry.path).st_size
+        if size > size_limit(entry.path, limits.file_bytes, of_records):
             return replace(entry, problem=TOO_LARGE)
     return entry
 

@@ -91,7 +91,9 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     committed = {change.blob for change in changes}
     # A ref may point at a file or a folder without any commit.
     changes += [
-        AddedBlob("", blob, path, False) for blob, path in list_all_blobs(root) if blob not in committed
+        AddedBlob("", blob, path, is_link=False)
+        for blob, path in list_all_blobs(root)
+        if blob not in committed
     ]
     context_files = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
     versions = ((change.path, content) for change, content in _contents(root, context_files))
@@ -212,8 +214,8 @@ def _new_listed_names(root: Path, registers: Sequence[AddedBlob]) -> Iterator[Le
 def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterator[Leak]:
     """Yield the leaks in new files and messages; read the county's context at ``commit`` only if needed.
 
-    The context takes every village.yaml to gather. It excuses office telephones, and files that are not
-    records, so a change that is clean without it is clean with it.
+    Gathering the context means reading every village.yaml. The context only excuses leaks (office phones, and
+    files that are not records), so a change that is clean without it is also clean with it.
     """
 
     def scan(context: CountyContext, counts: Tally) -> Iterator[Leak]:
@@ -262,9 +264,8 @@ def allowances_at(root: Path, commit: str) -> Allowlist:
     """Return the allowlist in ``commit``: a server's bare repository has no files to read it from."""
     tip = resolve_commit(root, commit)
     name = FILE.rpartition("/")[2]
-    blobs = (
-        [blob for path, blob in list_named_files(root, tip, (name,)) if path.endswith(FILE)] if tip else []
-    )
+    files = list_named_files(root, tip, (name,)) if tip else ()
+    blobs = [blob for path, blob in files if path.endswith(FILE)]
     with TemporaryDirectory() as folder:
         for content in _bytes_of(root, blobs[:1]):
             if content is None:
@@ -277,7 +278,7 @@ def allowances_at(root: Path, commit: str) -> Allowlist:
 
 def _county_context(root: Path, commit: str) -> CountyContext:
     context_files = [
-        AddedBlob(commit, blob, path, False) for path, blob in list_named_files(root, commit, NAMES)
+        AddedBlob(commit, blob, path, is_link=False) for path, blob in list_named_files(root, commit, NAMES)
     ]
     return read_county_context((change.path, content) for change, content in _contents(root, context_files))
 
@@ -325,7 +326,8 @@ def _blank_scanned_lines(content: bytes, scanned: bytes) -> bytes:
 def _scan_files(
     additions: _Additions, scanner: LeakScanner, context: CountyContext, tally: Tally
 ) -> Iterator[Leak]:
-    root, changes = additions.root, additions.changes
+    root = additions.root
+    changes = additions.changes
     names: dict[str, AddedBlob] = {}
     for change in changes:
         names.setdefault(printable(change.path), change)

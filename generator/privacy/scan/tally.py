@@ -10,11 +10,11 @@ from generator.privacy.leaks import UNREADABLE, Leak
 
 @dataclass(slots=True)
 class Tally:
-    """Counts of ``files`` read, ``unchecked`` (partly unreadable) files, ``unseen`` pictures."""
+    """The counts of one scan."""
 
-    files: int = 0
-    unchecked: int = 0
-    unseen: int = 0
+    files: int = 0  # the files that were read
+    unchecked: int = 0  # the files with an unreadable part
+    unseen: int = 0  # the pictures whose text this machine could not read
 
     def count(self, leaks: Sequence[Leak]) -> None:
         """Count one file with what was found in it."""

@@ -115,7 +115,9 @@ def _role_of(words: Sequence[Word], name: Name) -> _Role:
 
 def _is_label_of_officers(label: Sequence[str]) -> bool:
     """Return whether the words before a colon are like "Reviewers of the relief list"."""
-    return any(is_listed(word, "offices") and two in ("of", "for") for word, two in pairwise(label))
+    return any(
+        is_listed(word, "offices") and following in ("of", "for") for word, following in pairwise(label)
+    )
 
 
 def _sentence_before(words: Sequence[Word], index: int) -> Sequence[Word]:

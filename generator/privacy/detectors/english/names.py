@@ -1,4 +1,4 @@
-"""Finds the names of people in English text, and tells them from places, firms and words in title case."""
+"""Finds people's names in English text, and distinguishes them from places, firms and words in title case."""
 
 from __future__ import annotations
 
@@ -109,29 +109,29 @@ class _NameFinder:
 
     def _is_full_name(self, first: int, second: int) -> bool:
         first_word = self._words[first].text
-        two = self._words[second].text
+        second_word = self._words[second].text
         if self._is_initial(second):
             return first_word in listed("given names") or first_word in listed("doubtful given names")
-        if first_word in listed("leading surnames") and _is_pinyin_name(two):
+        if first_word in listed("leading surnames") and _is_pinyin_name(second_word):
             return True
         if first_word in listed("given names"):
-            return two not in _ordinary_words() or two in listed("places or surnames")
-        if two in listed("places or surnames"):
-            is_surname = two not in listed("streets") and usage_of(two) is Usage.SURNAME
+            return second_word not in _ordinary_words() or second_word in listed("places or surnames")
+        if second_word in listed("places or surnames"):
+            is_surname = second_word not in listed("streets") and usage_of(second_word) is Usage.SURNAME
             return is_surname and first_word in listed("doubtful given names")
-        if two in _ordinary_words():
+        if second_word in _ordinary_words():
             return False
         if first_word in listed("doubtful given names") or self._is_initial(first):
-            return usage_of(two) is not Usage.ORDINARY
+            return usage_of(second_word) is not Usage.ORDINARY
         if first_word in _ordinary_words() or len(first_word) == 1:
             return False
-        if two in listed("leading surnames") and _is_pinyin_name(first_word):
+        if second_word in listed("leading surnames") and _is_pinyin_name(first_word):
             return True
         may_begin = first_word in listed("leading surnames") or usage_of(first_word) in (
             Usage.GIVEN_NAME,
             Usage.UNKNOWN,
         )
-        return may_begin and usage_of(two) is not Usage.ORDINARY
+        return may_begin and usage_of(second_word) is not Usage.ORDINARY
 
     def _is_initial(self, index: int) -> bool:
         if len(self._words[index].text) > 1:
@@ -206,7 +206,9 @@ class _NameFinder:
     def _word_before(self, index: int) -> str:
         word = self._words[index]
         before = self._words[index - 1].text if index else ""
-        return before if word.is_joined or (before == "st" and word.gap == ". ") else ""
+        if word.is_joined:
+            return before
+        return before if before == "st" and word.gap == ". " else ""
 
 
 def _is_pinyin_name(text: str) -> bool:

@@ -15,20 +15,18 @@ _WORD = lazy_regex(
 )
 # A file's name has hyphens or underscores in the place of spaces.
 _JOINT = lazy_regex(r"[ \t\u00a0]*+(?:\r?\n[ \t]*+)?|[-_\u2010\u2011]")
-_ONLY_LETTERS = bytes(code | 32 if chr(code).isalpha() and code < 128 else 32 for code in range(256))
+# Maps ASCII letters to lower case, and all other bytes to spaces.
+_ONLY_LETTERS = bytes(code | 32 if bytes([code]).isalpha() else 32 for code in range(256))
 
 
 class Word(NamedTuple):
-    """A word or number of a text. ``text`` is in lower case; ``gap`` is what precedes it since the last word.
+    """A word or number of a text."""
 
-    ``is_joined`` means that no punctuation parts it from the last word.
-    """
-
-    text: str
+    text: str  # in lower case
     start: int
     end: int
-    gap: str
-    is_joined: bool
+    gap: str  # the text between the previous word and this one
+    is_joined: bool  # whether no punctuation separates it from the previous word
     is_capitalised: bool
     is_in_capitals: bool
     is_possessive: bool

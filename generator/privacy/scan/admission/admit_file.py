@@ -34,17 +34,17 @@ _CODE_FORMATS = ("js", "css", "map", "po", "pot", "py", "sh", "svg", "whl", "loc
 
 
 class Objection(NamedTuple):
-    """A reason to refuse a file. ``kind`` is a kind of leak, and ``advice`` replaces its usual advice.
+    """A reason to refuse a file."""
 
-    ``names`` are the people whom it is about; without any, it is about the file's place. An objection that
-    ``is_absolute`` stops even a file that is in the history already, because every version refused it.
-    """
-
+    # A kind of leak.
     kind: str
     line: int | None = None
     column: str = ""
+    # The people whom the objection is about. Without any, it is about the file's location.
     names: frozenset[str] = frozenset()
+    # Whether it stops even a file that is already in the history, because every release has refused it.
     is_absolute: bool = False
+    # A message that replaces the usual advice for this kind of leak.
     advice: str = ""
 
 
@@ -77,7 +77,10 @@ class Admission:
         return list(self._people(path, content, placement)) or list(self._misplaced(path, placement))
 
     def _among_totals(self, path: str, content: bytes, placement: Placement) -> Objection | None:
-        """Return the objection to a file where only totals may be. Only a visible list is called one."""
+        """Return the objection to a file in a folder that may hold only totals, or None.
+
+        The file is reported as a list of people only if names are found in it.
+        """
         totals = self._layout.totals_schema(placement.item) if placement.item else None
         if placement.use is not Use.AMONG_LISTS and not (totals and placement.use is Use.RECORD):
             return None
@@ -91,9 +94,9 @@ class Admission:
                 return Objection(PERSON_LIST, line, is_absolute=True, advice=NAME_AMONG_TOTALS)
             if totals_rows(content, totals) is not None:
                 return None
-        columns = people_columns(file_lines(name, content), _excuses_nothing)
-        if column := next((column for column in columns if column.is_list or column.has_figures), None):
-            return Objection(PERSON_LIST, column.line, column.heading, is_absolute=True)
+        for column in people_columns(file_lines(name, content), _excuses_nothing):
+            if column.is_list or column.has_figures:
+                return Objection(PERSON_LIST, column.line, column.heading, is_absolute=True)
         refusal = refusal_of(name, content, totals)
         return Objection(UNREAD_FILE, refusal.line, refusal.column, is_absolute=True, advice=refusal.advice)
 

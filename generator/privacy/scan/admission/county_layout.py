@@ -140,12 +140,13 @@ class CountyLayout:
         if len(folders) == 1 and name == "township.yaml":
             return Use.OTHER, ""
         if not record_stem(name):
-            return Use.OTHER if suffix in _NOTE_FORMATS else Use.UNREAD, item
+            return (Use.OTHER if suffix in _NOTE_FORMATS else Use.UNREAD), item
         is_in_item_folder = folders[village_depth:] == [item]
         if is_in_item_folder and any(suffix in schema.formats for schema in self.versions(item)):
             return Use.RECORD, item
         # A note may have a date in its name, unless it would then pass for one of an item's records.
-        return Use.OTHER if suffix in _NOTE_FORMATS and not item else Use.UNREAD, item
+        is_note = suffix in _NOTE_FORMATS and not item
+        return (Use.OTHER if is_note else Use.UNREAD), item
 
     def _private_schema(self, item: str) -> SchemaFile | None:
         """Return the newest schema of an item that lists people; None for any other."""

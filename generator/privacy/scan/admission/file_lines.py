@@ -21,7 +21,7 @@ from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_
 from generator.read.formats.yaml_table import YamlTable
 
 _LIST_MARK = lazy_regex(r"^[\s#>*+•·-]*(?:[(（]?\d{1,4}[.)）、](?!\d)\s*)?")
-# Punctuation, and spaces that do not join two words in Latin letters. A comma inside a figure parts nothing.
+# Punctuation, and spaces that do not join two words in Latin letters. A comma in a figure is not a separator.
 _BETWEEN_CELLS = lazy_regex(
     r"[，;；、|\t:：=\"。]|,(?!\d{3}\b)|\B'|'\B|\s[-–—]+\s|\s{2,}|(?<=[^\x00-\u024f])\s|\s(?=[^\x00-\u024f])"
 )
@@ -120,7 +120,7 @@ def _value_lines(
 def _mapping_lines(
     document: YamlText, mapping: dict[str, object], path: YamlPath, heading: str, is_own_key: IsOwnKey | None
 ) -> Iterator[FileLine]:
-    # In a record, a mapping without any of the item's keys has data for keys, such as posts or candidates.
+    # In a record, a mapping without any of the item's keys uses data as keys, such as posts or candidates.
     has_headings = is_own_key is None or not path or any(map(is_own_key, mapping))
     cells = []
     headings = []

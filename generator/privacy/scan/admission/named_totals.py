@@ -18,7 +18,7 @@ from generator.read.grids.heading.footers import is_footer
 
 
 def lists_persons(content: bytes, schema: TableSchema) -> bool:
-    """Return whether a file is no table of totals by ``schema``, or names a person."""
+    """Return whether a file is not a table of totals according to ``schema``, or names a person."""
     return totals_rows(content, schema) is None or named_row(content, schema) is not None
 
 
@@ -31,7 +31,7 @@ def named_row(content: bytes, schema: TableSchema) -> int | None:
         return row if table is None else table.line_of(row)
     if not may_be_yaml_table(text):
         return None
-    # Comments, and all lines of a file with errors, give no rows. They stay in the history all the same.
+    # Comments, and all lines of a file with errors, are not read as rows, but git would still keep them.
     for number, line in enumerate(text.split("\n"), 1):
         unread = line if table is None else line[comment_start(line) :].lstrip("#")
         if _holds_name(normalise_label(unread)) or _holds_english_name(unread):
@@ -56,14 +56,18 @@ def _named_csv_row(content: bytes, schema: TableSchema) -> int | None:
             continue
         if any(_holds_name(normalise_label(text)) for _field, text in row):
             return number
-        # A name in Latin letters is known only by standing for one person.
-        leads = [text for field, text in row if field and field.role == "lead"]
-        if "1" in counts and not all(
-            names_a_scheme(text) or proposed_role(text) or may_state_facts(text) for text in leads
-        ):
-            return number
+        if "1" not in counts:
+            continue
+        # A name in Latin letters is recognised only as an unknown label on a row that counts one person.
+        for lead in (text for field, text in row if field and field.role == "lead"):
+            if not (names_a_scheme(lead) or proposed_role(lead) or may_state_facts(lead)):
+                return number
     return None
 
 
 def _holds_name(text: str) -> bool:
-    return not is_footer(text) and bool(find_names(text) or (is_person(text) and {"某", "*"} & set(text)))
+    if is_footer(text):
+        return False
+    if find_names(text):
+        return True
+    return is_person(text) and ("某" in text or "*" in text)

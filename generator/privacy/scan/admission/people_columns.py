@@ -36,17 +36,13 @@ _PLACE_ENDINGS = frozenset("村镇乡组队社湾坝沟坪岭坡庄屯寨洼路�
 
 
 class PeopleColumn(NamedTuple):
-    """A column with private persons' ``names``, the first of them on ``line``.
-
-    ``has_figures`` means that a name is beside a figure. ``is_list`` means that there are enough names to
-    call them a list wherever they are.
-    """
+    """A column that holds the names of private persons."""
 
     heading: str
-    line: int | None
+    line: int | None  # the line of the first name
     names: frozenset[str]
-    has_figures: bool
-    is_list: bool
+    has_figures: bool  # whether a name is beside a figure
+    is_list: bool  # whether there are enough names to call them a list, wherever they are
 
 
 class _Section(Enum):
@@ -140,7 +136,8 @@ class _ColumnFinder:
         # A post in one of a record's own columns says nothing about the people in its other columns.
         labels = [cell for other, cell in line.headed_cells() if not self._is_excused(other)]
         if any(map(is_job_title, labels)):
-            # Officers speak for the unknown posts in their column or, in a text, up to the next title.
+            # An officer's name counts towards excusing its whole column. In a text, which has no columns, it
+            # excuses the names up to the next title.
             if heading:
                 column.officers |= names
             else:

@@ -1,4 +1,4 @@
-"""Tells a record's own columns, which pages show, from those that only the history would keep."""
+"""Separates a record's own columns, which pages show, from those that only the history would keep."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class RecordColumns:
         """Return whether a file is a record of the item, and not just a table saved in its folder."""
         headings = list(dict.fromkeys(heading for line in lines for heading in line.headings))
         newest = self._versions[-1]
-        # A ledger or a document may leave out most of its required columns, so one that no list has will do.
+        # A ledger or a document may omit most required columns, so one column that no list has is enough.
         if newest.is_ledger or newest.is_document:
             return any(map(self._is_particular, headings))
         return any(schema.fits(headings) for schema in self._versions) or bool(self._mapped())

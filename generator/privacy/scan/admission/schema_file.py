@@ -145,11 +145,11 @@ def heading_word(heading: str) -> str:
 
 def _field(written: Mapping[str, Any]) -> Field:
     return Field(
-        str(written.get("name", "")),
-        str(written.get("type", "")),
-        {},
-        str(written.get("role", "")),
-        str(written.get("unit", "")),
+        name=str(written.get("name", "")),
+        type=str(written.get("type", "")),
+        descriptor={},
+        role=str(written.get("role", "")),
+        unit=str(written.get("unit", "")),
         aliases=_texts(written.get("aliases")),
         fillers=_texts(written.get("fillers")),
         heads=_texts(written.get("heads")),
