@@ -11,7 +11,7 @@ import json
 import os
 from collections import OrderedDict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -71,9 +71,6 @@ class PageFrame:
         return b"".join(segments)
 
 
-_FIELDS = tuple(key_field.name for key_field in fields(FrameKey))
-
-
 class PageFrameCache:
     """Stores page frames in ``folder``, one file per menu; ``setup_digest`` hashes the configuration."""
 
@@ -94,7 +91,7 @@ class PageFrameCache:
         """Store the frames of ``menu``, merged with those that other processes of this build stored."""
         entries = [
             (
-                {name: getattr(key, name) for name in _FIELDS},
+                key._asdict(),
                 [part.decode() for part in page_frame.parts],
                 page_frame.gaps,
             )

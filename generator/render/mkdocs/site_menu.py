@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.values.site import NavEntry, Page, Site, SiteEdition
 
@@ -77,8 +78,7 @@ class Menu:
         return {section: menus[places] for section, places in holders.items()}
 
 
-@dataclass(frozen=True, slots=True)
-class FrameKey:
+class FrameKey(NamedTuple):
     """Everything that makes one page's frame differ from other frames with the same menu.
 
     ``is_lost`` marks the 404 page, ``is_passing`` a page that names persons for a limited time,

@@ -37,7 +37,7 @@ from generator.render.mkdocs.theme_folder import (
 )
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.own_assets import compact, with_digest
-from generator.render.templating.template_compiler import HashedBytecodeCache
+from generator.render.templating.template_compiler import HashedBytecodeCache, PlainCallGenerator
 from generator.render.templating.template_sandbox import cache_for, sandboxed
 
 if TYPE_CHECKING:
@@ -98,6 +98,7 @@ class ThemeTemplate:
         environment = config.theme.get_env()
         if custom_theme.used:
             environment = sandboxed(environment)
+        environment.code_generator_class = PlainCallGenerator
         environment.loader = frame_loader(config.theme, custom_theme)
         environment.filters["url"] = url_from_base
         environment.globals["_"] = translate_message

@@ -6,13 +6,15 @@ import hashlib
 import os
 import re
 from collections.abc import Iterator
+from keyword import iskeyword
 from pathlib import Path
 from types import CodeType
 from typing import Any
 
 from jinja2 import BytecodeCache, Environment, nodes
 from jinja2.bccache import Bucket
-from jinja2.compiler import CodeGenerator, Frame
+from jinja2.compiler import CodeGenerator, Frame, MacroRef
+from jinja2.ext import GETTEXT_FUNCTIONS
 
 from generator.core.language import translate_message
 from generator.core.language.embedded_messages import with_chinese_messages
@@ -32,11 +34,12 @@ _VIEW_TEMPLATES = re.compile(
 _compiled: dict[tuple[type[Environment], str, str], CodeType] = {}
 
 
-class TranslatingCodeGenerator(CodeGenerator):
-    """Replaces ``{{ _("…") }}`` by its translation.
+class PlainCallGenerator(CodeGenerator):
+    """Compiles the calls and macros of the package's templates to plain Python calls and functions.
 
-    Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
-    attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
+    Jinja inspects the callee of every call, to see whether it asks for the template's context. Of the
+    functions that our templates call, only gettext's do. Jinja also matches a macro's arguments with its
+    parameters in a loop of its own, which takes longer than most macros.
     """
 
     @property
@@ -44,6 +47,44 @@ class TranslatingCodeGenerator(CodeGenerator):
         """Return whether this is a template of the package that no county's template can use."""
         is_ours = self.filename is not None and self.filename.startswith(_PACKAGE)
         return is_ours and not self.environment.sandboxed
+
+    def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
+        """Write the code of a call."""
+        if not self.is_trusted or not _is_plain_call(node):
+            super().visit_Call(node, frame, forward_caller=forward_caller)
+            return
+        self.visit(node.node, frame)
+        self.write("(")
+        for argument in (*node.args, *node.kwargs):
+            self.visit(argument, frame)
+            self.write(", ")
+        self.write("caller=caller)" if forward_caller else ")")
+
+    def macro_def(self, macro_ref: MacroRef, frame: Frame) -> None:
+        """Write the callable for the function ``macro``, which Jinja has just written.
+
+        That function takes every parameter by position, and replaces ``missing`` by the default.
+        """
+        if not self.is_trusted or macro_ref.accesses_kwargs or macro_ref.accesses_varargs:
+            super().macro_def(macro_ref, frame)
+            return
+        defaults = {parameter.name: "missing" for parameter in macro_ref.node.args}
+        if macro_ref.accesses_caller:
+            defaults.setdefault("caller", "undefined(name='caller')")
+        parameters = ", ".join(f"{name}={default}" for name, default in defaults.items())
+        output = f"macro({', '.join(defaults)})"
+        if frame.eval_ctx.autoescape:
+            output = f"Markup({output})"
+        # The outer lambda keeps this function, because the next macro of the template takes over its name.
+        self.write(f"(lambda macro: lambda {parameters}: {output})(macro)")
+
+
+class TranslatingCodeGenerator(PlainCallGenerator):
+    """Replaces ``{{ _("…") }}`` by its translation.
+
+    Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
+    attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
+    """
 
     def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
         """Write the code of a template."""
@@ -171,6 +212,15 @@ def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:
 def _remember(bucket: Bucket) -> None:
     if bucket.code is not None:
         _compiled[_memory_key(bucket)] = bucket.code
+
+
+def _is_plain_call(call: nodes.Call) -> bool:
+    """Return whether a call needs no context, and has its arguments written out as Python allows."""
+    if isinstance(call.node, nodes.Name) and call.node.name in GETTEXT_FUNCTIONS:
+        return False
+    if call.dyn_args is not None or call.dyn_kwargs is not None:
+        return False
+    return not any(iskeyword(keyword.key) for keyword in call.kwargs)
 
 
 def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:

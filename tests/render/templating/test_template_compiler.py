@@ -108,3 +108,20 @@ def test_a_template_compiled_with_other_words_is_not_used(monkeypatch: pytest.Mo
     assert cache.get_source_checksum(source) == before
     monkeypatch.setattr(template_compiler, "translate_message", lambda text: {"首页": "Home"}.get(text, text))
     assert cache.get_source_checksum(source) != before
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("{% macro m(a, b='<', c=a) %}<i>{{ a }}{{ b }}{{ c }}{% endmacro %}{{ m(1) }}", "<i>1&lt;1"),
+        ("{% macro m(a=1, b=2) %}{{ a }}{{ b }}{% endmacro %}{{ m(b=name) }}", "1&lt;甲&gt;"),
+        ("{% macro m() %}1{% endmacro %}{% macro n() %}2{% endmacro %}{{ m() }}{{ n() }}", "12"),
+        ("{% macro m() %}{{ caller(3) }}{% endmacro %}{% call(x) m() %}<b>{{ x }}{% endcall %}", "<b>3"),
+        ("{% macro m() %}{{ caller is defined }}{% endmacro %}{{ m() }}", "False"),
+        ("{% macro m() %}{{ kwargs | xmlattr }}{% endmacro %}{{ m(class='a') }}", ' class="a"'),
+        ("{% macro m(a, b) %}{{ a }}{{ b }}{% endmacro %}{{ m(*(1, 2)) }}", "12"),
+        ("{% for n in (1,) %}{{ ngettext('%(num)s a', '%(num)s as', n) }}{% endfor %}", "1 a"),
+    ],
+)
+def test_a_built_in_template_calls_macros_and_functions_as_jinja_does(text: str, expected: str) -> None:
+    assert _as_built_in(_environment(is_worded=True), text).render(VALUES) == expected
