@@ -67,9 +67,8 @@ def _filled(row: Row) -> list[tuple[Field, str]]:
     return [(field, text) for field in row.table.schema.fields if (text := row.text(field.name))]
 
 
-def _shown(row: Row) -> list[tuple[Field, str]]:
-    """Return the filled cells of a public table as its page shows them, and of a list its figures."""
-    cells = _filled(row)
+def _shown(row: Row, cells: Sequence[tuple[Field, str]]) -> list[tuple[Field, str]]:
+    """Return the filled ``cells`` of a public table as its page shows them, and of a list its figures."""
     if row.resource.item.is_private:
         return [(field, text) for field, text in cells if is_figure(field)]
     texts = masked_cells([(field.name, text) for field, text in cells])
@@ -96,21 +95,23 @@ def lasting_name(row: Row) -> str:
         return f"{item.name}/{stem}/{row.role('group')}"
     if not (item.is_document or item.name == LEDGER or keys.serial):
         return lasting_key(row)
-    name = short_digest(*(text for field, text in _shown(row) if field.name in keys.names))
+    shown = _shown(row, _filled(row))
+    name = short_digest(*(text for field, text in shown if field.name in keys.names))
     return f"{item.name}/{stem if item.is_document else ''}/{row.part}/{name}"
 
 
 def variant_of(row: Row) -> str:
     """Return what tells ``row`` from others with its lasting name, as far as no private name is needed."""
-    return short_digest(*_entered(row, _shown(row)))
+    shown = _shown(row, _filled(row))
+    return short_digest(*_entered(row, shown))
 
 
 def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     """Return where ``row`` stands and what it says; of a list, or with ``hides_words``, only its figures."""
     resource = row.resource
     keys = _keys_of(row.table)
-    filled = _shown(row)
-    entered = list(_entered(row, _filled(row)))
+    filled = _filled(row)
+    entered = list(_entered(row, filled))
     # The same household on the next list is paid anew.
     entered += [resource.stem] if resource.item.is_private else []
     # A document's head stands for its lists too, as the roster's for its names.
@@ -129,7 +130,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         digest=short_digest(resource.salt, *entered),
         cells=tuple(
             (field.name, _redacted(resource.village, field, text))
-            for field, text in filled
+            for field, text in _shown(row, filled)
             if not field.privacy and field.role not in ("person", ROLE)
             if not hides_words or is_figure(field)
         ),

@@ -7,8 +7,9 @@ unmapped word is reported if the totals of income and expense may depend on its 
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import lru_cache, partial
 from itertools import compress
 
 from generator.check.arithmetic.balances import RunningBalance
@@ -165,7 +166,14 @@ def _by_first_char(keywords: Mapping[str, Sequence[str]]) -> Mapping[str, Sequen
 
 def proposal_for(item: DisclosureItem, word: str, side: str) -> str:
     """Return the standard category that the schema's keywords suggest for a custom word, or ""."""
-    return proposed_category(word.casefold(), _keywords(item, side), item.natures)
+    return _proposer(item, side)(word.casefold())
+
+
+@per_village
+def _proposer(item: DisclosureItem, side: str) -> Callable[[str], str]:
+    """Return ``proposed_category`` with a cache, because most entries repeat a few words."""
+    propose = partial(proposed_category, keywords=_keywords(item, side), first=item.natures)
+    return lru_cache(maxsize=1_024)(propose)
 
 
 @per_village

@@ -289,9 +289,9 @@ class _Sharing:
         its date.
         """
         period = self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None
-        table_period = stated.row.resource.period
         if period is None:
             return stated.start <= entry.day <= stated.end
+        table_period = stated.row.resource.period
         return period.start <= table_period.end and table_period.start <= period.end
 
     def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:

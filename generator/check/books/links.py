@@ -24,7 +24,7 @@ from generator.core.values.nature import Nature
 from generator.core.values.period import Period
 from generator.read.formats.cells.plain_text import plain
 from generator.read.registers.link_file import LinkedEntry, read_links
-from generator.subjects.finance.citations import Ref, bracketed_refs, read_refs
+from generator.subjects.finance.citations import bracketed_refs, read_refs
 from generator.subjects.finance.rows import LedgerEntry
 
 # A description mentions a name if it contains at least this fraction of the name.
@@ -51,10 +51,19 @@ def linked_entry(entry: LedgerEntry) -> LinkedEntry:
 
 
 class Link:
-    """The contract or project, category, meeting and period of one ledger entry, each computed lazily."""
+    """The contract or project, category, meeting and period of one ledger entry. Guesses are made lazily.
+
+    ``refs`` are the references in the entry's link column, or else those in brackets in its text.
+    ``stated_things`` are the contracts, projects, funds or debts that those references name.
+    """
 
     def __init__(self, books: Books, entry: LedgerEntry) -> None:
-        self._books, self._entry = books, entry
+        self._books = books
+        self._entry = entry
+        self._things = things_of(books)
+        cell = stated_cell(books, entry, "link")
+        self.refs = read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
+        self.stated_things = self._things.meant(self.refs, entry.day) if self.refs else ()
 
     @cached_property
     def category(self) -> str:
@@ -70,65 +79,49 @@ class Link:
         return natures.get(self._entry.category if is_linked else self.category)
 
     @cached_property
-    def refs(self) -> tuple[Ref, ...]:
-        """Return the references in the entry's link column, or else those in brackets in its text."""
-        entry = self._entry
-        cell = stated_cell(self._books, entry, "link")
-        return read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
-
-    @cached_property
-    def stated_things(self) -> tuple[CitedThing, ...]:
-        """Return the contracts, projects, funds or debts that the entry explicitly refers to."""
-        things = things_of(self._books)
-        return things.meant(self.refs, self._entry.day) if things.all and self.refs else ()
-
-    @cached_property
     def things(self) -> tuple[CitedThing, ...]:
         """Return what the entry explicitly refers to, or else the best guess, provided there is no tie."""
-        if not things_of(self._books).all:
-            return ()
-        if self.stated_things:
+        if self.stated_things or not self._things.all:
             return self.stated_things
         best = max(self.evidence.values(), default=0)
+        if not best:
+            return ()
         likeliest = tuple(thing for thing, weight in self.evidence.items() if weight == best)
-        return likeliest if best and len(likeliest) == 1 else ()
+        return likeliest if len(likeliest) == 1 else ()
 
     @cached_property
     def evidence(self) -> Mapping[CitedThing, float]:
         """Return a score for each contract, project, fund or debt that fits the entry's category and year.
 
-        It must be listed in the entry's year or an adjacent one. A score of 0 means that nothing else fits.
+        A score of 0 means that nothing else fits.
         """
         entry = self._entry
-        things = things_of(self._books)
-        fitting = (
-            cited_thing for cited_thing in things.all if things.may_take(cited_thing, entry, self.nature)
-        )
-        return {
-            cited_thing: self._weigh(cited_thing)
-            for cited_thing in fitting
-            if cited_thing.years_from(entry.day) <= 1
-        }
+        fitting = self._things.fitting(entry, self.nature or entry.category)
+        if not fitting:
+            return {}
+        payee = parties_of(self._books, entry).payee
+        return {thing: self._weigh(thing, payee) for thing in fitting}
 
-    def _weigh(self, thing: CitedThing) -> float:
+    def _weigh(self, thing: CitedThing, payee: str) -> float:
         """Score how well ``thing`` matches the entry: up to 3 for its name, 2 for party and 1 for amount."""
         entry = self._entry
-        if wording.are_apart(thing.name, entry.summary):
-            return 0
         share = wording.share_named(thing.name, entry.summary)
-        party = wording.party_of(thing.party)
-        payee = parties_of(self._books, entry).payee
-        has_party = len(party) > 1 and (
-            party in entry.summary or bool(payee and same_party(thing.party, payee))
-        )
         # A dividend payment rarely mentions its distribution plan by name, so match it by category and year.
         if thing.item == "distribution" and self.category == "分红":
             share = float(entry.day.year == thing.row.resource.period.end.year + 1) or _NAMED
-        signs = (3 * share * (share >= _NAMED), 2 * has_party, abs(entry.amount) in thing.sums)
+        has_name = share >= _NAMED
+        party = wording.party_of(thing.party)
+        has_party = len(party) > 1 and (
+            party in entry.summary or bool(payee and same_party(thing.party, payee))
+        )
+        has_amount = abs(entry.amount) in thing.sums
+        score = 3 * share * has_name + 2 * has_party + has_amount
+        if not score or wording.are_apart(thing.name, entry.summary):
+            return 0
         # If the description suggests another category, such as a loan's interest, the entry matches only if
         # the amount agrees, and the name or the party does too.
         is_usual = thing.is_booked_as(entry, self.nature or self.category)
-        return sum(signs) if is_usual or (signs[2] and any(signs[:2])) else 0
+        return score if is_usual or (has_amount and (has_name or has_party)) else 0
 
     @cached_property
     def named_meeting(self) -> str:

@@ -98,6 +98,7 @@ class CitedThings:
     def __init__(self, books: Books) -> None:
         self.all = tuple(_read_things(books))
         self._by_row = {row.place: thing for thing in self.all for row in thing.rows}
+        self._fitting: dict[tuple[bool, int, str], list[CitedThing]] = {}
         self._by_key: dict[str, list[CitedThing]] = {}
         for thing in self.all:
             self._by_key.setdefault(plain(thing.ref.key), []).append(thing)
@@ -131,13 +132,19 @@ class CitedThings:
         named = (self.named(ref, day) for ref in refs)
         return tuple(dict.fromkeys(candidates[0] for candidates in named if len(candidates) == 1))
 
-    @staticmethod
-    def may_take(thing: CitedThing, entry: LedgerEntry, nature: Nature | None) -> bool:
-        """Return whether the entry's direction and category allow it to belong to ``thing``.
+    def fitting(self, entry: LedgerEntry, category: str) -> Sequence[CitedThing]:
+        """Return what ``entry`` may belong to, going by its direction, its year and ``category``.
 
-        If ``nature`` is given, such as "borrowed", it is used instead of the stated category.
+        A contract, project, fund or debt must be listed in the entry's year or an adjacent one.
         """
-        return thing.is_booked_as(entry, nature or entry.category)
+        key = (entry.is_income, entry.day.year, category)
+        if key not in self._fitting:
+            self._fitting[key] = [
+                thing
+                for thing in self.all
+                if thing.is_booked_as(entry, category) and thing.years_from(entry.day) <= 1
+            ]
+        return self._fitting[key]
 
 
 def things_of(books: Books) -> CitedThings:

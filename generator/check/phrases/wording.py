@@ -130,12 +130,19 @@ def are_alike(first: str, second: str) -> bool:
 
 def share_named(text: str, other: str) -> float:
     """Return the fraction of the topic of ``text`` that also appears in the topic of ``other``."""
-    subject = subject_of(text)
+    ours = _pair_at_each_position(text)
     theirs = pairs_of(other)
-    shared_positions = {
-        at + step for at in range(len(subject)) if subject[at : at + 2] in theirs for step in (0, 1)
-    }
-    return min(1, len(shared_positions) / len(subject)) if subject else 0
+    if theirs.isdisjoint(ours):
+        return 0
+    shared_positions = {at + step for at, pair in enumerate(ours) if pair in theirs for step in (0, 1)}
+    return min(1, len(shared_positions) / len(ours))
+
+
+@lru_cache(maxsize=8_192)
+def _pair_at_each_position(text: str) -> tuple[str, ...]:
+    """Return each character of the topic of ``text`` with the next one. The last character is alone."""
+    subject = subject_of(text)
+    return tuple(subject[at : at + 2] for at in range(len(subject)))
 
 
 @lru_cache(maxsize=8_192)
