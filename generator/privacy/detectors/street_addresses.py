@@ -33,8 +33,12 @@ _FURTHER_PART = (
     rf"|(?:-?[0-9]{{1,4}}(?:-[0-9]{{1,4}}){{0,2}}){_NO_UNIT}"
 )
 _CHINESE = lazy_regex(rf"(?:{_ROOM}|{_HOUSE})(?:{_FURTHER_PART}){{0,5}}")
-# Every Chinese address has one of these, which are searched far faster.
-_CHINESE_TRACE = lazy_regex(r"[号號室](?<=[\d\s一二三四五六七八九十].)|[栋棟幢座]|单元|门洞|[区园]\d")
+# Every Chinese address has one of these, which are searched far faster. Each alternative begins with one
+# plain character: the search can then skip all others, which is five times as fast.
+_AFTER_NUMBER = r"(?<=[\d\s一二三四五六七八九十].)"
+_CHINESE_TRACE = lazy_regex(
+    rf"号{_AFTER_NUMBER}|號{_AFTER_NUMBER}|室{_AFTER_NUMBER}|栋|棟|幢|座|单元|门洞|区\d|园\d"
+)
 _SIMPLIFIED = str.maketrans("號樓棟組單", "号楼栋组单")
 
 _STREET_WORDS = ("streets", "places or surnames")
@@ -60,7 +64,7 @@ def address_spans(text: str) -> Iterator[Span]:
         for match in _CHINESE.finditer(normalise(text).translate(_SIMPLIFIED)):
             yield match.start("house" if match["house"] else 0), match.end()
     words = distinct_words(text)
-    if words and not all(words.isdisjoint(listed(section)) for section in (*_STREET_WORDS, "dwellings")):
+    if words and not words.isdisjoint(_english_traces()):
         yield from (match.span() for match in _english_address().finditer(text))
 
 
@@ -74,6 +78,12 @@ def says_premises(words: str) -> bool:
     if _CHINESE_PREMISES.search(words):
         return True
     return any(is_listed(word, "premises") for word in distinct_words(words))
+
+
+@cache
+def _english_traces() -> frozenset[str]:
+    """Return the words of which every English address has one."""
+    return listed("dwellings").union(*map(listed, _STREET_WORDS))
 
 
 @cache
