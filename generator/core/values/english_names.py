@@ -96,13 +96,21 @@ def _spelling(name: str) -> str:
 
 def choice_in_english(text: str, choices: Iterable[str]) -> str:
     """Return the only choice whose English name is ``text``, ignoring case; else ""."""
-    if not text.isascii():
+    words = _words_by_english_name().get(text.lower()) if text.isascii() else None
+    if not words:
         return ""
-    known = (word for word in choices if word in _words())
-    named = [
-        word for word in known if text.lower() in (english_word(word).lower(), offered_choice(word).lower())
-    ]
+    named = [word for word in choices if word in words]
     return named[0] if len(named) == 1 else ""
+
+
+@cache
+def _words_by_english_name() -> Mapping[str, set[str]]:
+    """Return the Chinese words under each English name that is shown or offered, in lower case."""
+    words: dict[str, set[str]] = {}
+    for word in _words():
+        for english in (english_word(word), offered_choice(word)):
+            words.setdefault(english.lower(), set()).add(word)
+    return words
 
 
 def unit_in_english(text: str, units: Collection[str]) -> str:

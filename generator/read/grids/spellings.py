@@ -137,7 +137,10 @@ def with_fen(cells: Sequence[str], field: Field) -> list[str]:
     ``field`` sets the number of decimal places. Cells that are not valid numbers are unchanged.
     """
     places = max(0, -int(field.step.as_tuple().exponent)) if field.step else 0
-    plain = filter(number_form(field).fullmatch, set(cells)) if places else ()
+    if not places:
+        return list(cells)
+    unpadded = {text for text in cells if text[-places - 1 : -places] != "."}
+    plain = filter(number_form(field).fullmatch, unpadded)
     parts = ((text, *text.partition(".")) for text in plain)
     spelt = {text: f"{whole}.{fraction.ljust(places, '0')}" for text, whole, _point, fraction in parts}
     return list(map(spelt.get, cells, cells))

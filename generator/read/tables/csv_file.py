@@ -180,15 +180,22 @@ def _validated(
         literal = _read_columns(saved.written, written_lines, file, reader)
         if not _has_error(literal[1]) and not literal[0].unstated and not literal[0].has_own_books:
             return _with_public_accounts(literal[0]), literal[1]
-    table = replace(table, written_accounts=saved.written_accounts, signed_amount=saved.signed_amount)
-    table = replace(table, lookalikes=saved.lookalikes, inferred=saved.inferred, titles=saved.titles)
-    table = replace(table, unconfirmed_unit=saved.unconfirmed_unit, undated_openings=saved.undated_openings)
-    table = replace(table, has_scale_word=saved.has_scale_word, other_currency=saved.other_currency)
-    table = replace(table, summed_rows=saved.summed_rows)
-    table = replace(table, book_numbers=saved.book_numbers)
-    written = (saved.written or {}) if reader.hides_values else {}
     table = replace(
-        table, written=written, states_opening=saved.states_opening, states_closing=saved.states_closing
+        table,
+        written=(saved.written or {}) if reader.hides_values else {},
+        written_accounts=saved.written_accounts,
+        signed_amount=saved.signed_amount,
+        lookalikes=saved.lookalikes,
+        inferred=saved.inferred,
+        titles=saved.titles,
+        unconfirmed_unit=saved.unconfirmed_unit,
+        undated_openings=saved.undated_openings,
+        has_scale_word=saved.has_scale_word,
+        other_currency=saved.other_currency,
+        summed_rows=saved.summed_rows,
+        book_numbers=saved.book_numbers,
+        states_opening=saved.states_opening,
+        states_closing=saved.states_closing,
     )
     return table, findings
 

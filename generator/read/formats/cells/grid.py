@@ -48,7 +48,9 @@ class Kind(StrEnum):
     LOST = "lost"  # a number of more digits than a spreadsheet keeps
 
 
-@dataclass(frozen=True, slots=True)
+# Cells are shared, and must never be changed. The class is not frozen only because creating a frozen cell
+# takes four times as long.
+@dataclass(slots=True, unsafe_hash=True)
 class Cell:
     """One cell: ``text`` as a clerk would read it; a number is exact at 15 significant digits.
 
@@ -68,7 +70,7 @@ class Cell:
     is_blank: bool = field(init=False, compare=False, repr=False)
 
     def __post_init__(self) -> None:
-        object.__setattr__(self, "is_blank", self.kind is Kind.BLANK)
+        self.is_blank = self.kind is Kind.BLANK
 
 
 BLANK = Cell(Kind.BLANK)

@@ -83,7 +83,7 @@ class MeaningWords:
         """
         column = _squeezed("\n".join(texts))
         by_initial = self._squeezed_phrases
-        initials = by_initial.keys() & set(column)
+        initials = filter(column.__contains__, by_initial)
         phrases = [phrase for initial in initials for phrase in by_initial[initial] if phrase in column]
         if not phrases:
             return set()

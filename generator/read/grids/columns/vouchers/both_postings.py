@@ -36,6 +36,8 @@ def transactions_in(draft: BlockDraft, register: RegisterLines) -> Transactions:
     rows = sorted({*debits, *register.credits})
     lines = [VoucherLine(row, debits.get(row, ZERO), register.credits.get(row, ZERO)) for row in rows]
     runs = list(balanced_runs([line for line in lines if line.net]))
+    if not runs:
+        return []
     labels = filter(None, map(draft.in_role, ("date", "lead")))
     # Money that is collected and passed on adds up to zero too, but under two descriptions.
     for texts in map(draft.cells.texts, labels):

@@ -64,7 +64,7 @@ def _reduce_postings(draft: BlockDraft, register: RegisterLines) -> int | None:
     accounts = account_column(draft, transactions) if transactions else None
     categories = draft.in_role("category")
     # If the rows have categories, two of one amount are a transfer.
-    if categories and categories != accounts and draft.cells.texts(categories):
+    if transactions and categories and categories != accounts and draft.cells.texts(categories):
         transactions = []
     if transactions and accounts and draft.in_role("balance") is None:
         return keep_money_postings(draft, register, transactions, accounts)
