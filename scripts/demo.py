@@ -15,7 +15,6 @@ import sys
 import threading
 import time
 from collections.abc import Mapping
-from dataclasses import replace
 from pathlib import Path
 
 from generator.admin.county.checkout_history import replay_checkout
@@ -49,8 +48,7 @@ def with_full_commands(message: str) -> str:
     return _COMMAND.sub(".venv/bin/cunwu", for_user(message))
 
 
-CONSOLE = replace(
-    TERMINAL,
+CONSOLE = TERMINAL._replace(
     say=lambda message: say(with_full_commands(message)),
     warn=lambda message: warn(with_full_commands(message)),
 )

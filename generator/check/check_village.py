@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date, timedelta
 from itertools import groupby
+from typing import NamedTuple
 
 from generator.check.books.village_books import Books
 from generator.check.calendar.dates import ageing_days
@@ -40,8 +41,7 @@ from generator.subjects.rules.edition import RULES, is_amendment
 _ONE_DAY = timedelta(days=1)
 
 
-@dataclass(frozen=True, slots=True)
-class CheckedVillage:
+class CheckedVillage(NamedTuple):
     """A village's records with all their findings, and what the village must disclose as of one date.
 
     ``next_change`` is the first later date on which the same records would give a different result.

@@ -7,10 +7,10 @@ A period's balances are computed from the period before. So the registry's ``OPE
 from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.check.arithmetic.balances import RunningBalance, unknown_series
 from generator.check.arithmetic.book_balances import BookBalances
@@ -106,8 +106,7 @@ def shortened_items(package: Package) -> frozenset[str]:
     return frozenset(entry.item.name for entry in package.resources if entry.table.unknown_columns)
 
 
-@dataclass(frozen=True, slots=True)
-class DerivableCells:
+class DerivableCells(NamedTuple):
     """The ``cells`` (column, row) that equal their derived value, and the rows that resemble a balance."""
 
     cells: frozenset[tuple[str, int]]

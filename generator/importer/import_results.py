@@ -218,7 +218,7 @@ class ImportReport:
             position = parse_cell_name(f"{letters}1")
             width = widths.get((file, finding.sheet))
             if position is not None and width is not None and position[1] >= width:
-                cited.append((file, replace(finding, cell=finding.cell.removeprefix(letters))))
+                cited.append((file, finding._replace(cell=finding.cell.removeprefix(letters))))
             else:
                 cited.append((file, finding))
         return cited
@@ -244,7 +244,7 @@ class ImportReport:
         grids = (
             grid.with_cells({p[1:]: BLANK for p in computed if p[0] == grid.name}) for grid in workbook.grids
         )
-        return replace(workbook, grids=tuple(grids))
+        return workbook._replace(grids=tuple(grids))
 
     def _findings(self) -> list[tuple[str, CellFinding]]:
         of_tables = [

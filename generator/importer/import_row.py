@@ -315,9 +315,9 @@ def _of_row(findings: Iterable[CellFinding], line: int) -> Iterator[CellFinding]
     for cell_finding in findings:
         place = cell_finding.finding.place
         if place.line == line:
-            yield replace(cell_finding, cell=place.column or "")
+            yield cell_finding._replace(cell=place.column or "")
         elif cell_finding.finding.is_error or place.line is None:
-            yield replace(cell_finding, cell="")
+            yield cell_finding._replace(cell="")
 
 
 def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None, file: str = "") -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from generator.check.reports.file_words import FileWords
 from generator.importer.import_results import ImportReport
@@ -28,7 +27,7 @@ def reword_findings(report: ImportReport) -> None:
         words = _sheet_words(table.draft, grid, skipped)
         if not words.is_empty:
             table.findings[:] = [
-                replace(finding, finding=words.reword(finding.finding)) for finding in table.findings
+                finding._replace(finding=words.reword(finding.finding)) for finding in table.findings
             ]
 
 

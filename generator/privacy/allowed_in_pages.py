@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date
 from fnmatch import fnmatchcase
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.item import FORMATS
@@ -18,8 +18,7 @@ _PORTAL_FILES_WITH_RECORDS = ("downloads/", "search/", "feed.xml", "corrections/
 _RECORD_SUFFIXES = (*(f".{suffix}" for suffix in FORMATS), "*")
 
 
-@dataclass(frozen=True, slots=True)
-class PageAllowances:
+class PageAllowances(NamedTuple):
     """The kinds of leak that the allowlist permits in some record of a village, by the village's slug.
 
     Records are scanned before their pages are made, so any other value of such a kind is stopped there.

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from functools import cache, lru_cache
 from pathlib import Path
+from typing import NamedTuple
 
 from generator import PACKAGE_FOLDER
 from generator.core.language import _
@@ -26,8 +27,7 @@ _LITERAL_CHAR = re.compile(r"[^*?/.]")
 _SCAN_FOLDERS = ("privacy", "subjects", "read", "core")
 
 
-@dataclass(frozen=True, slots=True)
-class AllowlistEntry:
+class AllowlistEntry(NamedTuple):
     """Allows one kind of leak in some files, with reason, responsible role and last day.
 
     ``file`` is a pattern (``*`` within a folder, ``**`` across folders); it never holds the value itself.

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.privacy.detectors.detect_personal_data import office_lines
@@ -21,8 +21,7 @@ _PHONES = ("phone", "office_phone")
 _ROOTS = {"content": "content", "private_content": ""}
 
 
-@dataclass(frozen=True, slots=True)
-class CountyContext:
+class CountyContext(NamedTuple):
     """The phone numbers and e-mail address that are public, and the folders that hold records."""
 
     offices: frozenset[str]

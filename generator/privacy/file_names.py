@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from functools import lru_cache
 
 from generator.privacy.detectors.detect_personal_data import detect
@@ -51,4 +50,4 @@ def maskable_parts(name: str) -> list[str]:
 
 def starred(text: str, hit: Match) -> str:
     """Return a text of the same length, with stars in the place of a hit."""
-    return with_masks(text, [replace(hit, mask="*" * (hit.end - hit.start))])
+    return with_masks(text, [hit._replace(mask="*" * (hit.end - hit.start))])

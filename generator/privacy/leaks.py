@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.values.finding import Severity
 from generator.read.formats.text_piece import TOO_LARGE, TOO_MANY_ROWS
@@ -31,8 +31,7 @@ FILENAME = "filename"
 COMMIT_MESSAGE = "commit-message"
 
 
-@dataclass(frozen=True, slots=True)
-class Match:
+class Match(NamedTuple):
     """A span of a text that looks personal, with its kind and severity.
 
     A match carries no value, so that no message, log or report can repeat one. ``mask`` is its replacement
@@ -52,8 +51,7 @@ class Match:
         return self.severity is Severity.ERROR
 
 
-@dataclass(frozen=True, slots=True)
-class Leak:
+class Leak(NamedTuple):
     """Personal data in a file. A file name or heading that itself holds a value is redacted."""
 
     # The file is "" for a leak in a commit message.
@@ -105,7 +103,7 @@ def oversized_as_warning(leak: Leak) -> Leak:
 
     The build never publishes such a file, so the file need not stop the publication of the others.
     """
-    return replace(leak, severity=Severity.WARNING) if leak.is_oversized else leak
+    return leak._replace(severity=Severity.WARNING) if leak.is_oversized else leak
 
 
 def error(kind: str, start: int, end: int) -> Match:

@@ -6,15 +6,13 @@ import http.client
 import urllib.parse
 import urllib.request
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import IO
+from typing import IO, NamedTuple
 
 # The default limit for a response; the largest file of a site is a county's database.
 LARGEST = 1 << 30
 
 
-@dataclass(frozen=True, slots=True)
-class HttpResponse:
+class HttpResponse(NamedTuple):
     """A response's body and its Content-Encoding ("gzip" or "")."""
 
     content: bytes

@@ -9,6 +9,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.settings import Settings
 from generator.core.language import N_, _, join_texts, translate_message
@@ -24,8 +25,7 @@ _FEWEST_DAYS = 90
 _HORIZON_YEARS = 20
 
 
-@dataclass(frozen=True, slots=True)
-class SizeLimit:
+class SizeLimit(NamedTuple):
     """The largest site, and the untranslated ``name`` of that limit.
 
     A limit that the host's administrator may have raised is not ``is_binding``, and refuses nothing.
@@ -72,8 +72,7 @@ class SiteSize:
         return math.ceil(self.total / MB)
 
 
-@dataclass(frozen=True, slots=True)
-class HostUsage:
+class HostUsage(NamedTuple):
     """The size of a site on the date ``day``, its limit, and the bytes that it gains in a year."""
 
     size: SiteSize

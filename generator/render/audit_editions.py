@@ -6,7 +6,7 @@ A county that uses English alone has English at the top, and its addresses below
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.translations import load_language, source_language, with_usual_title
@@ -17,8 +17,7 @@ from generator.render.moved_pages import moved_page
 from generator.render.parts.page_language import is_english_only
 
 
-@dataclass(frozen=True, slots=True)
-class AuditEdition:
+class AuditEdition(NamedTuple):
     """The audit site in one ``language``. The defaults describe a site that is in Chinese alone."""
 
     language: Language | None = None

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from functools import partial
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from generator.core.values.site import File, Page
 from generator.render.village_summaries import VillageSummary
@@ -19,8 +18,7 @@ Remember: TypeAlias = Callable[
 ]
 
 
-@dataclass(frozen=True, slots=True)
-class CachedPageGroup:
+class CachedPageGroup(NamedTuple):
     """Pages and files that are rebuilt only when their inputs change.
 
     They depend on the configuration, the summaries in ``villages``, and the ``repr`` of ``inputs``. Within a

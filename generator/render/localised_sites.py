@@ -65,9 +65,8 @@ def with_url_prefix(site: Site, edition: SiteEdition, editions: tuple[SiteEditio
     """Return ``site`` as the edition in one language, its pages and its menu below the edition's folder."""
     prefix = edition.prefix
     if not prefix:
-        return replace(site, edition=edition, editions=editions)
-    return replace(
-        site,
+        return site._replace(edition=edition, editions=editions)
+    return site._replace(
         url=prefix + site.url,
         nav=tuple(_prefixed_entry(entry, prefix) for entry in site.nav),
         pages=tuple(
@@ -75,7 +74,7 @@ def with_url_prefix(site: Site, edition: SiteEdition, editions: tuple[SiteEditio
             for page in site.pages
             if page.url not in UNTRANSLATED_PAGES
         ),
-        files=tuple(replace(file, path=f"{prefix}{file.path}") for file in site.files),
+        files=tuple(file._replace(path=f"{prefix}{file.path}") for file in site.files),
         edition=edition,
         editions=editions,
     )
@@ -93,11 +92,11 @@ def prefixed_group(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
     def make() -> Iterator[LazyPage | File]:
         for output in page_group.make():
             if isinstance(output, File):
-                yield replace(output, path=f"{prefix}{output.path}")
+                yield output._replace(path=f"{prefix}{output.path}")
             elif output[0] not in UNTRANSLATED_PAGES:
                 yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
 
-    return replace(page_group, name=f"{prefix}{page_group.name}", make=make)
+    return page_group._replace(name=f"{prefix}{page_group.name}", make=make)
 
 
 def _prefixed_page(make: Callable[[], Page], prefix: str) -> Page:

@@ -28,7 +28,7 @@ def village(books: dict[str, VillageData]) -> VillageData:
     checked = books["qingshi"].checked_village
     by_layout = {(one.item.layout, one.item.is_private): one for one in checked.package.resources}
     package = replace(checked.package, resources=tuple(by_layout.values()))
-    return replace(books["qingshi"], checked_village=replace(checked, package=package))
+    return replace(books["qingshi"], checked_village=checked._replace(package=package))
 
 
 def copy_templates(root: Path, names: Iterable[str]) -> None:

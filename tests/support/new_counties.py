@@ -7,7 +7,6 @@ import os
 import shutil
 import subprocess
 import tempfile
-from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
@@ -67,7 +66,7 @@ def _made(name: str, options: tuple[str, ...]) -> Path:
 def _made_whole(name: str, options: tuple[str, ...]) -> Path:
     folder = _new_folder(name, options)
     root = folder / name
-    (root / LOCK).write_bytes(replace(read_lock(root), uses_built_in=False).content())
+    (root / LOCK).write_bytes(read_lock(root)._replace(uses_built_in=False).content())
     apply_upgrade(root, plan_upgrade(root, engine_version()))
     repository = Repo(root)
     repository.git("add", "--all")

@@ -6,9 +6,9 @@ import json
 import shutil
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.admin.county.editor_schemas import editor_files
 from generator.admin.county.engine_lock import FILE as LOCK
@@ -53,8 +53,7 @@ _SCRIPTS = ".sh"
 _DEMO_NAME = N_("Shifan County (demonstration data)")
 
 
-@dataclass(frozen=True, slots=True)
-class EngineVersion:
+class EngineVersion(NamedTuple):
     """The engine that writes a repository: its ``version``, its pip requirement, and the code hosts.
 
     ``language`` is the language of the comments in the files that it writes. With ``uses_built_in``, it
@@ -70,7 +69,7 @@ class EngineVersion:
     def lock(self, files: Mapping[str, bytes]) -> EngineLock:
         """Return the lock of a county into which this engine has written ``files``."""
         lock = lock_of(self.version, self.requirement, self.hosts, files, self.language)
-        return replace(lock, uses_built_in=self.uses_built_in)
+        return lock._replace(uses_built_in=self.uses_built_in)
 
 
 def engine_files(engine: EngineVersion) -> dict[str, bytes]:
@@ -89,7 +88,7 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     ``private`` is where the lists of persons lie, as county.yaml writes it.
     """
     # The sample uses nearly every item, and has a copy of each schema to look at.
-    engine = replace(engine, uses_built_in=answers is not None)
+    engine = engine._replace(uses_built_in=answers is not None)
     files = engine_files(engine)
     if answers is None:
         files[IGNORE_FILE] = ignore_rules(engine.language, commits_lists=True)

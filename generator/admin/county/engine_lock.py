@@ -11,10 +11,9 @@ import re
 import urllib.parse
 import urllib.request
 from collections.abc import Mapping
-from dataclasses import dataclass
 from importlib.metadata import distribution
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 from zipfile import BadZipFile, ZipFile
 
 from generator.core.config.engine_version import LOCK, release_of
@@ -33,8 +32,7 @@ FILE = LOCK
 _FORMAT = "cunwu-engine/1"
 
 
-@dataclass(frozen=True, slots=True)
-class EngineLock:
+class EngineLock(NamedTuple):
     """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
 
     ``files`` holds the SHA-256 of each file as the engine wrote it, before any edit by the county.

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator.core.config.translations import USUAL_TITLE, in_english
 from generator.core.language import WordedError, _
@@ -30,8 +30,7 @@ class AnswerError(WordedError):
     """What is wrong with an answer, in words for the person who gave it."""
 
 
-@dataclass(frozen=True, slots=True)
-class TownshipAnswer:
+class TownshipAnswer(NamedTuple):
     """A township: its name, its 12-digit code and its folder, which is also its address."""
 
     name: str
@@ -39,8 +38,7 @@ class TownshipAnswer:
     folder: str
 
 
-@dataclass(frozen=True, slots=True)
-class VillageAnswer:
+class VillageAnswer(NamedTuple):
     """A village or community: ``township`` is its township's folder, ``slug`` its own and its address."""
 
     name: str
@@ -51,8 +49,7 @@ class VillageAnswer:
     households: int | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class CountyAnswers:
+class CountyAnswers(NamedTuple):
     """What a county's repository starts with; ``start`` is the first day from which periods are owed."""
 
     code: str

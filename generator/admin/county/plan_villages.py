@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.admin.county.init_answers import (
     FOLDER,
@@ -44,8 +44,7 @@ _SHORTEST = 3
 _KINDS = ("village", "community")
 
 
-@dataclass(frozen=True, slots=True)
-class VillagePlan:
+class VillagePlan(NamedTuple):
     """What a list adds; ``notes`` say what was left out, and what a person should know."""
 
     townships: tuple[TownshipAnswer, ...] = ()
@@ -215,7 +214,7 @@ def _with_known_spellings(rows: Sequence[ListRow], townships: Sequence[TownshipA
     for row in rows:
         name = spellings.get(plain(row.name), row.name) if _is_office(row) else row.name
         township = spellings.get(plain(row.township), row.township)
-        respelt.append(replace(row, name=name, township=township))
+        respelt.append(row._replace(name=name, township=township))
     return respelt
 
 
@@ -407,7 +406,7 @@ def _with_slugs(
         elif not village.slug and (wanted[slug] > 1 or slug in taken):
             slug = unused_folder(f"{village.township[:18].rstrip('-')}-{slug[:18]}", taken | explicit_slugs)
         taken.add(slug)
-        yield replace(village, slug=slug)
+        yield village._replace(slug=slug)
 
 
 def _short_slug(village: VillageAnswer) -> str:

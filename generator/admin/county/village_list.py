@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.admin.county.init_answers import AnswerError
 from generator.core.language import _, join_texts
@@ -67,8 +67,7 @@ class ListError(AnswerError):
         )
 
 
-@dataclass(frozen=True, slots=True)
-class ListRow:
+class ListRow(NamedTuple):
     """A row with a name and a code: a village, a township or the county. What it does not say is ""."""
 
     sheet: str

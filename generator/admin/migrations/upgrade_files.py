@@ -6,7 +6,7 @@ The "engine" is this program, cunwu.
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from difflib import SequenceMatcher
 from enum import StrEnum
 from operator import attrgetter
@@ -189,7 +189,7 @@ def _without_varying_files(lock: EngineLock) -> EngineLock:
     files = {
         path: digest for path, digest in lock.files.items() if path not in (NIGHTLY_WORKFLOW, IGNORE_FILE)
     }
-    return replace(lock, files=files)
+    return lock._replace(files=files)
 
 
 def _written_files(steps: Iterable[UpgradeStep]) -> dict[str, bytes]:

@@ -6,7 +6,6 @@ Its record lies in the cache of flags: even the names of its pages say what was 
 from __future__ import annotations
 
 import shutil
-from dataclasses import replace
 from datetime import date
 
 from generator.audit.flags.lot_seed import lot_seed
@@ -67,7 +66,7 @@ def write_worklist(
     cache.replace_json(_FRONT, inputs, fronts)
     for edition in editions:
         edition.keep()
-    return fronts, replace(written, stats=dict(sites.get(_WORKLIST).stats))
+    return fronts, written._replace(stats=dict(sites.get(_WORKLIST).stats))
 
 
 def _seed(config: CountyConfig, day: date, lists_head: str, cache: CacheDatabase) -> str:

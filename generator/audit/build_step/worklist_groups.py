@@ -125,7 +125,7 @@ class WorklistGroups:
                 yield self._lazy(to.visits(scope.township), partial(pages.visit_sheet, scope.township))
 
         township = scope.township
-        gone = [pages.gone_in(replace(scope, state=state)) for state in ("", FlagState.CLOSED)]
+        gone = [pages.gone_in(scope._replace(state=state)) for state in ("", FlagState.CLOSED)]
         around = (shared, pages.visits(township), pages.village_counts[township], gone, pages.gaps_in(scope))
         return self._group(repr(scope), (around, self._keys_of(pages.within(scope))), make)
 

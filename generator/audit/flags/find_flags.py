@@ -275,7 +275,7 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
 
 def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
     # The same red flag may have raised one on this row in its village.
-    flag = replace(flag, subject=f"{flag.subject}/county")
+    flag = flag._replace(subject=f"{flag.subject}/county")
     return unseen.said_on(flag, flag.day) if unseen else flag
 
 
@@ -298,7 +298,7 @@ def _finished(outcomes: Sequence[Flag | NotCompared], failures: Sequence[str]) -
     """Return each flag once, with an id of its own and a message without personal data."""
     once = dict.fromkeys(outcome for outcome in outcomes if isinstance(outcome, Flag))
     notes = dict.fromkeys(outcome for outcome in outcomes if isinstance(outcome, NotCompared))
-    gaps = (replace(note.gap, is_gap=True) for note in notes if note.gap)
+    gaps = (note.gap._replace(is_gap=True) for note in notes if note.gap)
     flags = sorted(map(_masked, with_ids((*once, *gaps), {})), key=by_money)
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
     return VillageFlags(
@@ -310,7 +310,7 @@ def _finished(outcomes: Sequence[Flag | NotCompared], failures: Sequence[str]) -
 
 
 def _masked(flag: Flag) -> Flag:
-    return replace(flag, message=without_leaks(flag.message), details=tuple(map(without_leaks, flag.details)))
+    return flag._replace(message=without_leaks(flag.message), details=tuple(map(without_leaks, flag.details)))
 
 
 def _applies(item: str, books: Books) -> bool:

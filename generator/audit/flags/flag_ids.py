@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import replace
 
 from generator.core.values.flag import Flag, short_digest
 
@@ -39,7 +38,7 @@ def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[
         moved = []
         for flag, reference in zip(same, [name, *references] if was_alone else references, strict=False):
             if reference in noted and noted[reference] in flag.digests:
-                numbered.append(replace(flag, reference=reference))
+                numbered.append(flag._replace(reference=reference))
                 taken.add(reference)
             else:
                 moved.append(flag)
@@ -50,7 +49,7 @@ def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[
         rest = []
         for flag in moved:
             if ids := next(filter(None, map(by_digest.get, flag.digests)), None):
-                numbered.append(replace(flag, reference=ids[0]))
+                numbered.append(flag._replace(reference=ids[0]))
                 taken.add(ids.pop(0))
             else:
                 rest.append(flag)
@@ -59,5 +58,5 @@ def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[
             if len(flags) == 1 and references[0] not in noted
             else [x for x in references if x not in taken]
         )
-        numbered += (replace(flag, reference=reference) for flag, reference in zip(rest, free, strict=False))
+        numbered += (flag._replace(reference=reference) for flag, reference in zip(rest, free, strict=False))
     return numbered

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 from functools import cache, lru_cache
 from typing import NamedTuple
@@ -194,7 +193,7 @@ def without_names_of(rows: Iterable[Row], message: str) -> str:
 
 def without_officers(flag: Flag, books: Books) -> Flag:
     """Return ``flag`` without the names of the village's officers in the cells of its rows."""
-    return replace(flag, rows=tuple(row_without_officers(row, books) for row in flag.rows))
+    return flag._replace(rows=tuple(row_without_officers(row, books) for row in flag.rows))
 
 
 def row_without_officers(row: FlaggedRow, books: Books) -> FlaggedRow:

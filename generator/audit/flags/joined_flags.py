@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator.core.values.flag import Flag, FlaggedRow
@@ -62,4 +61,4 @@ def _stands_for(main: Flag, flag: Flag) -> bool:
 
 def _with(main: Flag, flag: Flag) -> Flag:
     _message, *details = dict.fromkeys((main.message, *main.details, flag.message, *flag.details))
-    return replace(main, details=tuple(details), joined=(*main.joined, flag.name, *flag.joined))
+    return main._replace(details=tuple(details), joined=(*main.joined, flag.name, *flag.joined))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.flag_log import read_flag_log
@@ -51,7 +50,7 @@ class PickedRow(RedFlag):
         )
         amount = next(filter(None, (row.number(column.name) for column in columns)), None)
         message = _("The question is about {row}.").format(row=title_with_amount(row, amount))
-        return replace(self.flag([row], amount, message), subject=subject)
+        return self.flag([row], amount, message)._replace(subject=subject)
 
 
 def row_subjects(resource: Resource, commits: Sequence[Correction]) -> Iterator[str]:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterator
-from dataclasses import replace
 
 from generator.audit.flags.evidence.attached_invoices import read_invoices
 from generator.audit.flags.officers.changed_parties import PartyChanged
@@ -23,7 +22,7 @@ def with_private_facts(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
     for row in flag.rows:
         facts = list(_facts(row, red_flag, books)) if row.digest else []
         rows.append(row._replace(beside=short_digest(*facts)) if facts else row)
-    return replace(flag, rows=tuple(rows))
+    return flag._replace(rows=tuple(rows))
 
 
 def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:

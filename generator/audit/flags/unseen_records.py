@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -93,7 +92,7 @@ class Unseen(NamedTuple):
         caveat = _("{unseen}, so this flag and its amount may be wrong.").format(
             unseen=_("; ").join(sentences)
         )
-        return replace(flag, message=flag.message + caveat, is_likely=True, caveat=caveat)
+        return flag._replace(message=flag.message + caveat, is_likely=True, caveat=caveat)
 
 
 def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:

@@ -6,8 +6,8 @@ A "board" is one table page of the audit site.
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator.core.language import _, ngettext
 from generator.core.values.site import Page
@@ -21,8 +21,7 @@ from generator.render.village_summaries import LateRecord, NewestBooks, VillageS
 BOARD = "items/"
 
 
-@dataclass(frozen=True, slots=True)
-class AuditScope:
+class AuditScope(NamedTuple):
     """The address and menu section of an audit page; ``title`` is put before its heading.
 
     ``doors`` are links to related pages, as (title, URL, whether it is the current page).

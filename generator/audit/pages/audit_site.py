@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import partial
+from typing import NamedTuple
 
 from generator.audit.pages.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator.audit.pages.audit_townships import township_boards
@@ -31,8 +32,7 @@ _TIMELINESS = "timeliness.html"
 RULES = "flags/rules.html"
 
 
-@dataclass(frozen=True, slots=True)
-class AuditPlan:
+class AuditPlan(NamedTuple):
     """The audit site before rendering, so that only one page at a time has to be in memory.
 
     ``site`` has no pages; ``parts`` are the groups of pages, which render them on demand.
@@ -79,8 +79,8 @@ def audit_plan(
         return AuditPlan(
             Site(_("Timeliness (internal)"), "", _boards_menu(""), (), is_public=False), (*boards, allowed)
         )
-    first, *others = (replace(board, make=partial(_behind_worklist, board, worklist)) for board in boards)
-    return AuditPlan(worklist_site(), (replace(first, inputs=(first.inputs, worklist)), *others, allowed))
+    first, *others = (board._replace(make=partial(_behind_worklist, board, worklist)) for board in boards)
+    return AuditPlan(worklist_site(), (first._replace(inputs=(first.inputs, worklist)), *others, allowed))
 
 
 def worklist_site() -> Site:

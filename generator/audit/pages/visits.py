@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date, timedelta
+from typing import NamedTuple
 
 from generator.audit.flags.flag_log import FlagState
 from generator.audit.pages.worklist import Question, Worklist
@@ -28,8 +28,7 @@ _MOST_LOTS = 3
 _SILENCE = timedelta(days=107)
 
 
-@dataclass(frozen=True, slots=True)
-class Visit:
+class Visit(NamedTuple):
     """A village, why to go there, and what to look at."""
 
     village: Village

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.audit.flags.flag_log import GoneFlag
 from generator.audit.pages.audit_site import RULES
@@ -14,8 +14,7 @@ from generator.core.values.receipt import Stored
 FOLDER = "flags/"
 
 
-@dataclass(frozen=True, slots=True)
-class Selection:
+class Selection(NamedTuple):
     """Which flags a list shows; "" is every township or rule, and every state but closed."""
 
     state: str = ""

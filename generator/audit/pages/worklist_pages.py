@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cached_property
 from math import ceil
 from pathlib import Path
@@ -74,9 +73,9 @@ class WorklistPages:
     def selections(self, scope: Selection) -> Iterator[Selection]:
         """Yield every page of a township or rule that a link leads to."""
         for state in ("", *FlagState):
-            selection = replace(scope, state=state)
+            selection = scope._replace(state=state)
             if not state or self._selected(selection) or self.gone_in(selection):
-                yield from (replace(selection, page=page) for page in self._page_numbers(selection))
+                yield from (selection._replace(page=page) for page in self._page_numbers(selection))
 
     def _selected(self, selection: Selection) -> list[Question]:
         wanted = {selection.state} if selection.state else set(FlagState) - {FlagState.CLOSED}
@@ -126,10 +125,10 @@ class WorklistPages:
         to = self._to
         numbers = self._page_numbers(selection)
         page = min(max(selection.page, 1), numbers[-1])
-        first = replace(selection, page=1)
+        first = selection._replace(page=1)
         selected = self._selected(selection)
         everything = self.within(selection)
-        unlisted = self.gone_in(replace(selection, state=""))
+        unlisted = self.gone_in(selection._replace(state=""))
         counts = self._tab_counts(selection, everything, unlisted)
         gone = self.gone_in(selection) if page == 1 else []
         titles = _tab_titles(selection, everything, unlisted, unknown=counts[FlagState.UNKNOWN])
@@ -142,7 +141,7 @@ class WorklistPages:
             as_of=worklist.as_of,
             notices=worklist.notices,
             tabs=[
-                (self._link(title, replace(first, state=key), first, not key or counts[key] > 0), counts[key])
+                (self._link(title, first._replace(state=key), first, not key or counts[key] > 0), counts[key])
                 for key, title in titles.items()
             ],
             township=worklist.townships.get(selection.township, _("All townships")),
@@ -154,7 +153,7 @@ class WorklistPages:
                 for question in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
             ],
             left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
-            pages=[PageLink(str(n), to.listing(replace(first, page=n)), n == page) for n in numbers],
+            pages=[PageLink(str(n), to.listing(first._replace(page=n)), n == page) for n in numbers],
             closed=[self._views.entry(question) for question in closed[:_LATELY_CLOSED] if is_front],
             gone=[view for slug, flag in gone for view in self._views.gone(slug, [flag])],
             visits=[self._visit(visit) for visit in self.visits(selection.township)],
@@ -175,7 +174,7 @@ class WorklistPages:
         """Return the number of flags in each state, and under "" the number that are not closed."""
         counts = Counter[str](question.state for question in everything)
         counts.update(gone.state for _slug, gone in unlisted)
-        counts[FlagState.CLOSED] += len(self.gone_in(replace(selection, state=FlagState.CLOSED)))
+        counts[FlagState.CLOSED] += len(self.gone_in(selection._replace(state=FlagState.CLOSED)))
         counts[""] = counts.total() - counts[FlagState.CLOSED]
         return counts
 
@@ -213,7 +212,7 @@ class WorklistPages:
         if len(townships) <= 1 + self._to.combines:
             return []
         return [
-            PageLink(title, self._to.listing(replace(kept, township=folder)), folder == here.township)
+            PageLink(title, self._to.listing(kept._replace(township=folder)), folder == here.township)
             for folder, title in townships.items()
         ]
 
@@ -222,13 +221,13 @@ class WorklistPages:
         rules = self._worklist.rules
         # Without townships and rules at once, a rule leads to its list for the whole county.
         suffix = _(" (whole county)") if here.township and not self._to.combines else ""
-        everything = replace(here, rule="") if self._to.combines else Selection(township=here.township)
+        everything = here._replace(rule="") if self._to.combines else Selection(township=here.township)
         return [
             PageLink(_("All rules"), self._to.listing(everything), not here.rule),
             *(
                 PageLink(
                     translate_message(rules[name].title) + suffix,
-                    self._to.listing(replace(kept, rule=name)),
+                    self._to.listing(kept._replace(rule=name)),
                     name == here.rule,
                 )
                 for name in self.raised_rules(kept.township)

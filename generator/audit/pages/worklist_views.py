@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
 
@@ -116,8 +115,7 @@ class WorklistView(NamedTuple):
     gaps: Sequence[GapsView] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class FlaggedReceiptView:
+class FlaggedReceiptView(NamedTuple):
     """A row's receipt; ``url`` is "" where its file is missing or changed."""
 
     url: str

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from functools import cache
 from itertools import groupby
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 from generator.check.arithmetic.balances import (
     PeriodBalance,
@@ -119,8 +119,7 @@ def carried_flows(resource: Resource) -> Sequence[Flow]:
     ]
 
 
-@dataclass(frozen=True, slots=True)
-class _Closing:
+class _Closing(NamedTuple):
     """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
 
     ``is_missed`` means that the account was already reported as missing. Where each row is an account, that
@@ -413,7 +412,7 @@ def _extend_closings(book_sets: Container[str], period: Period, closings: _Closi
     """Let each account of ``book_sets`` keep its balance through ``period``, in case the tables omit it."""
     for (book_set, series), closing in closings.items():
         if book_set in book_sets and reaches(closing.until, period, nil, book_set):
-            closings[book_set, series] = replace(closing, until=period)
+            closings[book_set, series] = closing._replace(until=period)
 
 
 def _record_closings(
@@ -462,7 +461,7 @@ def _missing_accounts(
         # Do not report the accounts of a quarterly ledger as missing from a monthly table.
         if (last.period.kind != period.kind and not last.item.also_covers) or _is_nil(period, nil, slug):
             continue
-        closings[slug, series] = replace(closing, is_missed=bool(_check_of(last).opening))
+        closings[slug, series] = closing._replace(is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.book_set == slug), tables[0])
         if any(
             series in resource.table.standing for resource in tables if resource.book_set == table.book_set

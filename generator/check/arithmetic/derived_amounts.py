@@ -7,9 +7,8 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.check.arithmetic.balances import PeriodBalance, RunningBalance
 from generator.check.arithmetic.continuity import Continuity
@@ -39,8 +38,7 @@ def by_period(resources: Sequence[Resource]) -> Mapping[Period, PeriodFiles]:
     return periods
 
 
-@dataclass(frozen=True, slots=True)
-class DerivedTable:
+class DerivedTable(NamedTuple):
     """A table as its file states it, with the ``amounts`` that were computed for its derived columns.
 
     ``earlier`` is the previous table with the same slug, and ``siblings`` are the item's tables of its

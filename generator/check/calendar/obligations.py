@@ -6,10 +6,10 @@ The register is the village's publications.csv. 本期无 ("nil") marks a period
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 from functools import partial
+from typing import NamedTuple
 
 from generator.core.config.catalogue.due_dates import DueDate
 from generator.core.config.catalogue.statutes import StatuteArticle
@@ -40,8 +40,7 @@ class ObligationStatus(StrEnum):
     HELD = "held"
 
 
-@dataclass(frozen=True, slots=True)
-class DisplayPeriod:
+class DisplayPeriod(NamedTuple):
     """How long a publication is displayed: ``days`` counts both ends; ``least`` is the legal minimum or 0.
 
     ``line`` is the publication's line number in publications.csv.
@@ -61,8 +60,7 @@ class DisplayPeriod:
         return self.days < self.least
 
 
-@dataclass(frozen=True, slots=True)
-class Obligation:
+class Obligation(NamedTuple):
     """A village's duty to disclose one item for one period: the due date, the record and the status.
 
     ``days_late`` is 0 unless the record is overdue or was posted late. ``basis`` cites the rule behind the
@@ -314,7 +312,7 @@ def _obligation_with_file(
         return obligation(state, days_late=days)
     display = _display(item, posted[-1], resource.village.kind, config, as_of)
     if display is not None and resource.shows_only_totals:
-        display = replace(display, is_running=False)
+        display = display._replace(is_running=False)
     if due is None or not due.is_binding:
         state = ObligationStatus.POSTED
         days = 0
@@ -340,7 +338,7 @@ def _obligation_without_file(
     # A periodic item always has a due date, even if that date is only a suggestion.
     assert due is not None
     if not due.is_binding and _is_filed_by_quarter(item, period, package):
-        due = replace(due, day=due.day + (Period.holding(period.end, "quarter").end - period.end))
+        due = due._replace(day=due.day + (Period.holding(period.end, "quarter").end - period.end))
     state, days = _unpublished_status(due, as_of)
     return Obligation(item, period, state, due, basis, days_late=days)
 
@@ -446,8 +444,7 @@ def nil_lines(package: Package, item: str) -> list[Publication]:
     return standing_nil_lines([line for line in package.publications if line.item == item])
 
 
-@dataclass(frozen=True, slots=True)
-class UpcomingPeriod:
+class UpcomingPeriod(NamedTuple):
     """One period of one item that will have to be disclosed; ``basis`` cites the rule for the due date."""
 
     item: DisclosureItem

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.config.catalogue.statutes import StatuteArticle
 from generator.core.language import N_, translate_message
@@ -22,8 +22,7 @@ SHORT_VOTES = frozenset(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Body:
+class Body(NamedTuple):
     """The voting rules of one body, such as the village assembly, as keys of statute articles.
 
     Only the articles in force on the date of the vote apply. ``households`` replaces ``attend`` when one

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 from generator.check.reports.finding_json import masked
@@ -45,4 +44,4 @@ def _hook_errors(top: Path, config: CountyConfig) -> Iterator[Finding]:
         leaks = list(scan_staged(top))
     for leak in leaks:
         if leak.is_error:
-            yield masked(finding_of(replace(leak, file=config.display_path(top / leak.file))))
+            yield masked(finding_of(leak._replace(file=config.display_path(top / leak.file))))

@@ -204,9 +204,9 @@ def _compare_lists(
         resolver = ListResolver(lists.config, reader, private)
         if periods is None:
             arguments = resolver.two_versions(names)
-            return replace(lists, below=arguments.below).between_versions(*arguments.states)
+            return lists._replace(below=arguments.below).between_versions(*arguments.states)
         arguments = resolver.asked(names, 1)
-        return replace(lists, below=arguments.below).between_periods(arguments.states[0], periods)
+        return lists._replace(below=arguments.below).between_periods(arguments.states[0], periods)
 
 
 def _compare_records(

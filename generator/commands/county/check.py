@@ -6,7 +6,6 @@ import os
 import posixpath
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import replace
 from datetime import date
 from itertools import chain
 from pathlib import Path
@@ -234,7 +233,7 @@ def _check_files(
 
         findings.add(validate_county(root, below))
     # The report lists the warnings among its findings.
-    readings = [replace(reading, warnings=()) for reading in result.readings]
+    readings = [reading._replace(warnings=()) for reading in result.readings]
     if findings is not result.findings:
         # A reading may quote the personal data that a commit would refuse.
         readings.clear()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Callable
-from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -146,7 +145,7 @@ def init(
     else:
         answers, notes = _listed_answers(village_list, code, name, townships, start)
     if answers is not None and has_english:
-        answers = replace(answers, language=ENGLISH)
+        answers = answers._replace(language=ENGLISH)
     installed = engine_version()
     wheel = wheel_to_carry(requirement or git_requirement(), installed)
     pinned = wheel.requirement if wheel else requirement_for(requirement, installed)
@@ -245,7 +244,7 @@ def _listed_answers(
         plan = plan_villages(rows, answers.code, answers.townships)
     except AnswerError as error:
         raise click.UsageError(str(error)) from None
-    return replace(answers, townships=answers.townships + plan.townships, villages=plan.villages), plan.notes
+    return answers._replace(townships=answers.townships + plan.townships, villages=plan.villages), plan.notes
 
 
 def _answers_from_options(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from pathlib import Path
 
 from generator.check.arithmetic.own_words import category_column
@@ -60,13 +59,13 @@ def _categories_of(checked: CheckedVillage) -> Iterator[str]:
 def _with_new_advice(reading: Reading, earlier: Reading | None, known_words: set[str]) -> Reading:
     """Return ``reading`` without the ``known_words``, and without what its ``earlier`` version advised."""
     new_words = (unmapped for unmapped in reading.unmapped_words if unmapped.word not in known_words)
-    reading = replace(reading, unmapped_words=tuple(new_words))
+    reading = reading._replace(unmapped_words=tuple(new_words))
     if earlier is None:
         return reading
     # Line numbers are not compared, because a row that is inserted moves every warning below it.
     added = _by_message(reading.warnings) - _by_message(earlier.warnings)
     warnings = tuple(warning for warning in reading.warnings if warning.message in added)
-    return replace(reading, warnings=warnings, stays_public=reading.stays_public and not earlier.stays_public)
+    return reading._replace(warnings=warnings, stays_public=reading.stays_public and not earlier.stays_public)
 
 
 def _by_message(warnings: Iterable[Finding]) -> Counter[str]:

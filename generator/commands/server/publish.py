@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from pathlib import Path
 
 import click
@@ -135,7 +134,7 @@ def publish(
         county=county,
     )
     result = publish_and_report(
-        config, target, replace(options, dropped=dropped), clock=CLOCK, console=TERMINAL
+        config, target, options._replace(dropped=dropped), clock=CLOCK, console=TERMINAL
     )
     if isinstance(result, ReleaseProblems):
         raise SystemExit(1)

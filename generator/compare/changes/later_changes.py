@@ -6,11 +6,10 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from enum import Enum, auto
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.check.arithmetic.balances import RunningBalance
 from generator.check.arithmetic.continuity import (
@@ -40,8 +39,7 @@ class ClosingKind(Enum):
     STATED = auto()
 
 
-@dataclass(frozen=True, slots=True)
-class LaterChange:
+class LaterChange(NamedTuple):
     """A table whose figures change because of another table. ``lines`` has a sentence for each account.
 
     ``closing`` is set if a closing balance that the file writes is replaced, which needs the clerk's consent.

@@ -73,8 +73,7 @@ def kind_titles() -> dict[CorrectionKind, str]:
     }
 
 
-@dataclass(frozen=True, slots=True)
-class ShownChange:
+class ShownChange(NamedTuple):
     """A change to a page that was not caused by an edit of the page's own data file.
 
     ``before`` and ``after`` hold all logged properties (aspects) of the page, and ``names`` are those that
@@ -349,8 +348,7 @@ class Correction:
         return self.after if self.changes.unread == "after" else self.before
 
 
-@dataclass(frozen=True, slots=True)
-class Arrival:
+class Arrival(NamedTuple):
     """The ``commit`` and the published version (``shown``) that first had a row of publications.csv.
 
     ``commit`` is "" if it cannot be determined. If ``is_proved`` is false, the row may have been published

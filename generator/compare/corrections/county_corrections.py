@@ -8,11 +8,11 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 from enum import IntEnum
 from itertools import chain
+from typing import NamedTuple
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import tables_as_shown
@@ -51,8 +51,7 @@ class ReportPart(IntEnum):
     PROGRESS = 3
 
 
-@dataclass(frozen=True, slots=True)
-class CountyCorrection:
+class CountyCorrection(NamedTuple):
     """One correction of ``village``; ``money`` is the amount changed in yuan, summed over the rows.
 
     ``published`` is the date of the record's first publication, or None if that is unknown.
@@ -71,8 +70,7 @@ class CountyCorrection:
         return ReportPart.PROGRESS if self.correction.is_progress else ReportPart.AMOUNTS
 
 
-@dataclass(frozen=True, slots=True)
-class NewRecord:
+class NewRecord(NamedTuple):
     """A record that ``village`` published for the first time."""
 
     village: Village
@@ -81,8 +79,7 @@ class NewRecord:
     day: date
 
 
-@dataclass(frozen=True, slots=True)
-class CountyCorrections:
+class CountyCorrections(NamedTuple):
     """The corrections (by section and amount) and the new records (by date) from ``first`` to ``last``.
 
     ``is_shallow`` means that the repository is a shallow clone, so older corrections may be missing.
@@ -144,7 +141,7 @@ def read_county_corrections(
         if of_files.has_undated:
             # A change that has an error will not be published, so it must not be listed as a correction.
             shown = tables_as_shown(whole_reader.read_package(village), config, as_of)
-            of_files = read_corrections(replace(unchecked, package=shown), village_timeline, config)
+            of_files = read_corrections(unchecked._replace(package=shown), village_timeline, config)
         history = with_shown(of_files, village_timeline.logged, unchecked, config)
         site_changes += (
             change for change in history.site_changes if first <= date.fromisoformat(change.day) <= last
@@ -224,7 +221,7 @@ def _with_inherited_files(timeline: Timeline, whole: Timeline) -> Timeline:
         shown.path for versions in public_versions(timeline.logged).values() for shown in versions
     }
     inherited = {path: whole.of(path) for path in logged_paths if path not in timeline.by_path}
-    return replace(timeline, by_path={**timeline.by_path, **inherited})
+    return timeline._replace(by_path={**timeline.by_path, **inherited})
 
 
 def _may_have_records_below(

@@ -7,12 +7,12 @@ record with its place in the publication log.
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import lru_cache
 from math import inf
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.corrections.correction_kinds import GONE_UNREAD, Correction, CorrectionKind
@@ -28,8 +28,7 @@ if TYPE_CHECKING:
     from generator.privacy.purge.purge_record import PurgeRecord
 
 
-@dataclass(frozen=True, slots=True)
-class Erasure:
+class Erasure(NamedTuple):
     """A purge with the number (``line``) and date of its log entry; 0 and None until it is published."""
 
     record: PurgeRecord

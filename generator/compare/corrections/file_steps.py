@@ -6,7 +6,6 @@ A "record" here is one data file. The steps are compared later, together with th
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby, islice, pairwise
 from math import inf
@@ -34,8 +33,7 @@ from generator.read.record_path import RecordPath
 Moment = int | str
 
 
-@dataclass(frozen=True, slots=True)
-class PublishedFile:
+class PublishedFile(NamedTuple):
     """A published file: the path of its record, its committed versions, and its posting date.
 
     ``public`` holds the published versions, followed by the one to be published next. It is empty if the log
@@ -62,8 +60,7 @@ class PublishedFile:
     schemas: LoggedSchemas | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class FileStep:
+class FileStep(NamedTuple):
     """One record before and after a ``moment``. ``correction`` is dated, and has no changes or reasons yet.
 
     ``versions`` are the commits between the two, and ``earlier`` and ``renames`` are as in ``with_commits``.
@@ -90,7 +87,7 @@ def with_shape(file: PublishedFile, read: Read) -> PublishedFile:
     if file.subject.guest is None:
         return file
     stored = (read(version.blob) for version in reversed(file.versions) if version.blob)
-    return replace(file, subject=file.subject.holding(file.content or next(stored, None)))
+    return file._replace(subject=file.subject.holding(file.content or next(stored, None)))
 
 
 def steps_of(
@@ -105,7 +102,7 @@ def steps_of(
         versions = tuple(in_sequence(file.versions))
         last = PublicContents(versions, file.content, read, erased).first_index_of(file.public[0].digest)
         yield from _by_commit_dates(file, versions[: last + 1], read)
-    file = replace(file, versions=tuple(unmerged(file.versions)))
+    file = file._replace(versions=tuple(unmerged(file.versions)))
     contents = PublicContents(file.versions, file.content, read, erased)
     yield from _by_log(file, contents, erased, purges)
 
@@ -239,7 +236,7 @@ def _by_log(
         )
         if file.amounts is not None and old is not None and new is not None:
             first, second, problem = file.amounts.filled((old, baseline.version), (new, after))
-            step = replace(step, old=first, new=second, problem=problem)
+            step = step._replace(old=first, new=second, problem=problem)
         yield step
         # A version that cannot be parsed does not become the baseline. A version that git has lost does,
         # so that the next change is reported as impossible to compare.

@@ -6,7 +6,6 @@ A summary table may be in its own item's folder, or in that of the item whose sc
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import replace
 from itertools import compress
 
 from generator.compare.corrections.erasures import erased_versions, read_erasures
@@ -58,7 +57,7 @@ def with_moved_tables(
             *(version for version in committed if version.blob and version not in file_versions),
             *file_versions,
         )
-    timeline = replace(timeline, by_path={path: chain for path, chain in chains.items() if chain})
+    timeline = timeline._replace(by_path={path: chain for path, chain in chains.items() if chain})
     return timeline, {record: versions for record, versions in public.items() if versions}
 
 

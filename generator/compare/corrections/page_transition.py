@@ -6,7 +6,7 @@ A page's "aspects" are the properties that the publication log stores for it: it
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.compare.corrections.aspect_changes import (
     OF_REGISTER,
@@ -38,8 +38,7 @@ from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 _OF_SCHEMA = READ_ASPECTS | {"rules", "state"}
 
 
-@dataclass(frozen=True, slots=True)
-class PageTransition:
+class PageTransition(NamedTuple):
     """The aspects of a record's page ``before`` and ``after`` the log entry ``line``.
 
     ``has_new_rules`` means that the same entry changed the configuration or village.yaml, and

@@ -9,7 +9,6 @@ from __future__ import annotations
 import hashlib
 from collections import Counter
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from functools import cache, partial
 from itertools import pairwise
@@ -110,7 +109,7 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
     for folder, last in LastCommits(state.head, {}, changed).split_by_folder(folders, display_path).items():
         commits, chains = index.of(folder)
         timeline = Timeline(state.head, state.is_shallow, chains, timelines[folder].logged)
-        histories[folder] = replace(last, by_path=commits), timeline
+        histories[folder] = last._replace(by_path=commits), timeline
     return histories
 
 
@@ -127,7 +126,7 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
     village_paths = {f"{base}/{folder}": folder for folder in parts}
     by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), village_paths, config)
     return {
-        folder: replace(parts[folder], logged=by_folder.get(village_path, ""))
+        folder: parts[folder]._replace(logged=by_folder.get(village_path, ""))
         for village_path, folder in village_paths.items()
     }
 
@@ -171,7 +170,7 @@ def read_corrections(
         file_of = partial(_file_of, checked_village, timeline, config, public, present, _by_record(published))
         resources = {record: current.resource for record, current in present.items()}
         states = PublishedStates(checked_village, config, contents, public, file_of, resources)
-        files = (states.with_sources(replace(file, amounts=amounts)) for file in published)
+        files = (states.with_sources(file._replace(amounts=amounts)) for file in published)
         withdrawals = Withdrawals(package, config, timeline.logged, public, contents.read, states.schemas)
         row_register = ReferenceRegister(timeline.logged)
         corrections = corrections_of(files, reader.read, erased, purges, states, row_register)

@@ -116,7 +116,7 @@ class PublishedStates:
 
     def with_sources(self, file: PublishedFile) -> PublishedFile:
         """Return ``file`` with the means to find the content, name and schema of each published version."""
-        return replace(file, find=self._contents.read, name_of=self._stored_name, schemas=self.schemas)
+        return file._replace(find=self._contents.read, name_of=self._stored_name, schemas=self.schemas)
 
     def _stored_name(self, version: PublicVersion, line: float) -> str:
         """Return the real path of a published version, which the log does not have."""
@@ -164,7 +164,7 @@ class PublishedStates:
             if file is None or version is None or not version.digest or version.line == line != 0:
                 continue
             step = self._step(file, version, line, published_record(file, version, (line or inf) - 1))
-            yield replace(step, correction=replace(step.correction, before=version, is_reread=True))
+            yield step._replace(correction=replace(step.correction, before=version, is_reread=True))
         late = self._late_files.get(line, ())
         for record in self._arrivals.get(line, ()):
             file = self._file(record) if record in late or _may_take_rows(record, steps) else None
@@ -176,7 +176,7 @@ class PublishedStates:
     ) -> FileStep:
         day = self._readings.day_of(line, self._as_of)
         is_back = bool(line) and self._readings.lines[line].is_back
-        after = replace(version, line=line, day=day, is_back=is_back)
+        after = version._replace(line=line, day=day, is_back=is_back)
         kind = CorrectionKind.CHANGED
         correction = Correction(
             path=file.path,

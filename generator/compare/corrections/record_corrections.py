@@ -82,7 +82,7 @@ def corrections_of(
     for position, (moment, village) in enumerate(in_order):
         # A file whose rows had moved to another file was not withdrawn, and returns as a new one.
         steps = [
-            replace(file_step, old=None) if file_step.file.path in refiled else file_step
+            file_step._replace(old=None) if file_step.file.path in refiled else file_step
             for file_step in moments[moment, village]
         ]
         refiled.difference_update(step.file.path for step in steps)

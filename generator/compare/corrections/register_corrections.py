@@ -7,8 +7,9 @@ publication that first contained one of its lines.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
 from generator.check.arithmetic.cross_table import CrossTotal
 from generator.compare.changes.rows.file_diff import FileChanges
@@ -24,8 +25,7 @@ from generator.core.values.resource import UNREGISTERED, Package, Publication, R
 from generator.read.record_path import RecordPath, parse_record_path
 
 
-@dataclass(frozen=True, slots=True)
-class RegisterLine:
+class RegisterLine(NamedTuple):
     """A row of publications.csv that declares a correction of the record at ``path``."""
 
     path: str

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from generator.compare.changes.rows.file_diff import TableChange, compare_read
 from generator.compare.changes.rows.table_diff import CellChange, RowAt
@@ -20,8 +20,7 @@ from generator.read.record_path import RecordPath
 _Kind = Literal["added", "changed", "renumbered", "removed"]
 
 
-@dataclass(frozen=True, slots=True)
-class RowVersion:
+class RowVersion(NamedTuple):
     """The effect of the file change ``made`` on one row; for an added row, all old values are empty.
 
     ``step`` is the index of that change among the file's corrections, and ``place`` the row's place in it.

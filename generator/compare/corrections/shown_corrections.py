@@ -144,7 +144,7 @@ def _with_reread(entry: Correction, reread: Correction | None) -> Correction:
     if reread.is_refused_by_schema:
         if not entry.is_withheld:
             return entry
-        return replace(entry, meanings=reread.meanings, shown=replace(shown, money=reread.logged_money))
+        return replace(entry, meanings=reread.meanings, shown=shown._replace(money=reread.logged_money))
     is_by_schema = reread.is_redefined and entry.kind == CorrectionKind.RULES
     if not is_by_schema and {MAPPED, CURRENCY, APART}.isdisjoint(shown.names):
         return entry
@@ -159,7 +159,7 @@ def _with_reread(entry: Correction, reread: Correction | None) -> Correction:
             stated,
             meanings=tuple(meaning for meaning in reread.meanings if not isinstance(meaning, TotalsChanged)),
         )
-    return replace(stated, shown=replace(shown, money=reread.logged_money))
+    return replace(stated, shown=shown._replace(money=reread.logged_money))
 
 
 def _with_withheld_rows(
@@ -187,7 +187,7 @@ def _with_undone(newest_first: Iterable[Correction], *, counts_next: bool) -> It
     for entry in newest_first:
         if entry.kind == CorrectionKind.REMOVED:
             # If a table was held back and then deleted, count its amount only once, with the deletion.
-            shown = replace(entry.shown, money=ZERO) if entry.shown and entry.path in removed else entry.shown
+            shown = entry.shown._replace(money=ZERO) if entry.shown and entry.path in removed else entry.shown
             yield replace(entry, shown=shown, is_undone=is_back.get(entry.path, False))
             removed.add(entry.path)
             continue
@@ -415,13 +415,12 @@ class _VillageCorrections:
         village_then = old_village
         if record in self._last_shown:
             last_aspects, village_then = self._last_shown.pop(record)
-            page = replace(
-                page,
+            page = page._replace(
                 content_before_hiding=content_of(last_aspects),
                 rules_changed_while_hidden=has_other_rules(village_then, new_village),
             )
-        return replace(
-            page, has_refilled_columns=self._has_refilled_columns(page, (village_then, new_village))
+        return page._replace(
+            has_refilled_columns=self._has_refilled_columns(page, (village_then, new_village))
         )
 
     def _has_refilled_columns(self, page: PageTransition, village: tuple[Aspects, Aspects]) -> bool:

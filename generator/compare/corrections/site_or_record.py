@@ -246,4 +246,4 @@ def _without_site_aspects(correction: Correction, shown: ShownChange, line: Logg
     if kind != CorrectionKind.PUT_BACK:
         kind = kind_of(names, shown.before, shown.after)
     author = "" if OF_REGISTER.isdisjoint(names) else line.by.get(REGISTER_FILE, "")
-    return replace(correction, kind=kind, author=author, shown=replace(shown, names=names))
+    return replace(correction, kind=kind, author=author, shown=shown._replace(names=names))

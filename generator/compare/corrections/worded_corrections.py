@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.compare.changes.decisions import Decision
 from generator.compare.changes.rows.file_diff import effects_in
@@ -40,8 +41,7 @@ _MOST_ROWS = 30
 _WordRows = Callable[[Correction], Iterator[str]]
 
 
-@dataclass(frozen=True, slots=True)
-class WordedCorrection:
+class WordedCorrection(NamedTuple):
     """The texts that describe one correction in a report, with personal data removed."""
 
     village: str
@@ -95,7 +95,7 @@ def joined_entries(corrections: CountyCorrections) -> Iterator[WordedCorrection]
         villages = list(dict.fromkeys(entry.village for entry in (first, *others)))
         reach = _("Changes like this: {count}; villages concerned: {villages}; --format csv lists each")
         rows = (*first.rows, reach.format(count=len(others) + 1, villages=len(villages)))
-        yield replace(first, title=_("{title} and others").format(title=first.title), rows=rows)
+        yield first._replace(title=_("{title} and others").format(title=first.title), rows=rows)
 
 
 def _sentences(correction: Correction) -> Iterator[str]:

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from functools import partial
+from typing import NamedTuple
 
 from generator.compare.changes.refiled_batches import refiled_payments
 from generator.compare.changes.rows.file_diff import MISSING, FileChanges
@@ -24,8 +24,7 @@ from generator.read.record_path import RecordPath, parse_record_path
 from generator.read.tables.csv_file import saved_table
 
 
-@dataclass(frozen=True, slots=True)
-class PrivateLists:
+class PrivateLists(NamedTuple):
     """The lists ``below`` some display paths. ``villages`` maps folders to the villages' names."""
 
     config: CountyConfig

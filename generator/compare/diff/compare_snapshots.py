@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
+from typing import NamedTuple
 
 from generator.compare.changes.compare_village import compare_village
 from generator.compare.changes.computed_periods import computed_periods
@@ -81,8 +82,7 @@ class FileDiff:
             yield from table.entered.moves
 
 
-@dataclass(frozen=True, slots=True)
-class LargestChange:
+class LargestChange(NamedTuple):
     """One of the rows with the largest change in amount, and the file that it is in."""
 
     compared: FileDiff

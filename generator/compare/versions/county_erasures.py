@@ -7,8 +7,8 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.values.publication_log import PURGES, LogEntry, LogKind
@@ -19,8 +19,7 @@ from generator.read.registers.receipt_store import ERASED, erasure_reasons
 REDONE = "redone-purges.txt"
 
 
-@dataclass(frozen=True, slots=True)
-class ErasureNote:
+class ErasureNote(NamedTuple):
     """An erasure's ``kind`` and ``digest`` for its log entry, and the file that documents the erasure."""
 
     kind: LogKind

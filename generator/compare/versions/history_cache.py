@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass, replace
 from datetime import date
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from generator.compare.versions.timeline import FileVersion, Timeline, VillageHistory
 from generator.core.git.git_log import Commit
@@ -23,8 +22,7 @@ _SUMMARY = "history"
 _FOLDERS = "history of folder"
 
 
-@dataclass(frozen=True, slots=True)
-class PackedHistory:
+class PackedHistory(NamedTuple):
     """A village's history for a build job: compressed, since thousands of jobs may be waiting.
 
     ``facts`` is the JSON of ``history_to_json``, ``logged`` the village's text from the publication log;
@@ -56,8 +54,8 @@ class PackedHistory:
         untracked = {path for path in commits.by_path if path.startswith(folders)}
         logged = unpack_text(self.logged) if self.logged else ""
         return (
-            replace(commits, changed=self.changed | untracked),
-            replace(timeline, is_shallow=self.is_shallow, logged=logged),
+            commits._replace(changed=self.changed | untracked),
+            timeline._replace(is_shallow=self.is_shallow, logged=logged),
         )
 
 

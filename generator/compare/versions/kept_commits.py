@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable
-from dataclasses import replace
 
 from generator.compare.versions.timeline import VillageHistory, unmerged
 from generator.core.git.queries import LastCommit, LastCommits
@@ -35,4 +34,4 @@ def until_shown(history: VillageHistory, kept: Iterable[Resource]) -> VillageHis
             commit = versions[-1].source or versions[-1].commit
             last[resource.path] = LastCommit(commit.id[: len(newest.commit)], commit.day)
             changed.discard(resource.path)
-    return LastCommits(commits.head, last, frozenset(changed)), replace(timeline, by_path=chains)
+    return LastCommits(commits.head, last, frozenset(changed)), timeline._replace(by_path=chains)

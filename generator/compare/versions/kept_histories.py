@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 
 from generator.compare.versions.history_cache import HistoryCache, PackedHistory
 from generator.compare.versions.log_cache import LogCache
@@ -45,5 +44,5 @@ class KeptHistories:
             raise
         if (state := read_head_state(content)) is not None:
             changed = list_uncommitted(content, config.display_path(content), state.prefix, [folder])
-            packed = replace(packed, changed=changed)
+            packed = packed._replace(changed=changed)
         return packed.part()

@@ -92,7 +92,7 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
             aspects = line.shown.get(record, aspects)
             if pending is not None and not _is_held_back_or_unsealed(aspects) and (served or pending.digest):
                 served.append(
-                    replace(pending, line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
+                    pending._replace(line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
                 pending = None
         by_record |= {record: tuple(served)} if served else {}

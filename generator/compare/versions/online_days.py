@@ -43,8 +43,8 @@ def with_online_days(checked: CheckedVillage, logged: str, settings: Settings) -
         for logged_line in logged_lines(logged)
     )
     entries = [(day, entry) for day, entry in dated if day < checked.as_of]
-    return replace(
-        checked, obligations=tuple(_as_logged(obligation, entries) for obligation in checked.obligations)
+    return checked._replace(
+        obligations=tuple(_as_logged(obligation, entries) for obligation in checked.obligations)
     )
 
 
@@ -98,13 +98,12 @@ def _as_held(obligation: Obligation, changes: Sequence[tuple[date, str]]) -> Obl
     if first_day and not _has_hold(change for change in changes if change[0] <= first_day):
         obligation = _with_real_status(obligation)
     elif obligation.state is ObligationStatus.ON_TIME:
-        obligation = replace(obligation, state=ObligationStatus.POSTED)
+        obligation = obligation._replace(state=ObligationStatus.POSTED)
     return _with_lines(obligation, undated)
 
 
 def _with_lines(obligation: Obligation, change: Callable[[Publication], Publication]) -> Obligation:
-    return replace(
-        obligation,
+    return obligation._replace(
         publication=change(obligation.publication) if obligation.publication else None,
         corrections=tuple(map(change, obligation.corrections)),
     )
@@ -117,11 +116,11 @@ def _with_real_status(obligation: Obligation) -> Obligation:
     if not is_judged or posting is None or obligation.due is None:
         return obligation
     if posting.first_day is None:
-        return obligation if obligation.days_late else replace(obligation, state=ObligationStatus.POSTED)
+        return obligation if obligation.days_late else obligation._replace(state=ObligationStatus.POSTED)
     days_late = (posting.first_day - obligation.due.day).days
     if days_late <= 0:
         return obligation
-    return replace(obligation, state=ObligationStatus.LATE, days_late=days_late)
+    return obligation._replace(state=ObligationStatus.LATE, days_late=days_late)
 
 
 def _with_real_length(obligation: Obligation) -> Obligation:
@@ -129,4 +128,4 @@ def _with_real_length(obligation: Obligation) -> Obligation:
     first = obligation.displayed_from
     if display is None or first is None:
         return obligation
-    return replace(obligation, display=replace(display, days=(display.end - first).days + 1))
+    return obligation._replace(display=display._replace(days=(display.end - first).days + 1))

@@ -11,9 +11,9 @@ import hashlib
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from math import inf
+from typing import NamedTuple
 
 from generator.compare.versions.timeline import FileVersion
 from generator.core.values.item import FORMATS
@@ -127,8 +127,7 @@ class PublicContents:
         return digest
 
 
-@dataclass(frozen=True, slots=True)
-class PublicVersion:
+class PublicVersion(NamedTuple):
     """One version of a record, published by the log entry with the number ``line``.
 
     ``digest`` is the SHA-256 of the file, or "" if the record was removed. ``day`` is the date of publication

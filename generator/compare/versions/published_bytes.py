@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.public_versions import PublicVersion
 from generator.compare.versions.timeline import Timeline
@@ -14,8 +14,7 @@ from generator.core.values.resource import Package
 from generator.read.folders.stored_files import possible_paths
 
 
-@dataclass(frozen=True, slots=True)
-class PublishedBytes:
+class PublishedBytes(NamedTuple):
     """The sources of one village's versions. ``erased`` maps a purged version's SHA-256 to its new one."""
 
     root: Path

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import groupby, pairwise
 from operator import itemgetter
+from typing import NamedTuple
 
 from generator.core.git.git_log import Commit, FileChange
 from generator.core.git.queries import LastCommits, known_folder_of
@@ -70,8 +71,7 @@ class FileVersion:
         return "、".join(self.trailers.preparers) or (self.source or self.commit).author
 
 
-@dataclass(frozen=True, slots=True)
-class Timeline:
+class Timeline(NamedTuple):
     """The versions of every file below one folder, oldest first, by the path that it has today.
 
     Paths are written as in findings. The last version of a deleted file has no blob. ``is_shallow`` marks a

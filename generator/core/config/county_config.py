@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.core.config.catalogue.code_lists import NO_CODES, CodeLists, load_codes
 from generator.core.config.catalogue.due_dates import Profile, Workdays, load_profile, load_workdays
@@ -23,8 +23,7 @@ from generator.core.values.item import DisclosureItem
 from generator.core.values.shown_records import UNREACHED_NOTE
 
 
-@dataclass(frozen=True, slots=True)
-class Institution:
+class Institution(NamedTuple):
     """One institution of village governance, such as a meeting or an audit, from institutions.yaml."""
 
     row: int  # its number in that file

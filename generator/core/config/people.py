@@ -6,8 +6,8 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.config_reader import Section, decode_text, load_section, section_of
 from generator.core.language import _, pgettext
@@ -24,8 +24,7 @@ _EDITORS = "editors"
 _KEEPERS = "keepers"
 
 
-@dataclass(frozen=True, slots=True)
-class Person:
+class Person(NamedTuple):
     """A person in people.yaml."""
 
     name: str  # identifies their key in allowed_signers
@@ -38,8 +37,7 @@ class Person:
         return not folders_without_permission(self.places, (folder,))
 
 
-@dataclass(frozen=True, slots=True)
-class People:
+class People(NamedTuple):
     """All listed people: ``editors`` submit, ``reviewers`` approve, ``keepers`` change the configuration."""
 
     reviewers: tuple[Person, ...] = ()
@@ -175,7 +173,7 @@ def with_administrator(before: bytes, name: str) -> bytes:
 def without_person(before: bytes, name: str) -> bytes | None:
     """Return people.yaml without one reviewer's lines; None if removing lines cannot achieve that."""
     staff = staff_in(before)
-    expected = replace(staff, reviewers=tuple(person for person in staff.reviewers if person.name != name))
+    expected = staff._replace(reviewers=tuple(person for person in staff.reviewers if person.name != name))
     for item in re.finditer(rb"^( *)- .*\n?(?:\1 +[^\s#].*\n?)*", before, re.MULTILINE):
         after = before[: item.start()] + before[item.end() :]
         with suppress(SetupError):

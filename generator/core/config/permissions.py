@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import posixpath
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.config_reader import load_section
 from generator.core.config.people import People, load_staff
@@ -18,8 +18,7 @@ BANK_MARKS = "reconciled.csv"
 _LEAST_PARTS = 3
 
 
-@dataclass(frozen=True, slots=True)
-class Permissions:
+class Permissions(NamedTuple):
     """A county's rules for changes: its people, its content roots, and the signatures that it requires.
 
     ``roots`` are the content roots inside the repository, as paths from its top.

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.catalogue.county_words import FILE, NO_WORDS, CountyWords, county_words
 from generator.core.config.config_reader import Section, decode_text, load_section, section_of
@@ -23,8 +24,7 @@ _EMAIL = re.compile(r"[A-Za-z0-9._+-]+@[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+", re.AS
 _URL = re.compile(r"https://[!-~]+", re.ASCII)
 
 
-@dataclass(frozen=True, slots=True)
-class ContactChannels:
+class ContactChannels(NamedTuple):
     """How villagers can ask a question. A channel that the county does not offer is ""."""
 
     form_url: str = ""  # contains ``{ref}``

@@ -11,8 +11,8 @@ from __future__ import annotations
 
 import os
 from contextlib import AbstractContextManager, nullcontext
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.staff_language import SETTINGS, is_checkout_sample, staff_language
 from generator.core.language.languages import ASKED, ENGLISH, SOURCE, SOURCE_CODES
@@ -25,8 +25,7 @@ NESTED = "CUNWU_NESTED"
 BY_SCRIPT = "1"
 
 
-@dataclass(frozen=True, slots=True)
-class LanguageChoice:
+class LanguageChoice(NamedTuple):
     """The language that an option, a variable or a setting has ``stated`` (or ""), and the ``default``."""
 
     stated: str

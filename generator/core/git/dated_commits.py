@@ -5,9 +5,9 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from datetime import date, datetime, time
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_output, git_text, run_git
 from generator.core.values.publication_log import CHINA
@@ -15,8 +15,7 @@ from generator.core.values.publication_log import CHINA
 _SIDE_BRANCH = "refs/heads/cunwu-merged"
 
 
-@dataclass(frozen=True, slots=True)
-class DatedCommit:
+class DatedCommit(NamedTuple):
     """A commit to be made; ``files`` are those that it changes, None for one that it deletes.
 
     ``merged`` makes it a merge: these commits form a branch that starts at its first parent.

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.commit_text import undo_conversion
 from generator.core.git.parse_raw_log import COMMIT_START, FILES, RawChange, stream_log
@@ -15,8 +16,7 @@ from generator.core.git.trailers import Trailers, presentable, read_trailers
 from generator.core.values.publication_log import CHINA
 
 
-@dataclass(frozen=True, slots=True)
-class FileChange:
+class FileChange(NamedTuple):
     """One changed file in one commit."""
 
     path: str

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.git.commit_text import decode_git_text
 
@@ -26,8 +27,7 @@ class RawChange:
     similarity: int = 0  # how much of a renamed file is unchanged, from 0 to 100
 
 
-@dataclass(frozen=True, slots=True)
-class RawCommit:
+class RawCommit(NamedTuple):
     """One commit in git's raw output: the fields of its format (``head``), and its changed files."""
 
     head: tuple[str, ...]

@@ -7,8 +7,8 @@ import re
 import tempfile
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_lines, git_output, try_git
 from generator.core.system.shown_names import mask_digits
@@ -23,8 +23,7 @@ _LONGEST_NAME = 40
 _LAST_BYTES = 1 << 20
 
 
-@dataclass(frozen=True, slots=True)
-class Push:
+class Push(NamedTuple):
     """One push of ``account``, which moved a branch from the commit ``old`` to ``new``."""
 
     old: str

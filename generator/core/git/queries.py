@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.commit_text import decode_git_text, undo_conversion
 from generator.core.git.parse_raw_log import (
@@ -25,16 +26,14 @@ from generator.core.git.run_git import corruption_message, git_output, run_git
 from generator.core.values.finding import SetupError
 
 
-@dataclass(frozen=True, slots=True)
-class LastCommit:
+class LastCommit(NamedTuple):
     """The commit that last changed a file: its short id and the day it was made."""
 
     commit: str
     day: date
 
 
-@dataclass(frozen=True, slots=True)
-class LastCommits:
+class LastCommits(NamedTuple):
     """The last version of every committed file; ``head`` is "" where there is no history."""
 
     head: str
@@ -146,8 +145,7 @@ _hook_run = partial(run_git, in_hook=True)
 _hook_output = partial(git_output, in_hook=True)
 
 
-@dataclass(frozen=True, slots=True)
-class AddedBlob:
+class AddedBlob(NamedTuple):
     """A file that a commit added or changed. ``commit`` is "" for the staging area."""
 
     commit: str
@@ -156,8 +154,7 @@ class AddedBlob:
     is_link: bool
 
 
-@dataclass(frozen=True, slots=True)
-class GitMessage:
+class GitMessage(NamedTuple):
     """The message of a commit or a tag."""
 
     commit: str

@@ -5,9 +5,9 @@ from __future__ import annotations
 import subprocess
 import tempfile
 from collections.abc import Sequence
-from dataclasses import dataclass
 from datetime import datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_output
 from generator.core.language import N_, _, translate_message
@@ -33,8 +33,7 @@ _CAUSES = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Verdict:
+class Verdict(NamedTuple):
     """The result of verifying a signature."""
 
     holds: bool  # whether the signature is valid
@@ -44,8 +43,7 @@ class Verdict:
     is_for_other_use: bool = False  # the key is not allowed to sign in this namespace
 
 
-@dataclass(frozen=True, slots=True)
-class Signer:
+class Signer(NamedTuple):
     """A key that was tried, and the name under which site_config/allowed_signers lists it."""
 
     key: str

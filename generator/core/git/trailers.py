@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import csv
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.system.shown_names import mask_digits
@@ -35,8 +35,7 @@ _LINE = lazy_regex(rf"\s*(?:[*-] +(?={REASON}|{_ENGLISH_REASON}))?({'|'.join(_FI
 _ADDRESS = lazy_regex(r"<?[^\s<>@，。；、]+@[^\s<>@，。；、]+>?")
 
 
-@dataclass(frozen=True, slots=True)
-class Trailers:
+class Trailers(NamedTuple):
     """What the trailers of a message say, under their Chinese or English names; "" where there is none.
 
     E-mail addresses and long numbers, which may be personal, are removed.

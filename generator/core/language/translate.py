@@ -13,13 +13,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import lru_cache, wraps
 from numbers import Number
 from string import Formatter
 from types import MappingProxyType
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from generator.core.language.languages import EXTRA_FACTS, Language
 from generator.core.language.shipped_catalogue import chinese_text
@@ -514,8 +514,7 @@ def _run_together(originals: Iterable[str], translations: Iterable[str]) -> str:
     return text
 
 
-@dataclass(frozen=True, slots=True)
-class Wording:
+class Wording(NamedTuple):
     """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒).
 
     ``at_desk`` and ``in_sheet`` replace a hint that would not help at the desk, or in a marked workbook.

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 
 def _ignore(*_arguments: object) -> None:
     """Show nothing."""
 
 
-@dataclass(frozen=True, slots=True)
-class Console:
+class Console(NamedTuple):
     """The functions through which code below ``commands`` reaches the user."""
 
     # A line of standard output.

@@ -5,11 +5,11 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
 from functools import lru_cache
 from itertools import islice
 from operator import attrgetter
 from pathlib import Path
+from typing import NamedTuple
 
 from generator import PACKAGE_FOLDER
 from generator.core.language import _
@@ -32,8 +32,7 @@ _LIBRARIES = (
 _first_seen: dict[Path, int] = {}
 
 
-@dataclass(frozen=True, slots=True)
-class ProgramState:
+class ProgramState(NamedTuple):
     """What the stats of the program's files say. There are over a thousand, so a build reads them once."""
 
     folder: Path

@@ -9,16 +9,15 @@ import subprocess
 import sys
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.system.run_program import run_program
 from generator.core.values.finding import SetupError
 
 
-@dataclass(frozen=True, slots=True)
-class ServerUser:
+class ServerUser(NamedTuple):
     """A user of this machine."""
 
     name: str

@@ -82,8 +82,7 @@ class LinesRule(NamedTuple):
     qualifiers: tuple[Sentence, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class AnswerRule:
+class AnswerRule(NamedTuple):
     """One declared answer, or one for ``each`` value of a column.
 
     ``question`` is printed, ``asked`` only matched. There is no answer without the first of ``sentences``;

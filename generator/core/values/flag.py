@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from typing import NamedTuple, TypeVar
@@ -48,8 +47,7 @@ class FlaggedRow(NamedTuple):
         return dict(self.cells).get(self.lead_column, "")
 
 
-@dataclass(frozen=True, slots=True)
-class Flag:
+class Flag(NamedTuple):
     """What the red flag ``name`` asks about ``rows`` of the ``village`` with that slug.
 
     The first row is the one to look at. ``subject`` tells this flag from the village's others of that name,

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
 from enum import StrEnum
 from itertools import pairwise
+from typing import NamedTuple
 
 from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.shown_records import ShownChanges
@@ -102,8 +103,7 @@ class LogEntry:
         return hashlib.sha256(self.line()).hexdigest()
 
 
-@dataclass(frozen=True, slots=True)
-class LogError:
+class LogError(NamedTuple):
     """A fault in a log: its line (counted from 1) and its finding code."""
 
     line: int

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from typing import NamedTuple
 
 from generator.core.language import N_, _, join_texts
@@ -19,8 +18,7 @@ class UnmappedWord(NamedTuple):
     line: str
 
 
-@dataclass(frozen=True, slots=True)
-class Reading:
+class Reading(NamedTuple):
     """The main figures of the record at ``path``, as its page shows them. Nobody on a list is named."""
 
     path: str

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.language.languages import ENGLISH
 
@@ -19,16 +19,14 @@ _SEPARATOR = re.compile("；|(?<=[0-9a-f]{64}); ")
 _CAPTION = re.compile(r"[^\s；=+@](?:[^；\t\r\n]{0,38}[^\s；])?")
 
 
-@dataclass(frozen=True, slots=True)
-class Receipt:
+class Receipt(NamedTuple):
     """One receipt of a record: the clerk's caption, and the SHA-256 of the stored file."""
 
     caption: str
     sha256: str
 
 
-@dataclass(frozen=True, slots=True)
-class Stored:
+class Stored(NamedTuple):
     """A receipt's file in the store; ``kind`` is "" if the file is missing.
 
     ``is_changed`` says that its bytes are not those that the record names. ``width`` and ``height`` are in

@@ -7,15 +7,14 @@ number, and never passes to another row.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 # The item and the stem of a record's page.
 PageName = tuple[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class ReferredRow:
+class ReferredRow(NamedTuple):
     """The row that a reference means: its ``page``, and its own ``reference`` and ``number`` there.
 
     For a row that was ``deleted`` on some date, these are the last that it had.
@@ -27,8 +26,7 @@ class ReferredRow:
     deleted: date | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class PageReferences:
+class PageReferences(NamedTuple):
     """The ``numbers`` and ``references`` of a page's rows in order, and the row of every reference it gave.
 
     ``earlier`` has the row that a reference meant before an older release gave it to another one.

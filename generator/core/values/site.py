@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import NamedTuple
 
 # The files of computed answers and of titles in a site's folder "search".
 ANSWERS = "answers.json"
@@ -16,8 +17,7 @@ ENGLISH_TOTALS_HEADER = "\ufeffmeasure,scope,value\n".encode()
 ENGLISH_COPY = ".en"
 
 
-@dataclass(frozen=True, slots=True)
-class NavEntry:
+class NavEntry(NamedTuple):
     """One line of a site's menu: ``url`` is below the output folder and ends in "/" ("" is the portal)."""
 
     title: str
@@ -54,8 +54,7 @@ def page_path(url: str) -> str:
     return url if url.endswith(".html") else f"{url}index.html"
 
 
-@dataclass(frozen=True, slots=True)
-class File:
+class File(NamedTuple):
     """A file that is published as it is; ``sha256`` is its hex digest, or "" if not yet computed."""
 
     path: str
@@ -63,8 +62,7 @@ class File:
     sha256: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class SiteEdition:
+class SiteEdition(NamedTuple):
     """One language of a site: its BCP 47 tag, its native name, and its URL prefix.
 
     ``prefix`` is below the output folder: "" for the county's main language, "en/" for another.
@@ -76,8 +74,7 @@ class SiteEdition:
     is_rtl: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Site:
+class Site(NamedTuple):
     """A village's site or the portal: the pages below ``url``, which share one menu.
 
     A site that is not public (the audit site) has no address on the web. Where a county has several

@@ -71,8 +71,7 @@ class TableTitles:
 NO_TITLES = TableTitles()
 
 
-@dataclass(frozen=True, slots=True)
-class SignedAmount:
+class SignedAmount(NamedTuple):
     """A ledger's only amount column, read with a minus as money out, and the header that it is in."""
 
     heading: str

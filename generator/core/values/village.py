@@ -6,12 +6,12 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 KINDS = ("village", "community", "township", "county")
 
 
-@dataclass(frozen=True, slots=True)
-class Contact:
+class Contact(NamedTuple):
     """Whom a villager may ask: an office, never a person."""
 
     title: str
@@ -60,8 +60,7 @@ class Village:
         return self.valid_to is not None and self.valid_to < day
 
 
-@dataclass(frozen=True, slots=True)
-class Township:
+class Township(NamedTuple):
     """A township: its folder in the content roots, which is also its address, and its names."""
 
     folder: str
@@ -70,8 +69,7 @@ class Township:
     contacts: tuple[Contact, ...] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Superiors:
+class Superiors(NamedTuple):
     """Who is above a village: its township's offices and name, and the address of the county's own site.
 
     ``rates_url`` is the county's page of subsidy rates, or "" if the county has no table of rates.

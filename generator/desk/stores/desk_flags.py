@@ -45,7 +45,7 @@ class _Standing:
 
     def inputs_of(self, village: Village) -> VillageInputs:
         # The head is left out, because it moves with every commit to any village.
-        history = replace(self.histories[village.slug], head="")
+        history = self.histories[village.slug]._replace(head="")
         return VillageInputs(self.config, village, self.day, history, _stats(village, self.config))
 
 

@@ -205,7 +205,7 @@ def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, 
     kept = {obligation.item.name for obligation in checked.obligations if not obligation.is_open}
     kept |= set(config.settings.items or (() if kept & set(BASIC_ITEMS) else BASIC_ITEMS))
     # The site logs the register with its masks.
-    register_only = replace(checked, package=replace(checked.package, resources=()), obligations=())
+    register_only = checked._replace(package=replace(checked.package, resources=()), obligations=())
     lines: dict[RecordKey, list[Publication]] = {}
     for line in masked_village(register_only, config.root).package.publications:
         lines.setdefault((line.item, line.stem), []).append(line.digested or line)

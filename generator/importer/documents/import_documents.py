@@ -176,7 +176,7 @@ def import_documents(sources: Iterable[tuple[str, bytes | Finding]], run: Docume
             findings = [
                 CellFinding(finding, cell=str(finding.place.line or "")) for finding in refusal.findings
             ]
-        run.report.findings += [(file, replace(finding, sheet=sheet)) for finding in findings]
+        run.report.findings += [(file, finding._replace(sheet=sheet)) for finding in findings]
     return run.report
 
 
@@ -431,13 +431,13 @@ def _with_absent_lists(
             finding = Finding.of(
                 "document-list-absent", cell_finding.finding.place, part=list_name, options=options
             )
-            yield replace(cell_finding, finding=finding)
+            yield cell_finding._replace(finding=finding)
 
 
 def _with_cli_field_name(finding: CellFinding) -> CellFinding:
     """Return the finding located by the field name that --set takes, instead of by its column."""
     place = replace(finding.finding.place, column=None) if finding.cell else finding.finding.place
-    return replace(finding, finding=replace(finding.finding, place=place), cell=given_name(finding.cell))
+    return finding._replace(finding=replace(finding.finding, place=place), cell=given_name(finding.cell))
 
 
 def _choice_findings(file: str, lines: Sequence[SourceLine], choices: LineChoices) -> Iterator[CellFinding]:

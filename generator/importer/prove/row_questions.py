@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from generator.importer.import_results import ImportedTable
 from generator.importer.staging.verdict import TableSums, Witness
@@ -60,4 +60,4 @@ class RowQuestions:
         reporter = FindingFactory(record.file, record.sheet, bool)
         cell = answer_address(record.sheet, record.row, column)
         question = reporter.finding(code, record.row, column, under=None, cell=cell, **facts)
-        return replace(question, file=record.file)
+        return question._replace(file=record.file)

@@ -257,7 +257,7 @@ class _CoveredLedger:
     def _report(self, finding: CellFinding) -> None:
         index = self._indexes[-1]
         self._replace(
-            index, self._found[index][1].with_finding(replace(finding, file=self._sheet.reporter.file))
+            index, self._found[index][1].with_finding(finding._replace(file=self._sheet.reporter.file))
         )
 
     def _replace(self, index: int, draft: ParsedTable) -> None:
@@ -358,4 +358,4 @@ def _is_cash(account: str) -> bool:
 
 
 def _as_warning(finding: CellFinding) -> CellFinding:
-    return replace(finding, finding=replace(finding.finding, severity=Severity.WARNING))
+    return finding._replace(finding=replace(finding.finding, severity=Severity.WARNING))

@@ -45,7 +45,7 @@ def with_edits(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Work
     for grid in with_following(workbook, edits).grids:
         sheet_edits = {cell: text for (sheet, cell), text in edits.items() if sheet == grid.name}
         grids.append(_edit_grid(grid, sheet_edits) if sheet_edits else grid)
-    return replace(workbook, grids=tuple(grids))
+    return workbook._replace(grids=tuple(grids))
 
 
 def with_following(workbook: Workbook, edits: Mapping[tuple[str, str], str]) -> Workbook:
@@ -63,8 +63,8 @@ def with_cells(workbook: Workbook, cells: Mapping[Address, Cell]) -> Workbook:
     by_sheet: dict[str, dict[tuple[int, int], Cell]] = {}
     for (sheet, row, column), cell in cells.items():
         by_sheet.setdefault(sheet, {})[row, column] = cell
-    return replace(
-        workbook, grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in workbook.grids)
+    return workbook._replace(
+        grids=tuple(grid.with_cells(by_sheet.get(grid.name, {})) for grid in workbook.grids)
     )
 
 

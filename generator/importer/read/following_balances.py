@@ -6,7 +6,7 @@ A book's last balance never follows. It is what proves the entries, so the clerk
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.check.arithmetic.balances import RunningBalance
@@ -74,7 +74,7 @@ def ask_for_passbook(table: ImportedTable, left_behind: Container[tuple[str, str
         finding = located.finding
         if finding.code == "running-balance" and (located.sheet, located.cell) in left_behind:
             advised = Finding.of(finding.code, finding.place, **{**finding.facts, "own_hint": hint})
-            table.findings[index] = replace(located, finding=advised)
+            table.findings[index] = located._replace(finding=advised)
 
 
 def _ledgers(drafts: Sequence[ParsedTable]) -> Iterator[ParsedTable]:

@@ -116,7 +116,7 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
 def _same_sheets(workbook: Workbook, edited: Workbook) -> Workbook:
     """Return the sheets of ``edited`` as they are in the unedited ``workbook``."""
     names = {grid.name for grid in edited.grids}
-    return replace(workbook, grids=tuple(grid for grid in workbook.grids if grid.name in names))
+    return workbook._replace(grids=tuple(grid for grid in workbook.grids if grid.name in names))
 
 
 def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tuple[Workbook, GivenIdentity]]:
@@ -132,7 +132,7 @@ def _edited_workbooks(workbook: Workbook, options: ImportOptions) -> Iterator[tu
         yield workbook, identity
         return
     for grid in workbook.grids:
-        yield replace(workbook, grids=(grid,)), options.sheets.get((workbook.file, grid.name), identity)
+        yield workbook._replace(grids=(grid,)), options.sheets.get((workbook.file, grid.name), identity)
 
 
 def _with_checked_identity(

@@ -424,7 +424,7 @@ def _extract_text(content: bytes) -> Iterator[Extracted]:
             yield extracted
         elif not ocr_problem():
             # Its letters are drawn as shapes, which the clerk would otherwise believe to have been read.
-            yield replace(extracted, where=extracted.where.removesuffix(NO_TEXT) + UNCLEAR)
+            yield extracted._replace(where=extracted.where.removesuffix(NO_TEXT) + UNCLEAR)
 
 
 def _store_receipt(store: ReceiptStore, digest: str, kind: str, content: bytes) -> None:

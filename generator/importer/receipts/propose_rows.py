@@ -163,8 +163,8 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
     numbers = numbers_of(invoices)
     if len(invoices) > 1:
         totals = [invoice.total for invoice in invoices if invoice.total is not None]
-        whole = replace(
-            whole, total=sum(totals, Decimal(0)) if len(totals) == len(invoices) else None, net=None
+        whole = whole._replace(
+            total=sum(totals, Decimal(0)) if len(totals) == len(invoices) else None, net=None
         )
 
     def distance(payment: PayingRow) -> tuple[bool, bool, bool, bool, int]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from generator.core.values.finding import FindingError
 from generator.importer.receipts.invoice_ofd import invoices_of_ofd
@@ -81,5 +80,5 @@ def harmless(invoice: Invoice) -> Invoice:
         pieces = read_file("invoices.csv", invoice_content({"": (invoice,)}))
         leaks = LeakScanner().scan("invoices.csv", pieces, is_content=True, is_new=always_new)
         if any(leak.is_error for leak in leaks):
-            return replace(invoice, buyer="", seller="")
+            return invoice._replace(buyer="", seller="")
     return invoice

@@ -40,8 +40,8 @@ def without_guessed_income(draft: ParsedTable) -> ParsedTable:
         is_money_in = side_of(record) == "income"
         if unknown and is_money_in and guess not in (unknown, *set_apart(draft.item)):
             facts = {**note.finding.facts, "value": unknown, "likely": guess}
-            questions[note] = replace(
-                note, finding=Finding.of(UNCONFIRMED_INCOME, note.finding.place, **facts)
+            questions[note] = note._replace(
+                finding=Finding.of(UNCONFIRMED_INCOME, note.finding.place, **facts)
             )
             cleared[id(record)] = replace(record, cells={**record.cells, category: unknown})
     return replace(

@@ -158,7 +158,7 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
     if serial is not None:
         records = list(renumbered(records, serial))
     parts = first.parts or ((first_file, first.sheet),)
-    findings = [*first.findings, *(replace(finding, file=finding.file or file) for finding in draft.findings)]
+    findings = [*first.findings, *(finding._replace(file=finding.file or file) for finding in draft.findings)]
     # The accounts of one table share its header, and the clerk need not be told that they belong together.
     headers = {(added.file, added.sheet, added.heading) for added in first.added}
     is_one_table = any((added.file, added.sheet, added.heading) in headers for added in draft.added)

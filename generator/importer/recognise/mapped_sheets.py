@@ -79,7 +79,7 @@ def read_mapped(
         )
         if not tried:
             return []
-        return [replace(choice.question(tried, is_currency_open=is_currency_open()), covers=covers)]
+        return [choice.question(tried, is_currency_open=is_currency_open())._replace(covers=covers)]
 
     given = context.confirmed(None, item.name).columns
     mapping = mapping_for(top_rows(grid) if saved else (), saved, Vocabulary(item.schema))
@@ -112,7 +112,7 @@ def read_mapped(
                 remaining = _errors(attempt(proposals[0].mapping)) if proposals else ()
                 answered = frozenset(finding.identity for finding in _errors(recognised))
                 answered -= {finding.identity for finding in remaining if finding not in questions}
-                recognised.findings += (replace(finding, answers=answered) for finding in ask(proposals))
+                recognised.findings += (finding._replace(answers=answered) for finding in ask(proposals))
                 recognised.findings += _new_village_questions(remaining, recognised)
         else:
             if (given or given_sides) and recognised.drafts:
@@ -156,7 +156,7 @@ def _asking_only_for_dates(draft: ParsedTable) -> ParsedTable:
         return draft
     later = frozenset(error.identity for error in errors if error is not question)
     findings = (
-        replace(finding, answers=later) if finding is question else finding for finding in draft.findings
+        finding._replace(answers=later) if finding is question else finding for finding in draft.findings
     )
     return replace(draft, findings=tuple(findings))
 

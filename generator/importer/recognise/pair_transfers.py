@@ -96,7 +96,7 @@ class _DraftEntries:
             record.cells[self._category] = self._transfers[0]
             finding = Finding.of("sheet-transfer-paired", guess.finding.place, value=self._transfers[0])
             # With cash and bank side by side, both halves are in one row and share their finding.
-            paired = replace(guess, finding=finding)
+            paired = guess._replace(finding=finding)
             self.findings = [
                 paired if _is_same_guess(cell_finding, guess) else cell_finding
                 for cell_finding in self.findings

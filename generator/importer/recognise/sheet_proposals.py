@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from generator.core.language import _
 from generator.core.values.column_mapping import ColumnMapping
@@ -45,7 +45,7 @@ class SheetProposals:
         listed = numbered(proposals, asks_currency=is_currency_open)
         header_row = proposals[0].header_line - 1
         finding = self.sheet.reporter.finding(PROPOSED, header_row, proposals=listed, command=command)
-        return replace(finding, choices=tuple((self._key(proposal), proposal.text) for proposal in proposals))
+        return finding._replace(choices=tuple((self._key(proposal), proposal.text) for proposal in proposals))
 
     @property
     def _name(self) -> str:

@@ -48,7 +48,7 @@ def _with_stored_group(draft: ParsedTable, read: Callable[[Village], Package]) -
         return draft
     records = tuple(replace(record, cells=record.cells | {column: short_name}) for record in draft.records)
     facts = {**note.finding.facts, "value": short_name}
-    new_note = replace(note, finding=Finding.of(note.finding.code, note.finding.place, **facts))
+    new_note = note._replace(finding=Finding.of(note.finding.code, note.finding.place, **facts))
     findings = tuple(new_note if finding is note else finding for finding in draft.findings)
     return replace(draft, records=records, findings=findings)
 

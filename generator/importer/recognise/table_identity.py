@@ -268,7 +268,7 @@ def time_of(
     if given.is_proposed and given.period is not None and kind not in (None, given.period.kind):
         # Take only the year from the path. The titles and the dates of the rows must supply the rest.
         year = DateMentions(years=(given.period.start.year,))
-        return replace(time_of(item, replace(given, period=None), titles, [*around, year]), other=None)
+        return time_of(item, replace(given, period=None), titles, [*around, year])._replace(other=None)
     fitting = _fitting_periods(item, kind, titles, around)
     if given.period is not None:
         others = [period for period in fitting if period != given.period]

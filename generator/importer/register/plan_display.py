@@ -37,7 +37,7 @@ def plan_displays(
         settled = _SETTLED if is_correction and until is None else (*_SETTLED, "sheet-register-open")
         # Without its name, one subsidy would replace another of the same period.
         table.findings = [
-            replace(finding, finding=replace(finding.finding, severity=Severity.ERROR))
+            finding._replace(finding=replace(finding.finding, severity=Severity.ERROR))
             if finding.finding.code == UNKNOWN_SCHEME
             else finding
             for finding in table.findings

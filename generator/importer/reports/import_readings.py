@@ -134,8 +134,8 @@ def _with_encodings(package: Package, encodings: Mapping[str, str]) -> Package:
 def _for_report(reading: Reading, table: ImportedTable) -> Reading:
     """Return ``reading`` without what the import's report already says about the clerk's sheet."""
     if not _may_describe_closing(reading, table.verdict):
-        reading = replace(reading, is_closing_written=None)
-    return replace(reading, warnings=())
+        reading = reading._replace(is_closing_written=None)
+    return reading._replace(warnings=())
 
 
 def _may_describe_closing(reading: Reading, verdict: TableVerdict) -> bool:

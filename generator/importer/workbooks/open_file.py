@@ -130,7 +130,7 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     notes += [CellFinding(finding) for finding in _file_warnings(workbook, place)]
     if repaired is None:
         return workbook, notes
-    return replace(workbook, grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
+    return workbook._replace(grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
 
 
 def _open_xls(content: bytes, file: str) -> Workbook:
@@ -333,7 +333,7 @@ def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFindin
                 "sheet-cell-picture", Place(workbook.file, positions[0][0] + 1), count=len(positions)
             )
             findings.append(CellFinding(finding, grid.name, cell_name(*positions[0])))
-    return replace(workbook, grids=tuple(grids)), findings
+    return workbook._replace(grids=tuple(grids)), findings
 
 
 def _picture_cells(grid: Grid) -> list[tuple[int, int]]:

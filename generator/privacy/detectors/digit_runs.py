@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_right
-from dataclasses import dataclass
 from itertools import pairwise
+from typing import NamedTuple
 
 CELL = "\x1f"
 # The gap before a digit: NEAR is none, WEAK a separator within a number, WIDE words or a cell border,
@@ -22,8 +22,7 @@ _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0
 _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 
 
-@dataclass(frozen=True, slots=True)
-class DigitRun:
+class DigitRun(NamedTuple):
     """A run of digits, or one check digit X."""
 
     at: int  # its position in the joined digits
@@ -32,8 +31,7 @@ class DigitRun:
     end: int
 
 
-@dataclass(frozen=True, slots=True)
-class JoinedDigits:
+class JoinedDigits(NamedTuple):
     """All digits of a normalised text; ``gaps[i]`` is the gap before digit ``i``, and FAR at the end."""
 
     text: str

@@ -5,8 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterator
-from dataclasses import dataclass
-from typing import Generic, TypeVar
+from typing import Generic, NamedTuple, TypeVar
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.check_digits import PROVINCES
@@ -32,8 +31,7 @@ _BLANKED = lazy_regex(
 _MIN_HIDDEN_DIGITS = {"mobile": 4, "card": 6}
 
 
-@dataclass(frozen=True, slots=True)
-class MaskedValue:
+class MaskedValue(NamedTuple):
     """A partly masked number: ``family`` is id, mobile or card; ``seen`` has * for each hidden character."""
 
     family: str

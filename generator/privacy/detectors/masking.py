@@ -7,7 +7,6 @@ Such text is refused when it is new, because git would never forget it, and mask
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from dataclasses import replace
 from itertools import chain
 
 from generator.privacy.detectors.analyse_text import every_name
@@ -43,9 +42,9 @@ def possible_hits(cells: Cells, offices: frozenset[str] = NO_OFFICES) -> list[tu
         for index, (heading, text) in enumerate(cells):
             if contacts := contact_hits(text, heading, offices):
                 mask = text_placeholder(text)
-                hits += [(index, replace(hit, mask=mask)) for hit in contacts]
+                hits += [(index, hit._replace(mask=mask)) for hit in contacts]
     for index, hit in detail_hits(cells):
-        hits.append((index, replace(hit, mask=text_placeholder(cells[index][1]))))
+        hits.append((index, hit._replace(mask=text_placeholder(cells[index][1]))))
     if len(hits) < 2:
         return hits
     disjoint: list[tuple[int, Match]] = []

@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from typing import NamedTuple
 from urllib.parse import unquote
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -68,8 +69,7 @@ class Group:
 Phrase = tuple[Group, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class ShownRow:
+class ShownRow(NamedTuple):
     """Lines on one ``view`` of a picture that the detectors read together.
 
     A number that was put together from ``groups`` is one line, which is not on the picture as such.

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -183,7 +182,7 @@ def _lines_of_damaged(texts: Sequence[str]) -> Iterator[Piece]:
     yield from lines_of(first)
     for text in others:
         for piece in lines_of(text):
-            yield replace(piece, is_raw=True, is_prose=True)
+            yield piece._replace(is_raw=True, is_prose=True)
 
 
 def extract_text(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.privacy.detectors.analyse_text import analyse_text
@@ -78,7 +77,7 @@ def with_titles(path: str, extracts: Iterable[Extracted]) -> Iterator[Extracted]
             above = ()
             yield PieceRow(extracted.pieces, titles) if titles else extracted
         elif is_named_record and isinstance(extracted, Piece) and extracted.column:
-            yield replace(extracted, beside=(*extracted.beside, (TITLE, name)))
+            yield extracted._replace(beside=(*extracted.beside, (TITLE, name)))
         else:
             yield extracted
 
@@ -90,7 +89,7 @@ def _is_list_heading(headings: Iterable[str]) -> bool:
 
 def _title_pieces(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
     titles = ((piece, _as_title(piece.text)) for piece in pieces)
-    return tuple(replace(piece, text=title) for piece, title in titles if title)
+    return tuple(piece._replace(text=title) for piece, title in titles if title)
 
 
 def _as_title(text: str) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import replace
 from itertools import chain, takewhile
 from typing import Any
 
@@ -148,7 +147,7 @@ def _values(
             yield Piece(key, document.line_of(*path, key), where="key")
             if may_be_linked and isinstance(inner, str) and inner:
                 piece = _scalar(inner, document.line_of(*path, key), key, lines, block_lines)
-                yield replace(piece, beside=tuple(other for other in texts if other[0] != key))
+                yield piece._replace(beside=tuple(other for other in texts if other[0] != key))
             else:
                 yield from _values(
                     value=inner,
@@ -160,7 +159,7 @@ def _values(
                     comments=comments,
                 )
         for comment in _outside_blocks(own_comments, block_lines):
-            yield replace(comment, beside=fields if len(fields) <= _MAX_FIELDS else ())
+            yield comment._replace(beside=fields if len(fields) <= _MAX_FIELDS else ())
     elif isinstance(value, list):
         for number, inner in enumerate(value):
             yield from _values(

@@ -8,7 +8,6 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import replace
 from functools import lru_cache
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
@@ -214,7 +213,7 @@ class LeakScanner:
         if not hit.mask:
             return leak
         severity = Severity.ERROR if is_new(piece.text) else leak.severity
-        return replace(leak, severity=severity, is_maskable=True)
+        return leak._replace(severity=severity, is_maskable=True)
 
     def _collect_masks(self, file: str, pieces: Sequence[Piece]) -> bool:
         """Collect the masked values of ``pieces`` for comparison; return whether there are any."""
@@ -283,7 +282,7 @@ def _without_title_name(leak: Leak, name: str) -> Leak:
     """Hide a name in the place of a leak. Only a row shows that the name in a title is personal."""
     stars = "*" * len(name)
     sheet = leak.sheet and leak.sheet.replace(name, stars)
-    return replace(leak, file=leak.file.replace(name, stars), sheet=sheet)
+    return leak._replace(file=leak.file.replace(name, stars), sheet=sheet)
 
 
 def _person_among(pieces: Sequence[Piece]) -> str:

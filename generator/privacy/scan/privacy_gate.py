@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from functools import cached_property
 from pathlib import Path
@@ -203,7 +202,7 @@ class PrivacyGate:
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
         leaks_by_path = scan_pictures(pictures, offices, progress)
         return self._not_allowed(
-            replace(leak, file=self._config.display_path(Path(path)))
+            leak._replace(file=self._config.display_path(Path(path)))
             for path, leaks in leaks_by_path.items()
             for leak in leaks
         )

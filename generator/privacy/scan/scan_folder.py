@@ -6,12 +6,12 @@ import os
 import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from fnmatch import fnmatchcase
 from functools import lru_cache, partial
 from io import FileIO
 from pathlib import Path
 from types import MappingProxyType
+from typing import NamedTuple
 
 from generator.core.system.shown_names import printable
 from generator.core.values.size_limits import (
@@ -53,8 +53,7 @@ _DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
 _DOWNLOAD_LIMITS = ReadingLimits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
 
 
-@dataclass(frozen=True, slots=True)
-class _Entry:
+class _Entry(NamedTuple):
     path: str
     display_path: str
     problem: str = ""
@@ -139,7 +138,7 @@ def scan_entries(
         if path.is_dir() and not path.is_symlink():
             entries += _walk(os.fspath(path), f"{display_path}/", (), listing.folders if listing else {})
         else:
-            entries.append(replace(_entry(path), display_path=display_path))
+            entries.append(_entry(path)._replace(display_path=display_path))
     sources = {file.path: file for file in listing.all_files} if listing else {}
     # A record that can be read is within its limit, which saves asking for its size.
     read = {path for path, file in sources.items() if file.is_record and isinstance(file.read(), bytes)}
@@ -147,7 +146,7 @@ def scan_entries(
     limits = LIMITS if listing else PUBLISHED_LIMITS
     entries = [entry if entry.path in read else _limited(entry, ReadingLimits(), limits) for entry in entries]
     entries = [
-        replace(entry, problem=TOO_MANY_ROWS) if entry.display_path in long_tables else entry
+        entry._replace(problem=TOO_MANY_ROWS) if entry.display_path in long_tables else entry
         for entry in entries
     ]
     return list(
@@ -213,7 +212,7 @@ def _scan(
             leaks.append(scanner.refuse_long_table(entry.display_path))
         elif entry.path in picture_leaks:
             leaks += (
-                replace(leak, file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
+                leak._replace(file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
             )
         elif not site_filter and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
             name = entry.display_path
@@ -251,7 +250,7 @@ def _limited(entry: _Entry, limits: ReadingLimits, of_records: ReadLimits) -> _E
     with suppress(OSError):
         size = os.lstat(entry.path).st_size
         if size > size_limit(entry.path, limits.file_bytes, of_records):
-            return replace(entry, problem=TOO_LARGE)
+            return entry._replace(problem=TOO_LARGE)
     return entry
 
 

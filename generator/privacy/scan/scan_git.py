@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -257,7 +257,7 @@ def _refused_files(
         for change in changes:
             earlier = partial(_replaced_by, root, change) if is_coming(change.commit) else None
             for leak in refusals(admission, change.path, reader.read(change.blob) or b"", earlier):
-                yield replace(leak, where=_location("commit", change.commit))
+                yield leak._replace(where=_location("commit", change.commit))
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from pathlib import Path
 
 from generator import SHIPPED_FOLDER
@@ -35,7 +34,7 @@ def read_county_appearance(root: Path) -> CountyAppearance:
     if not built_in:
         return appearance
     own_schemas = tuple(name for name, digest in files.rules if not _is_built_in(name, digest))
-    return replace(appearance, built_in=aspect_digest(built_in), own_schemas=own_schemas)
+    return appearance._replace(built_in=aspect_digest(built_in), own_schemas=own_schemas)
 
 
 def _is_built_in(name: str, digest: str) -> bool:

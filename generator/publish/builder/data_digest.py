@@ -31,7 +31,7 @@ def data_digest(village_data: VillageData) -> str:
         for number, item in enumerate(items):
             for place, part in enumerate((item, item.schema, *item.parts.values())):
                 known[id(part)] = f"{name} {number} {place}"
-    versions = replace(village_data.versions, head=str(bool(village_data.versions.head)))
+    versions = village_data.versions._replace(head=str(bool(village_data.versions.head)))
     return _text_of(replace(village_data, versions=versions), known)
 
 
@@ -40,7 +40,8 @@ def _text_of(value: object, known: dict[int, str]) -> str:
     if id(value) in known:
         return known[id(value)]
     if isinstance(value, (list, tuple)):
-        return repr([part if type(part) in _PLAIN else _text_of(part, known) for part in value])
+        parts = [part if type(part) in _PLAIN else _text_of(part, known) for part in value]
+        return f"{type(value).__name__}{parts!r}"
     if is_dataclass(value) and not isinstance(value, type):
         if isinstance(value, Table):
             # Hash only the cells' text, because the typed values are parsed from it.

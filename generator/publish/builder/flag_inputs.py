@@ -6,9 +6,9 @@ The build's other digests use file stats, which differ between the server's clon
 from __future__ import annotations
 
 import hashlib
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.timeline import Timeline
 from generator.core.config.county_config import CountyConfig
@@ -20,8 +20,7 @@ from generator.read.folders.find_files import FLAG_LOG, VillageFiles
 from generator.read.registers.receipt_store import store_of
 
 
-@dataclass(frozen=True, slots=True)
-class HashedFiles:
+class HashedFiles(NamedTuple):
     """The ``digest`` of a village's public and private files, and the receipts that they refer to."""
 
     digest: str

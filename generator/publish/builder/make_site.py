@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
 from itertools import chain
+from typing import NamedTuple
 
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import check_as_shown
@@ -48,8 +49,7 @@ from generator.render.village_site import home_site, in_each_language, record_si
 Records = tuple[Package, Mapping[str, Stored]]
 
 
-@dataclass(frozen=True, slots=True)
-class VillageSources:
+class VillageSources(NamedTuple):
     """The inputs of one village's site, apart from the county's configuration."""
 
     village: Village
@@ -62,8 +62,7 @@ class VillageSources:
     links: tuple[VillageLink, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class ComparedVillage:
+class ComparedVillage(NamedTuple):
     """A village whose records were checked, and compared with their published versions."""
 
     # The records and their corrections without masking, as the audit needs them.
@@ -72,8 +71,7 @@ class ComparedVillage:
     village_data: VillageData
 
 
-@dataclass(frozen=True, slots=True)
-class VillageSite:
+class VillageSite(NamedTuple):
     """A village's rendered site, in memory."""
 
     compared: ComparedVillage
@@ -84,8 +82,7 @@ class VillageSite:
     receipts: Mapping[str, Stored]
 
 
-@dataclass(frozen=True, slots=True)
-class Leaks:
+class Leaks(NamedTuple):
     """Personal data that was found in a rendered site, which therefore must not be written."""
 
     found: list[Leak]

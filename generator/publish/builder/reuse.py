@@ -13,7 +13,7 @@ A site that is reused may still have its records read for the audit's red flags 
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.compare.versions.log_cache import LogCache
 from generator.core.system.packed_text import digest_of
@@ -52,8 +52,7 @@ def _has_same_receipts(site: BuiltSite, context: BuildContext) -> bool:
     return all(receipt_stat(store, receipt) == stat for receipt, stat in site.receipts.items())
 
 
-@dataclass(frozen=True, slots=True)
-class PreviousBuild:
+class PreviousBuild(NamedTuple):
     """The cache entry (``site``) of a village's last build, with the present state to compare it with."""
 
     site: BuiltSite

@@ -129,7 +129,7 @@ class VillageBuilder:
     def _previous_build(self, job: VillageJob, sources: VillageSources) -> PreviousBuild:
         context = self._context
         settings = context.config.settings
-        git_history = replace(sources.timeline, logged="")
+        git_history = sources.timeline._replace(logged="")
         digest = village_digest(
             job.village,
             sources.files,

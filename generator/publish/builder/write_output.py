@@ -5,8 +5,8 @@ from __future__ import annotations
 import os
 import shutil
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_output
 from generator.core.language import _
@@ -20,8 +20,7 @@ from generator.core.values.site import File
 FileStat = tuple[int, int]
 
 
-@dataclass(frozen=True, slots=True)
-class WriteResult:
+class WriteResult(NamedTuple):
     """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
 
     stats: dict[str, FileStat]

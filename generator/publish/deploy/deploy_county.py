@@ -11,7 +11,6 @@ import shutil
 import sys
 from collections.abc import Mapping
 from contextlib import nullcontext, redirect_stdout, suppress
-from dataclasses import replace
 from pathlib import Path
 
 from generator.check.reports.finding_text import line_with_file
@@ -102,7 +101,7 @@ def deploy_county(
     run = _Deployment(JobSteps(job, audit_step, clock, console))
     with run.noting(Outcome.NOT_PUBLISHED), run.step(_("preparation failed; see above")):
         clone = _open_clone(job)
-        job = replace(job, branch=job.branch or find_main_branch(clone))
+        job = job._replace(branch=job.branch or find_main_branch(clone))
         run.job = job
         with (
             file_lock(
@@ -254,7 +253,7 @@ class _Deployment(JobRun):
             "fix the problem above at once, and publish again"
         )
         with suppress(StepError), self.step(""), last_publication(job.root, tip, served) as last:
-            notices = _hold_lists(replace(job, root=last.root), last.tip) if last is not None else []
+            notices = _hold_lists(job._replace(root=last.root), last.tip) if last is not None else []
             is_due = last is not None and last.has_expired_list(job.day)
             if last is None or not (is_due or self._may_be_undelivered(last)):
                 return
@@ -296,10 +295,10 @@ class _Deployment(JobRun):
         self.console.say(
             "== " + _("Taking expired lists down: publishing the last published commit again as of today")
         )
-        job = replace(self.job, root=last.root, check_format="text", summary=None, is_takedown=True)
+        job = self.job._replace(root=last.root, check_format="text", summary=None, is_takedown=True)
         if job.is_staged:
             (job.target / CURRENT).unlink(missing_ok=True)
-        again = _Deployment(replace(self.steps, job=job))
+        again = _Deployment(self.steps._replace(job=job))
         copy = WorkClone.at(job.root)
         if last.restore_lists(job.lists_address, job.branch):
             again._fetch_receipts(copy, "")

@@ -7,6 +7,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.language import WordedError, _
@@ -20,8 +21,7 @@ from generator.publish.mirrors.known_mirrors import KnownMirror
 PROBLEMS_NOTE = "build/problems"
 
 
-@dataclass(frozen=True, slots=True)
-class DeployJob:
+class DeployJob(NamedTuple):
     """What to publish where, on which ``day`` in China; ``root`` is a resolved path."""
 
     root: Path

@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_text
 from generator.core.values.publication_log import CHINA
@@ -21,8 +22,7 @@ _MOST_COMMITS = 500
 _SECONDS = 30
 
 
-@dataclass(frozen=True, slots=True)
-class GitHubRun:
+class GitHubRun(NamedTuple):
     """A run on GitHub, which disables a schedule after 60 days without activity."""
 
     is_push: bool

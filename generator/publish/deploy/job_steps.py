@@ -6,7 +6,7 @@ The steps that most pushes do not need are imported late.
 from __future__ import annotations
 
 import os
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.language import for_user, in_user_language
 from generator.core.system.console import Console
@@ -31,8 +31,7 @@ from generator.read.formats.ocr.reader import use_models
 NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")
 
 
-@dataclass(frozen=True, slots=True)
-class JobSteps:
+class JobSteps(NamedTuple):
     """The steps of ``job``. Each prints its report on ``console``."""
 
     job: DeployJob
@@ -129,8 +128,7 @@ class JobSteps:
             only_changes=not is_whole,
             county=county,
         )
-        options = replace(
-            options,
+        options = options._replace(
             pages_host=job.pages_host,
             is_takedown=job.is_takedown,
             has_compressed_copies=job.serves_compressed_copies,

@@ -10,9 +10,9 @@ import shutil
 import tempfile
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import load_config
 from generator.core.git.queries import reaches
@@ -57,8 +57,7 @@ def built_commits(root: Path) -> dict[str, str]:
     return trailers
 
 
-@dataclass(frozen=True, slots=True)
-class LastPublication:
+class LastPublication(NamedTuple):
     """The county as it was published, at ``root`` in ``scratch``, with the log and erasures of ``tip``."""
 
     scratch: Path

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -132,7 +131,7 @@ def checked_out(clone: WorkClone, commit: str) -> Iterator[WorkClone]:
         top = Path(scratch, "main")
         run_git(clone.root, "-c", "core.symlinks=false", "worktree", "add", "--detach", str(top), commit)
         try:
-            yield replace(clone, root=top / prefix)
+            yield clone._replace(root=top / prefix)
         finally:
             try_git(clone.root, "worktree", "remove", "--force", str(top))
 

@@ -11,10 +11,10 @@ import os
 import struct
 import zlib
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
 from gzip import BadGzipFile, GzipFile
 from io import BufferedReader, BytesIO
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from
@@ -30,8 +30,7 @@ _BUFFER = 256_000
 _MOST_BYTES = 256_000_000
 
 
-@dataclass(frozen=True, slots=True)
-class Pack:
+class Pack(NamedTuple):
     """The pack at ``path``, and the SHA-256 of the ``files`` to put into it or to take from it."""
 
     village: Village
@@ -39,8 +38,7 @@ class Pack:
     files: Mapping[str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class Packer:
+class Packer(NamedTuple):
     """Copies files between packs and the site in the folder ``site``."""
 
     config: CountyConfig

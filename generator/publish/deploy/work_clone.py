@@ -5,9 +5,9 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.queries import reaches
 from generator.core.git.remote.receipt_refs import CHANGED_RECEIPTS
@@ -40,8 +40,7 @@ def require_own(folder: Path) -> None:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class WorkClone:
+class WorkClone(NamedTuple):
     """The county at ``root``, with its git folder ``store`` and the address of its ``origin``, or "".
 
     Its notes lie in ``store`` and in no cache, so that whoever can change a cache cannot skip a check.

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.county_erasures import ErasureNote, county_erasures
 from generator.core.config.county_language import county_language
@@ -60,8 +61,7 @@ class TimestampError(WordedError):
     """A time stamp authority was unreachable or gave no valid answer; the message is for the operator."""
 
 
-@dataclass(frozen=True, slots=True)
-class LogFile:
+class LogFile(NamedTuple):
     """A publication log as bytes and as parsed entries, with their signatures and time stamps."""
 
     log: bytes = b""
@@ -108,7 +108,7 @@ class LogFile:
         """Return the log with ``entries`` appended."""
         added = tuple(entries)
         log = b"".join((self.log, *(entry.line() + b"\n" for entry in added)))
-        return replace(self, log=log, entries=(*self.entries, *added))
+        return self._replace(log=log, entries=(*self.entries, *added))
 
     def signed(self, entry: LogEntry, signer: Signer | None) -> LogFile:
         """Return a copy of the log with a signature for ``entry``, or this log if ``signer`` is None.
@@ -119,7 +119,7 @@ class LogFile:
             return self
         signature = signer.sign(entry.line(), NAMESPACE).decode("ascii")
         line = LogSignature(entry.number, entry.digest, signer.name, signature).line()
-        return replace(self, signatures=self.signatures + line + b"\n")
+        return self._replace(signatures=self.signatures + line + b"\n")
 
     def timestamped(self, entry: LogEntry, tsa_url: str) -> tuple[LogFile, str]:
         """Return the log with a time stamp from ``tsa_url``, or unchanged with the reason for the failure.
@@ -133,7 +133,7 @@ class LogFile:
             token = request_timestamp(entry.line(), tsa_url)
         except TimestampError as error:
             return self, str(error)
-        return replace(self, timestamps=(*self.timestamps, (timestamp_path(entry.number), token))), ""
+        return self._replace(timestamps=(*self.timestamps, (timestamp_path(entry.number), token))), ""
 
     def write(self, root: Path) -> None:
         """Write the changed files below ``root``, each atomically, the log last.
@@ -240,8 +240,7 @@ def _parse(stored: LogFile) -> LogFile:
     # A killed publisher may have signed and time-stamped an entry that it never wrote. The next entry gets
     # that number and would not match, so drop such signatures and time stamps.
     timestamps = {timestamp_path(entry.number) for entry in entries}
-    return replace(
-        stored,
+    return stored._replace(
         entries=tuple(entries),
         signatures=without_later(stored.signatures, len(entries)),
         timestamps=tuple(timestamp for timestamp in stored.timestamps if timestamp[0] in timestamps),

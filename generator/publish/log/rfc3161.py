@@ -6,9 +6,9 @@ import hashlib
 import re
 import subprocess
 import tempfile
-from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.language import N_, _, translate_message
 from generator.core.system.run_program import run_program
@@ -29,16 +29,14 @@ _CAUSES = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class Timestamp:
+class Timestamp(NamedTuple):
     """The content of a token: the SHA-256 (hex) of the stamped text, and the time (UTC)."""
 
     digest: str
     moment: datetime
 
 
-@dataclass(frozen=True, slots=True)
-class TimestampVerdict:
+class TimestampVerdict(NamedTuple):
     """Whether a token is valid for a text; ``is_foreign`` means that only the authority is wrong."""
 
     holds: bool

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import tempfile
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 from generator.core.config.desk_settings import DESK_KEYS
@@ -157,7 +157,7 @@ def _check_commits(push: _Push, permissions: Permissions, base: str, purges: Seq
     findings: list[Finding] = []
     if push.is_desk or (push.user and permissions.people.is_listed):
         lists = permitted_lists(repository, commits, span, prefix, is_desk=push.is_desk)
-        rights = replace(permissions, people=_desk_as(push.user)) if push.is_desk else permissions
+        rights = permissions._replace(people=_desk_as(push.user)) if push.is_desk else permissions
         findings += _forbidden_changes(repository, commits, span, rights, push.user, exempt | lists)
     if permissions.needs_signed_commits:
         to_sign = [commit for commit in commits if not _changes_only(commit, exempt)]

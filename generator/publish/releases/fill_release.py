@@ -7,10 +7,10 @@ public for a limited time.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
 from datetime import date
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.parallel_map import parallel_map
@@ -32,8 +32,7 @@ from generator.publish.storage.village_trees import DisplayedList, VillageTree
 from generator.read.folders.find_files import County
 
 
-@dataclass(frozen=True, slots=True)
-class ReleaseRules:
+class ReleaseRules(NamedTuple):
     """The inputs for checking a site that was built for the date ``as_of``.
 
     ``digest`` identifies the privacy rules that ``scan`` applies. Outside a pipeline, ``pipeline`` is empty.

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from functools import cached_property
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.permissions import BANK_MARKS
@@ -53,8 +54,7 @@ class KeepReason(Enum):
     UNREACHED = "unreached"
 
 
-@dataclass(frozen=True, slots=True)
-class KeptVillage:
+class KeptVillage(NamedTuple):
     """A village that keeps its live pages instead of getting the newly built ones.
 
     ``records`` are those whose pages would have disappeared. Changes in ``folder`` are not logged.

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.public_versions import is_record, record_of
 from generator.core.git.run_git import git_output
@@ -46,8 +46,7 @@ from generator.read.record_path import in_other_folder
 _ASSETS = "assets/"
 
 
-@dataclass(frozen=True, slots=True)
-class ReleaseNotice:
+class ReleaseNotice(NamedTuple):
     """The warnings that a publication prints in addition to its file counts.
 
     ``kept`` villages keep their old pages, and ``lost`` villages could not keep them. ``stand_ins`` are
@@ -74,8 +73,7 @@ class ReleaseNotice:
 NO_NOTICE = ReleaseNotice()
 
 
-@dataclass(frozen=True, slots=True)
-class ReleasePlan:
+class ReleasePlan(NamedTuple):
     """A release's manifest and record hashes; the ``carried`` files are taken from the live release."""
 
     manifest: Manifest

@@ -9,9 +9,10 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.county_erasures import (
     REDONE,
@@ -91,8 +92,7 @@ from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 
 
-@dataclass(frozen=True, slots=True)
-class PublishOptions:
+class PublishOptions(NamedTuple):
     """How a site is published.
 
     ``signer`` signs the new log entry, and the authority at ``tsa_url`` time-stamps it. ``pushes`` say which
@@ -134,8 +134,7 @@ class PublishOptions:
     has_compressed_copies: bool = True
 
 
-@dataclass(frozen=True, slots=True)
-class PublishResult:
+class PublishResult(NamedTuple):
     """A finished publication: its log entry, what changed, and the folder of the release.
 
     ``signer`` names who signed the entry, "" if unsigned. ``timestamp_error`` says why a requested time stamp
@@ -158,8 +157,7 @@ class PublishResult:
         return self.entry.number
 
 
-@dataclass(frozen=True, slots=True)
-class UnchangedSite:
+class UnchangedSite(NamedTuple):
     """The result when there is nothing new: the release in ``folder``, of log entry ``number``, stays live.
 
     ``is_held`` is true after a rollback, while neither records nor settings have changed.
@@ -270,7 +268,7 @@ def publish_site(
                 save_logged_tree(config, target, log, git_tree, moment)
         prune_releases(target, log, options, registers, tree_reader(staged.known))
         late = _late_displays(log, registers) if isinstance(result, PublishResult) else ()
-        return replace(result, notice=replace(plan.notice, late=late), usage=usage)
+        return result._replace(notice=plan.notice._replace(late=late), usage=usage)
 
 
 def _late_displays(log: LogFile, registers: PublicationRegisters) -> tuple[str, ...]:

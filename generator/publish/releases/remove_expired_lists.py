@@ -12,10 +12,11 @@ import hashlib
 import html
 import json
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, use_language
@@ -51,8 +52,7 @@ _NOTICE = """<!doctype html><html><meta charset="utf-8"><meta name="viewport" co
 """
 
 
-@dataclass(frozen=True, slots=True)
-class RemovedLists:
+class RemovedLists(NamedTuple):
     """How many lists were removed from a release, in which villages, and the release's new manifest."""
 
     lists: int

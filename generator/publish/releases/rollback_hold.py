@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 import os
 from collections.abc import Collection
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.engine_version import LOCK
@@ -22,8 +22,7 @@ _STATE_FILE = f"{RELEASES}/.held-villages"
 _CONFIG_PATHS = (*SET_UP_PATHS, f":(exclude){LOCK}", f":(exclude){SERVED_AT}")
 
 
-@dataclass(frozen=True, slots=True)
-class _Difference:
+class _Difference(NamedTuple):
     """The villages' folders that differ between two commits, and whether the configuration does."""
 
     folders: frozenset[str]

@@ -9,6 +9,7 @@ from datetime import date, datetime
 from functools import cache, partial
 from itertools import islice
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.compare.versions.county_erasures import county_erasures
 from generator.compare.versions.public_versions import is_record, record_of
@@ -222,8 +223,7 @@ def _original_line(served: Path, log: LogFile) -> int:
     return entry.number
 
 
-@dataclass(frozen=True, slots=True)
-class SkippedLines:
+class SkippedLines(NamedTuple):
     """The log entries (``lines``) that are undone by rolling back to entry ``number`` on ``day``."""
 
     number: int

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache, partial
 from io import BufferedWriter, FileIO
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.values.finding import SetupError
@@ -45,8 +46,7 @@ _parse_manifest = lru_cache(maxsize=8)(sound_manifest)
 _MOST_HELD = 16_000_000
 
 
-@dataclass(frozen=True, slots=True)
-class ReleaseDiff:
+class ReleaseDiff(NamedTuple):
     """How many files a release added, changed, removed and left the same.
 
     ``villages`` are the slugs of the villages whose files differ.

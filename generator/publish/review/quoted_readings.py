@@ -17,7 +17,7 @@ from generator.subjects.elections.election import Post
 def quoted_reading(village: VillageData, resource: Resource) -> Reading:
     """Return a reading without a title. It has no figures if the usual reading may quote free text."""
     note = encoding_note(resource, quotes_word=False)
-    return replace(_quoted_figures(village, resource), encoding_note=note)
+    return _quoted_figures(village, resource)._replace(encoding_note=note)
 
 
 def _quoted_figures(village: VillageData, resource: Resource) -> Reading:
@@ -29,7 +29,7 @@ def _quoted_figures(village: VillageData, resource: Resource) -> Reading:
         for totals in summary.accounts:
             if not any(is_quotable(totals.entity, field) for field in fields):
                 return Reading(resource.path, "", "")
-    return replace(money_reading("", summary), accounts=(), unmapped_words=())
+    return money_reading("", summary)._replace(accounts=(), unmapped_words=())
 
 
 def _fixed_figures(village: VillageData, resource: Resource) -> str:
@@ -44,9 +44,9 @@ def _fixed_figures(village: VillageData, resource: Resource) -> str:
         return main_figures(village, resource)
     if vote := public_election(village, resource):
         candidates = tuple(
-            replace(candidate, post=_standard_post(candidate.post)) for candidate in vote.candidates
+            candidate._replace(post=_standard_post(candidate.post)) for candidate in vote.candidates
         )
-        recalls = tuple(replace(recall, post=_standard_post(recall.post)) for recall in vote.recalls)
+        recalls = tuple(recall._replace(post=_standard_post(recall.post)) for recall in vote.recalls)
         return vote_figures(replace(vote, candidates=candidates, recalls=recalls))
     if amendment := read_amendment(resource):
         return amendment_sentence(village, amendment)
@@ -55,4 +55,4 @@ def _fixed_figures(village: VillageData, resource: Resource) -> str:
 
 
 def _standard_post(post: Post) -> Post:
-    return post if post.name in STATUTORY_POSTS else replace(post, name="")
+    return post if post.name in STATUTORY_POSTS else post._replace(name="")

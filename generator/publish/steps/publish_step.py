@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import datetime
 from functools import partial
 from itertools import islice
@@ -51,7 +50,7 @@ def publish_and_report(
     """Publish the built site, and print and return what came of it."""
     started = time.monotonic()
     root = config.root
-    options = replace(options, outdated=partial(outdated_folders, BuildPaths.below(root)))
+    options = options._replace(outdated=partial(outdated_folders, BuildPaths.below(root)))
     with publish_disk_errors(target):
         result = _publish_or_hold(config, target, options, clock.now())
         note_target(root, target)
@@ -72,7 +71,7 @@ def publish_and_report(
             )
         )
         print_publication(
-            replace(result, change=replace(result.change, villages=())), console, options.tsa_url
+            result._replace(change=result.change._replace(villages=())), console, options.tsa_url
         )
     else:
         _print_published(result, time.monotonic() - started, options.tsa_url, target, console)

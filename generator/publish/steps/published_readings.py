@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from itertools import islice
 
 from generator.check.reports.county_check import CheckJob, CheckWorker, scan_and_check
@@ -31,6 +30,6 @@ def print_readings(config: CountyConfig, county: County, entry: LogEntry, consol
         if village.folder in folders:
             readings += scan_and_check(worker, village).readings
     # The commit has already said how to map its words, and every later publication would repeat that.
-    readings = [replace(reading, unmapped_words=()) for reading in readings]
+    readings = [reading._replace(unmapped_words=()) for reading in readings]
     for line in readings_report(readings, unread=sum(1 for _record in records)):
         console.say(line)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass
 from itertools import groupby
+from typing import NamedTuple
 
 from generator.core.system.packed_paths import PackedPaths
 from generator.core.values.manifest import NAME as MANIFEST
@@ -14,8 +14,7 @@ from generator.core.values.publication_log import is_log_file
 from generator.publish.storage.precompress import original_of
 
 
-@dataclass(frozen=True, slots=True)
-class SitePart:
+class SitePart(NamedTuple):
     """Files of a site with the SHA-256 that the manifest ``name`` gives them.
 
     ``copies`` pairs each compressed file with its original.

@@ -9,9 +9,9 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from html import unescape
+from typing import NamedTuple
 
 from generator.core.language import use_language
 from generator.core.language.languages import Language
@@ -74,8 +74,7 @@ def verify_commitments(
             yield Finding.of("seal-page-differs", Place(page or path))
 
 
-@dataclass(frozen=True, slots=True)
-class ReplacedCommitments:
+class ReplacedCommitments(NamedTuple):
     """The paths of a site's commitments that took the place of another one in the log."""
 
     # The list was on display with its new commitment, so villagers could check the correction.

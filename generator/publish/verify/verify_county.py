@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.settings import lists_folder, load_settings
@@ -65,8 +65,7 @@ from generator.publish.verify.web_reader import WebReader
 from generator.read.folders.stored_files import possible_paths
 
 
-@dataclass(frozen=True, slots=True)
-class VerifyOptions:
+class VerifyOptions(NamedTuple):
     """What to check besides the log; ``site`` is a folder or an address.
 
     ``read_config`` returns the configuration of a county. By default it trusts no cache.
@@ -83,8 +82,7 @@ class VerifyOptions:
     read_config: Callable[[Path], CountyConfig] = load_config
 
 
-@dataclass(frozen=True, slots=True)
-class Verification:
+class Verification(NamedTuple):
     """The mismatches found, with messages about what was checked (``notes``) and what was ``skipped``."""
 
     findings: list[Finding]

@@ -16,7 +16,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from functools import lru_cache, partial
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.rule_files import built_in_folders
@@ -76,8 +76,7 @@ class ExpiryWatcher:
                 yield Finding.of("list-over", Place(path), day=day.isoformat())
 
 
-@dataclass(frozen=True, slots=True)
-class VerifyCache:
+class VerifyCache(NamedTuple):
     """A cache of what passed verification, in the file ``path``; None turns it off.
 
     ``key`` names the verified folder and the program. File stats later than ``before`` (ns) are too recent to
@@ -118,8 +117,7 @@ def verify_cache_of(root: Path, site: str, reads_all: bool) -> VerifyCache:
     return VerifyCache(path, key, racy_threshold(), forgets=reads_all)
 
 
-@dataclass(frozen=True, slots=True)
-class _PartReport:
+class _PartReport(NamedTuple):
     """The result for one manifest: findings, a digest of file stats ("" if unreliable), and expiry dates."""
 
     findings: Sequence[Finding]

@@ -9,7 +9,7 @@ import json
 import re
 from bisect import bisect_right
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.system.lazy_regex import lazy_regex
@@ -27,8 +27,7 @@ _PLAIN_SCALAR = lazy_regex(r"[\u4e00-\u9fff（《“][^\n]*")
 _UNPRINTABLE = lazy_regex(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff]")
 
 
-@dataclass(frozen=True, slots=True)
-class DocumentText:
+class DocumentText(NamedTuple):
     """A document as bytes, with the names of its ``fields`` and the ``lines`` on which they start."""
 
     content: bytes

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.values.size_limits import FILE_LIMIT
 
@@ -27,8 +27,7 @@ LEFT_TO_A_PERSON = (UNCLEAR, UNREAD_CODE, NO_CODE_READER)
 UNSEEN = "unseen"
 
 
-@dataclass(frozen=True, slots=True)
-class ReadingLimits:
+class ReadingLimits(NamedTuple):
     """How much of a file is read, so that no file can exhaust the machine; beyond it a notice says so."""
 
     file_bytes: int = FILE_LIMIT
@@ -38,8 +37,7 @@ class ReadingLimits:
     pages: int = 2_000
 
 
-@dataclass(frozen=True, slots=True)
-class Piece:
+class Piece(NamedTuple):
     """A text and its position: line and column, and in a workbook also cell and sheet.
 
     ``starts`` holds the offset and the number of each further source line. ``is_raw`` marks bytes read
@@ -65,8 +63,7 @@ class Piece:
         return self.starts[position - 1][1] if position else self.line
 
 
-@dataclass(frozen=True, slots=True)
-class PieceRow:
+class PieceRow(NamedTuple):
     """The pieces of one row, scanned together because a name makes the words beside it personal.
 
     ``titles``, such as the name of the file, say something about every row, as a column would. A row
@@ -78,8 +75,7 @@ class PieceRow:
     is_title_only: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class Notice:
+class Notice(NamedTuple):
     """A report about the file itself: an unreadable part, or the GPS position of a photograph."""
 
     kind: str
@@ -107,11 +103,11 @@ def with_location(location: str, lifted: Iterable[Extracted]) -> Iterator[Extrac
         if isinstance(extracted, PieceRow):
             yield PieceRow(_located(location, extracted.pieces), _located(location, extracted.titles))
         else:
-            yield replace(extracted, where=joined(location, extracted.where))
+            yield extracted._replace(where=joined(location, extracted.where))
 
 
 def _located(location: str, pieces: Iterable[Piece]) -> tuple[Piece, ...]:
-    return tuple(replace(piece, where=joined(location, piece.where)) for piece in pieces)
+    return tuple(piece._replace(where=joined(location, piece.where)) for piece in pieces)
 
 
 def joined(location: str, where: str | None) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 from functools import cached_property
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem
@@ -22,8 +22,7 @@ Series = tuple[str, ...]
 LastClosings = Callable[[Sequence[Record]], Mapping[Series, Decimal]]
 
 
-@dataclass(frozen=True, slots=True)
-class TableTime:
+class TableTime(NamedTuple):
     """The dates that a table covers: one ``period``, or a longer ``span`` that is later split by date.
 
     ``other`` is the period that the titles name where the item has periods of another kind.

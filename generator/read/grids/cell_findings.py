@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from enum import StrEnum
+from typing import NamedTuple
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.core.language import N_, translate_message
@@ -39,8 +40,7 @@ _BY_RULE = frozenset(
 )
 
 
-@dataclass(frozen=True, slots=True)
-class CellFinding:
+class CellFinding(NamedTuple):
     """A finding with its position in the clerk's workbook.
 
     ``cell`` is "C14", "14" (a row), "C" (a column) or "". ``file`` is set only if one table comes from
@@ -98,8 +98,7 @@ class SkippedCells:
     kind: SkippedKind | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class FindingFactory:
+class FindingFactory(NamedTuple):
     """Creates the findings of one sheet and keeps personal data out of their messages.
 
     ``hides`` returns whether a text is personal; with ``hides_all`` no cell is quoted.
@@ -139,7 +138,7 @@ class FindingFactory:
         This applies only to a text that ends like a village's name. Personal data still gets a placeholder.
         """
         is_place = text.strip().endswith(("村", "社区", "委会", "委员会"))
-        return (replace(self, hides_all=False) if is_place else self).shown(text)
+        return (self._replace(hides_all=False) if is_place else self).shown(text)
 
     def heading(self, text: str, schema: TableSchema) -> str:
         """Return a heading for use in a message, or a placeholder if it may be personal data.

@@ -7,7 +7,7 @@ names the group. ``draft`` is the column mapping in progress.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.group_titles import numbered_groups
@@ -39,8 +39,7 @@ _USUAL_UNITS = lazy_regex("(?:金额|面积|计量)?单位:[元亩人户、,/]+"
 _PUNCTUATION = ":-—,、·"
 
 
-@dataclass(frozen=True, slots=True)
-class _Caption:
+class _Caption(NamedTuple):
     """The ``group`` that a row names. If it ``is_understood``, the row says nothing else that matters."""
 
     group: str
@@ -53,7 +52,7 @@ def mark_groups(draft: BlockDraft) -> None:
     draft.columns = [column for block in blocks for column in block.columns]
     by_address = tuple(GroupStart(row, group) for row, group in draft.plan.address_groups.items())
     starts = _group_starts(draft) or by_address
-    blocks[:] = [replace(block, groups=starts) for block in blocks]
+    blocks[:] = [block._replace(groups=starts) for block in blocks]
 
 
 def _group_starts(draft: BlockDraft) -> tuple[GroupStart, ...]:

@@ -9,7 +9,6 @@ from __future__ import annotations
 import csv
 import io
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -56,8 +55,7 @@ class EntryKey(NamedTuple):
     amount: Decimal | None
 
 
-@dataclass(frozen=True, slots=True)
-class PartyLine:
+class PartyLine(NamedTuple):
     """One line of a .parties.csv file: the key of a ledger entry, and the parties to that entry."""
 
     key: EntryKey

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 
-@dataclass(frozen=True, slots=True)
-class ReadingOptions:
+class ReadingOptions(NamedTuple):
     """The ways in which an edition read files. The defaults describe today's edition."""
 
     # A document's keys had to be spelt exactly.
@@ -34,9 +33,9 @@ class ReadingOptions:
 _OF_0_7 = ReadingOptions(
     reads_owner_in_any_title=True, has_earlier_units=True, has_books_by_slug=True, counts_copied_assets=True
 )
-_OF_0_6 = replace(_OF_0_7, reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
-_UP_TO_0_5 = replace(
-    _OF_0_6, has_exact_keys=True, has_standard_books=True, shortens_groups=False, counts_copied_templates=True
+_OF_0_6 = _OF_0_7._replace(reads_books_in_titles=False, shortens_groups=True, logs_file_names=False)
+_UP_TO_0_5 = _OF_0_6._replace(
+    has_exact_keys=True, has_standard_books=True, shortens_groups=False, counts_copied_templates=True
 )
 # By the value of ``READER_EDITION``. The first releases logged no edition.
 _EARLIER = {"": _UP_TO_0_5, "1": _UP_TO_0_5, "2": _UP_TO_0_5, "3": _OF_0_6, "4": _OF_0_7}

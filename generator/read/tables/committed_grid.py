@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from dataclasses import replace
 
 from generator.core.values.conflict_markers import MARKERS, marker_line
 from generator.core.values.item import Field
@@ -76,7 +75,7 @@ def committed_tables(
     if row_texts(grid, headings[0].row) == names:
         # The schema's own header is one row deep, even if the first record looks like a row of column
         # numbers.
-        headings[0] = replace(headings[0], depth=1)
+        headings[0] = headings[0]._replace(depth=1)
     return grid, cut_tables(grid, headings, names_other_side)
 
 

@@ -6,8 +6,9 @@ The rows are judged once they are read, so the result does not depend on a file'
 from __future__ import annotations
 
 from collections.abc import Container, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.values.entry_mark import REMARKS, has_mark
 from generator.core.values.finding import Finding, Place
@@ -28,8 +29,7 @@ from generator.read.tables.row_doubts import as_note
 Columns = Mapping[str, Sequence[str]]
 
 
-@dataclass(frozen=True, slots=True)
-class UnpaidRow:
+class UnpaidRow(NamedTuple):
     """A row, counted from 0, and the column in which it has the ``mark``."""
 
     row: int

@@ -35,7 +35,7 @@ def at_yaml_lines(
         table = replace(table, titles=replace(table.titles, texts=_title_texts(table, source)))
     if signed := table.signed_amount:
         line = source.line_of(signed.line, signed.heading)
-        table = replace(table, signed_amount=replace(signed, line=line))
+        table = replace(table, signed_amount=signed._replace(line=line))
     keys = {key: key for key in source.keys}
     keys |= column_keys(source.keys, reader)
     doubts = [_finding(doubt, file) for doubt in source.document.doubts]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -335,7 +334,7 @@ def with_amendment_named(resource: Resource, rule: AnswerRule) -> AnswerRule:
     placeholders = {role: f"{{{resource.item.schema.name_of(role)}}}" for role in ("lead", "date")}
     first, *further = rule.sentences
     first = first._replace(say=_("{lead} was amended on {date}.").format(**placeholders))
-    return replace(rule, sentences=(first, *further))
+    return rule._replace(sentences=(first, *further))
 
 
 def adoption_words(resource: Resource) -> str:

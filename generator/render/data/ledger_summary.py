@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 from functools import reduce
 from operator import add, or_
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from generator.check.arithmetic.balances import (
     PeriodBalance,
@@ -42,8 +42,7 @@ from generator.subjects.finance.village_balance import VillageBalance, by_entity
 _Key = TypeVar("_Key")
 
 
-@dataclass(frozen=True, slots=True)
-class LargestExpense:
+class LargestExpense(NamedTuple):
     """The label, date and amount of a ledger's largest expense."""
 
     label: str

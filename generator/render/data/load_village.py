@@ -69,7 +69,7 @@ def load_village(
         obligations = tuple(
             closed_unless_displayed(obligation, today) for obligation in checked_village.obligations
         )
-        checked_village = replace(checked_village, obligations=obligations)
+        checked_village = checked_village._replace(obligations=obligations)
     loaded = village_data(checked_village, config, versions, stored, corrections, timeline)
     fingerprint = describe(loaded) if describe is not None else None
     if fingerprint is not None and config.are_lists_unreached:

@@ -63,8 +63,7 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
         resource, line = obligation.resource, obligation.publication
         if not masker.has_hits and (resource is None or not resource.findings):
             return obligation
-        return replace(
-            obligation,
+        return obligation._replace(
             resource=resource and by_path[resource.path],
             publication=line and lines[line.line],
             corrections=tuple(lines[correction.line] for correction in obligation.corrections),
@@ -78,8 +77,8 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
     )
     days = [day for day in (checked_village.next_change, *masker.days_of_change()) if day is not None]
     obligations = tuple(map(shown, checked_village.obligations))
-    return replace(
-        checked_village, package=package, obligations=obligations, next_change=min(days, default=None)
+    return checked_village._replace(
+        package=package, obligations=obligations, next_change=min(days, default=None)
     )
 
 

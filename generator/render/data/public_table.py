@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.check.calendar.obligations import Obligation
 from generator.core.values.list_commitment import group_totals_of, standard_of, totals_of
@@ -36,8 +36,7 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     return in_stated_currency(table if name_mode == "full" else masked(table))
 
 
-@dataclass(frozen=True, slots=True)
-class Totals:
+class Totals(NamedTuple):
     """The public figures of a list whose names are hidden: its number of rows and its column sums.
 
     ``standard`` is the common rate by unit, ``groups`` the total of each group. List commitments written by

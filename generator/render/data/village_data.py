@@ -300,12 +300,12 @@ def _with_references(village: CheckedVillage, pages: Mapping[PageName, PageRefer
             revised[resource.path] = replace(resource, table=replace(table, references=page.references))
     resources = tuple(revised.get(resource.path, resource) for resource in village.package.resources)
     obligations = tuple(
-        replace(obligation, resource=revised[obligation.resource.path])
+        obligation._replace(resource=revised[obligation.resource.path])
         if obligation.resource is not None and obligation.resource.path in revised
         else obligation
         for obligation in village.obligations
     )
-    return replace(village, package=replace(village.package, resources=resources), obligations=obligations)
+    return village._replace(package=replace(village.package, resources=resources), obligations=obligations)
 
 
 def _read_schemes(resources: Sequence[Resource], config: CountyConfig) -> list[Scheme]:
@@ -362,7 +362,7 @@ def closed_unless_displayed(obligation: Obligation, today: date) -> Obligation:
     display = obligation.display
     if display is None or not obligation.item.is_private or display.start <= today <= display.end:
         return obligation
-    return replace(obligation, display=replace(display, is_running=False))
+    return obligation._replace(display=display._replace(is_running=False))
 
 
 def searchable(village_data: VillageData) -> list[Resource]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.check.arithmetic.own_words import category_column
 from generator.core.language import _, translate_term
@@ -34,8 +34,7 @@ _PLACE_COLUMNS = ("slug", "name", "code")
 _JSON = json.JSONEncoder(ensure_ascii=False)
 
 
-@dataclass(frozen=True, slots=True)
-class PackageEntry:
+class PackageEntry(NamedTuple):
     """One resource of a Data Package: its properties (``described``), and its ``schema`` as JSON.
 
     ``schema_name`` is the same for all resources with that schema. ``part`` names a document's list.
@@ -47,8 +46,7 @@ class PackageEntry:
     part: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class ResourceFiles:
+class ResourceFiles(NamedTuple):
     """The downloadable files of one resource.
 
     ``download`` is the path that its page links to, ``digest`` the SHA-256 of that file. ``copy`` is the same

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import use_language
@@ -13,8 +13,7 @@ from generator.render.localised_sites import language_argument
 from generator.render.parts.page_language import is_english_page
 
 
-@dataclass(frozen=True, slots=True)
-class DownloadSet:
+class DownloadSet(NamedTuple):
     """A site's downloads in one ``language``. Their names have ``mark`` before the suffix."""
 
     language: str

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from heapq import nlargest
 from html import escape
 from itertools import islice
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.settings import Settings
@@ -32,8 +31,7 @@ Posted: TypeAlias = tuple[str, str, str]
 _AUTHORITY = "tag:cunwu.invalid,2025"
 
 
-@dataclass(frozen=True, slots=True)
-class FeedHeader:
+class FeedHeader(NamedTuple):
     """The metadata of a feed; addresses are relative to ``base``, the address of the site."""
 
     title: str

@@ -51,4 +51,4 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     with use_language(main_language(config.languages)):
         site = village_site(village_data, Renderer(root / "site_config" / "theme"))
     receipts = [receipt_file(config, path, stored) for path, stored in receipt_paths(village_data).items()]
-    return replace(site, files=(*site.files, *receipts))
+    return site._replace(files=(*site.files, *receipts))

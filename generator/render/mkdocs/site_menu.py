@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from generator.core.values.site import NavEntry, Page, Site, SiteEdition
@@ -24,8 +23,7 @@ def placeholder(gap: str) -> str:
     return f"{_OPEN}{gap}{_CLOSE}"
 
 
-@dataclass(frozen=True, slots=True)
-class Menu:
+class Menu(NamedTuple):
     """Navigation entries whose addresses begin with a placeholder instead of the site's address."""
 
     entries: tuple[NavEntry, ...]
@@ -74,7 +72,7 @@ class Menu:
                 self.entries[place] if place in places else nav_entry
                 for place, nav_entry in enumerate(closed)
             )
-            menus[places] = replace(self, entries=tuple(entries))
+            menus[places] = self._replace(entries=tuple(entries))
         return {section: menus[places] for section, places in holders.items()}
 
 

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.values.table import ZERO
 from generator.render.parts.number_text import YUAN, amount, ledger_figure
 
 
-@dataclass(frozen=True, slots=True)
-class Bar:
+class Bar(NamedTuple):
     """One bar: what it stands for, its figure as printed, and its length in per cent of the longest."""
 
     label: str
@@ -20,8 +19,7 @@ class Bar:
     link: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class BarChart:
+class BarChart(NamedTuple):
     """A titled list of bars; ``tone`` selects the style: "in" (income), "out" (expense) or "plain".
 
     ``tone`` is "pairs" if every second bar is compared with the bar before it.

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cache, lru_cache
 from itertools import chain, repeat
 from operator import is_
-from typing import Any
+from typing import Any, NamedTuple
 
 from markupsafe import Markup, escape
 
@@ -39,8 +39,7 @@ _FACTOR_ROLES = ("entity", "quantity", "measure", "standard")
 _LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "series")
 
 
-@dataclass(frozen=True, slots=True)
-class TableLayout:
+class TableLayout(NamedTuple):
     """The order of one schema's columns, and the HTML around their cells.
 
     ``head`` is the HTML of the header cells. ``opens`` has, for each column, the HTML that precedes its cell.

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
+from typing import NamedTuple
 
 from generator.core.values.village import Village
 from generator.render.parts.status_badges import Badge
 
 
-@dataclass(frozen=True, slots=True)
-class ListLink:
+class ListLink(NamedTuple):
     """One link in a list, with a note below it and a status badge (``chip``) beside it.
 
     A link about a ``day`` shows it as a tile, and a script takes the link away after its ``last`` day.
@@ -24,8 +23,7 @@ class ListLink:
     last: date | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class MenuEntry:
+class MenuEntry(NamedTuple):
     """A large link on a home page; ``icon`` is the name of its icon."""
 
     title: str

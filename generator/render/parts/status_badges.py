@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
+from typing import NamedTuple
 
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.compare.changes.rows.redaction import redact_text
@@ -23,8 +23,7 @@ class Tone(StrEnum):
     HELD = "held"
 
 
-@dataclass(frozen=True, slots=True)
-class Badge:
+class Badge(NamedTuple):
     """A status label with a background colour.
 
     ``due`` is the date to which the page's script may count days; ``text`` does not depend on today's date.

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.language import _, ngettext
 from generator.core.values.site import Page
@@ -16,8 +16,7 @@ SQLITE = "county.sqlite"
 TABLES = "county.zip"
 
 
-@dataclass(frozen=True, slots=True)
-class Download:
+class Download(NamedTuple):
     """One file below ``DOWNLOADS``: its name, its size in bytes and its SHA-256."""
 
     name: str
@@ -25,8 +24,7 @@ class Download:
     sha256: str
 
 
-@dataclass(frozen=True, slots=True)
-class Downloads:
+class Downloads(NamedTuple):
     """The county's downloads; ``held`` tables and the villages in ``withheld`` are not in them."""
 
     files: tuple[Download, ...] = ()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from functools import partial
 from heapq import nlargest
 from itertools import chain
@@ -101,7 +100,7 @@ def portal_site(
     )
     outputs = [output for page_group in page_groups for output in page_group.make()]
     pages = tuple(output[1]() for output in outputs if not isinstance(output, File))
-    return replace(site, pages=pages, files=tuple(output for output in outputs if isinstance(output, File)))
+    return site._replace(pages=pages, files=tuple(output for output in outputs if isinstance(output, File)))
 
 
 def portal_plan(
@@ -197,7 +196,7 @@ def portal_plan(
         return site, tuple(page_groups)
     feeds = _feed_groups(config, by_township(summaries), titles, remember)
     page_groups += [CachedPageGroup("files", described, partial(_static_files, config, described)), *feeds]
-    return replace(site, files=tuple(File(feed.name, b"") for feed in feeds)), tuple(page_groups)
+    return site._replace(files=tuple(File(feed.name, b"") for feed in feeds)), tuple(page_groups)
 
 
 def portal_plans(

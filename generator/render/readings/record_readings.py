@@ -70,7 +70,7 @@ class Readings:
         warnings = [finding for finding in masked.findings if not finding.is_error]
         warnings += sub_account_findings(checked.package)
         return [
-            replace(reading, warnings=tuple(warning for warning in warnings if warning.place.file == path))
+            reading._replace(warnings=tuple(warning for warning in warnings if warning.place.file == path))
             for path, reading in readings.items()
         ]
 
@@ -130,7 +130,7 @@ def _needed_part(checked: CheckedVillage, paths: set[str]) -> CheckedVillage:
     items = {resource.item.name for resource in wanted}
     resources = tuple(resource for resource in checked.package.resources if resource.item.name in items)
     package = replace(checked.package, resources=resources, publications=())
-    return replace(checked, package=package, obligations=())
+    return checked._replace(package=package, obligations=())
 
 
 def _has_equation(summary: LedgerSummary) -> bool:
@@ -140,7 +140,7 @@ def _has_equation(summary: LedgerSummary) -> bool:
 def _equation(summary: LedgerSummary) -> Reading:
     resource = summary.resource
     reading = money_reading(join_texts(" ", (resource.village.name, resource.title)), summary)
-    return replace(reading, encoding_note=encoding_note(resource))
+    return reading._replace(encoding_note=encoding_note(resource))
 
 
 def reading_of(village: VillageData, resource: Resource) -> Reading:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from itertools import groupby
+from typing import NamedTuple
 
 from generator.core.language import _, pgettext
 from generator.core.system.file_stats import digest
@@ -28,8 +28,7 @@ _COMMON = 8
 _OTHER = "other"
 
 
-@dataclass(frozen=True, slots=True)
-class NamesPart:
+class NamesPart(NamedTuple):
     """One page of the village names that begin with one letter."""
 
     title: str

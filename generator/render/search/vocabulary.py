@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.values.site import File
 from generator.read.formats.pinyin import common_characters
@@ -21,8 +21,7 @@ _ENGLISH = "="
 _FIGURES = "%"
 
 
-@dataclass(frozen=True, slots=True)
-class _Concept:
+class _Concept(NamedTuple):
     """Words of about one meaning; ``kind`` is their line's mark."""
 
     kind: str

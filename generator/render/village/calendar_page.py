@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable
-from dataclasses import dataclass, replace
 from datetime import date
+from typing import NamedTuple
 
 from generator.check.calendar.obligations import (
     ObligationStatus,
@@ -34,8 +34,7 @@ from generator.render.village.home_days import coming_dates
 _DATES_FILE = "dates.ics"
 
 
-@dataclass(frozen=True, slots=True)
-class CalendarView:
+class CalendarView(NamedTuple):
     """The sections of a village's calendar, and the URL of its iCalendar ``file``.
 
     ``open`` lists missing disclosures, ``nil`` those declared to have nothing to report. The page may be read
@@ -85,7 +84,7 @@ def calendar_view(village_data: VillageData) -> CalendarView:
     obligations = village_data.checked_village.obligations
     items_with_pages = _shown_item_names(village_data)
     ended = (
-        replace(line, chip=None, day=obligation.due.day)
+        line._replace(chip=None, day=obligation.due.day)
         for obligation, line in open_disclosures(village_data)
         if obligation.due is not None and not obligation.is_past_due
     )
@@ -94,7 +93,7 @@ def calendar_view(village_data: VillageData) -> CalendarView:
     )
     return CalendarView(
         on_display=_by_day(
-            replace(obligation_line(village_data, obligation), note="", day=display.end, last=display.end)
+            obligation_line(village_data, obligation)._replace(note="", day=display.end, last=display.end)
             for obligation in obligations
             if (display := obligation.display) is not None and display.is_running
         ),
@@ -134,7 +133,7 @@ def _by_day(lines: Iterable[ListLink]) -> tuple[ListLink, ...]:
 
 
 def _without_day_badge(line: ListLink) -> ListLink:
-    return replace(line, chip=None) if line.chip is not None and line.chip.due == line.day else line
+    return line._replace(chip=None) if line.chip is not None and line.chip.due == line.day else line
 
 
 def _coming_line(

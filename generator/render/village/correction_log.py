@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from itertools import groupby, islice
 from typing import NamedTuple
 
@@ -44,8 +43,7 @@ _LONGEST_FIGURE = 16
 _LONGEST_HEADLINE = 90
 
 
-@dataclass(frozen=True, slots=True)
-class CorrectionCard:
+class CorrectionCard(NamedTuple):
     """One mistake. ``notes`` are shown beside the ``values``, and ``details`` are folded away.
 
     ``headline`` is "" if the record's title serves as one. ``statements`` had the same mistake.
@@ -92,7 +90,7 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
             anchor = "" if counts[card.topic] else _anchor(card.topic)
             counts[card.topic] += 1
         cards.append(
-            replace(card, anchor=anchor, statements=tuple(views[id(statement)] for statement in statements))
+            card._replace(anchor=anchor, statements=tuple(views[id(statement)] for statement in statements))
         )
     content = renderer.content(
         "corrections.html.j2",
@@ -120,7 +118,7 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
 
 def _listed_view(village_data: VillageData, correction: Correction) -> CorrectionView:
     view = correction_view(village_data, correction, _FIRST_ROWS)
-    return replace(view, former=former_view(village_data, correction))
+    return view._replace(former=former_view(village_data, correction))
 
 
 def _anchor(topic: Topic) -> str:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from itertools import islice
 from typing import NamedTuple
 
@@ -95,8 +94,7 @@ class Attribution(NamedTuple):
 _UNATTRIBUTED = Attribution()
 
 
-@dataclass(frozen=True, slots=True)
-class CorrectionView:
+class CorrectionView(NamedTuple):
     """One correction: a heading, its reason, summary lines (``sums``), and the old and new values by row.
 
     ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that a reason is missing.
@@ -129,8 +127,7 @@ class CorrectionView:
         return self.has_only_current_rows and self.sums == self.effects
 
 
-@dataclass(frozen=True, slots=True)
-class CorrectionsView:
+class CorrectionsView(NamedTuple):
     """All corrections of one record, newest first; ``first`` states its first publication."""
 
     first: str
@@ -161,7 +158,7 @@ def period_corrections(village_data: VillageData, path: str) -> CorrectionsView 
     ]
     for correction in elsewhere:
         view = correction_view(village_data, correction, _MOST_ROWS)
-        views.append((newness(correction), replace(view, has_only_current_rows=False)))
+        views.append((newness(correction), view._replace(has_only_current_rows=False)))
     if not views:
         return None
     views.sort(key=lambda pair: pair[0], reverse=True)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 
 from generator.check.calendar.obligations import Obligation, ObligationStatus
@@ -137,7 +136,7 @@ def open_disclosures(village_data: VillageData) -> Iterator[tuple[Obligation, Li
     for obligation in missing:
         line = obligation_line(village_data, obligation)
         name = obligation.item.name
-        yield obligation, line if name in items_with_pages else replace(line, url=f"dictionary/{name}/")
+        yield obligation, line if name in items_with_pages else line._replace(url=f"dictionary/{name}/")
 
 
 def dissolved_village_notice(village_data: VillageData) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date, timedelta
 from decimal import Decimal
 from typing import NamedTuple
@@ -81,7 +80,7 @@ def _with_changes(
         if days.setdefault(key, entry).line.url != entry.line.url:
             # The lists of one day share a line, which leads to them all.
             days[key] = entry._replace(
-                line=replace(entry.line, url=village_data.item_url(resource.item.name))
+                line=entry.line._replace(url=village_data.item_url(resource.item.name))
             )
     return list(days.values()), listed
 

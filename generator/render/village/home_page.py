@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import islice
 from pathlib import PurePosixPath
 
@@ -108,8 +107,7 @@ def home_page(
         categories=_other_categories(village_data, subjects),
         pages=list(_other_pages(village_data)),
         villages=[
-            replace(
-                list_link,
+            list_link._replace(
                 title=latin_name(list_link.title, list_link.url),
                 note=list_link.note and translate_message(list_link.note),
             )
@@ -179,7 +177,7 @@ def _other_categories(village_data: VillageData, subjects: list[Subject]) -> lis
     # A tile with a subject's name would look like a second link to that subject.
     names = {subject.name for subject in subjects}
     return [
-        replace(entry, title=_("{subject}: all records").format(subject=entry.title))
+        entry._replace(title=_("{subject}: all records").format(subject=entry.title))
         if entry.title in names
         else entry
         for entry in (entries[url] for url in order if url in entries)

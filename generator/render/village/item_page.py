@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from markupsafe import Markup
 
@@ -59,8 +59,7 @@ _CHARTED_PERIODS = 12
 _IncomeExpense = tuple[Decimal, Decimal]
 
 
-@dataclass(frozen=True, slots=True)
-class ChartGroup:
+class ChartGroup(NamedTuple):
     """Charts that are looked at together, such as those of one accounting entity.
 
     ``table`` lists income and expense per period; the charts after the first show the same figures.
@@ -71,8 +70,7 @@ class ChartGroup:
     table: Markup | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class ItemView:
+class ItemView(NamedTuple):
     """One item's page: the question that it answers, links to its periods, and charts over time.
 
     ``remarks`` say which periods the charts leave out. ``asking`` is the panel for readers' questions.
@@ -99,8 +97,7 @@ class ItemView:
     category: ListLink | None = None
 
 
-@dataclass(frozen=True, slots=True)
-class CategoryAnswers:
+class CategoryAnswers(NamedTuple):
     """The leading answer of a category's page, and the rows of each of its items."""
 
     lead: Answer | None
@@ -226,7 +223,7 @@ def _lines(village_data: VillageData, obligations: Sequence[Obligation]) -> Iter
         if resource is None or not files:
             yield line
         elif resource.path == files[0].path:
-            yield replace(line, title=resource.period_title, url=whole_period_url(village_data, resource))
+            yield line._replace(title=resource.period_title, url=whole_period_url(village_data, resource))
         else:
             first = _line(village_data, village_data.obligations[files[0].path])
             if (line.note, line.chip) != (first.note, first.chip):
@@ -242,7 +239,7 @@ def _line(village_data: VillageData, obligation: Obligation) -> ListLink:
     rows = list_rows(resource)
     count = ngettext("{rows} entry", "{rows} entries", rows).format(rows=rows)
     note = pgettext("clauses", ", ").join(filter(None, (line.note, count, list_total(resource))))
-    return replace(line, note=" · ".join((note, *list_total_doubts(village_data, resource))))
+    return line._replace(note=" · ".join((note, *list_total_doubts(village_data, resource))))
 
 
 def _remarks(village_data: VillageData, item: DisclosureItem) -> Iterator[str]:

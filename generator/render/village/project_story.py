@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -42,8 +41,7 @@ class Progress(NamedTuple):
     percent: int
 
 
-@dataclass(frozen=True, slots=True)
-class ProjectStory:
+class ProjectStory(NamedTuple):
     """The facts about a project that come before its timeline."""
 
     title: str

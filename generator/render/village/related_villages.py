@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 from typing import TYPE_CHECKING, NamedTuple
 
@@ -93,7 +92,7 @@ class SuperiorOffices:
         township = self._townships.get(office.township) if office.kind in _KINDS else None
         if township is None:
             return self._county
-        return replace(self._county, township=township.contacts, township_name=township.name)
+        return self._county._replace(township=township.contacts, township_name=township.name)
 
 
 def _has_rates(office: Village, config: CountyConfig) -> bool:

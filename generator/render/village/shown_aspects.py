@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -73,8 +73,7 @@ _ARTICLE_ROLES = ("chapter", "label", "former")
 _DISPLAY_CHECKS = ("total", "running_balance", "continuity", "cross_total", "ballots")
 
 
-@dataclass(frozen=True, slots=True)
-class CountyAppearance:
+class CountyAppearance(NamedTuple):
     """Digests of a county's own files: ``setup`` of all, ``frame`` of those that reach every page.
 
     ``templates`` has one for each template that may render a data file's page, by its name. If the county

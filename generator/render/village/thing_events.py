@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from operator import itemgetter
+from typing import NamedTuple
 
 from generator.check.arithmetic.row_arithmetic import Counts
 from generator.check.books.meetings import Result
@@ -39,8 +39,7 @@ _RESOLUTION = "决议"
 Question = tuple[str, str, str]
 
 
-@dataclass(frozen=True, slots=True)
-class ThingEvent:
+class ThingEvent(NamedTuple):
     """A past or planned event of a thing; ``url`` links to its record, if there is one."""
 
     when: str
@@ -71,7 +70,7 @@ def events_of(village_data: VillageData, thing_id: ThingId) -> tuple[ThingEvent,
             events.append(event)
         else:
             is_ahead = event.is_ahead or not village_data.has_come(when)
-            events.append(replace(event, when=day_beside(when, year), is_ahead=is_ahead))
+            events.append(event._replace(when=day_beside(when, year), is_ahead=is_ahead))
         year = when.year
     return _with_thumbnails(events)
 
@@ -134,7 +133,7 @@ def _period_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
         # The title marks these amounts as totals, which include the ledger entries listed before them.
         event = _record_event(village_data, entry, _("Total"))
         if event.note:
-            yield period.end, replace(event, when=period.title)
+            yield period.end, event._replace(when=period.title)
 
 
 def _cited_minutes(village_data: VillageData, thing: Thing, step: str, when: date) -> ThingMention | None:
@@ -208,7 +207,7 @@ def _with_thumbnails(events: Sequence[ThingEvent]) -> tuple[ThingEvent, ...]:
         event = events[index]
         first = next(attachment for attachment in event.attachments if attachment.is_picture)
         others = tuple(attachment for attachment in event.attachments if attachment != first)
-        result[index] = replace(event, thumbnail=SmallPicture(first, *THUMBNAIL), attachments=others)
+        result[index] = event._replace(thumbnail=SmallPicture(first, *THUMBNAIL), attachments=others)
     return tuple(result)
 
 

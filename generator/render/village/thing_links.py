@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from dataclasses import replace
 from datetime import date
 from operator import itemgetter
 
@@ -135,7 +134,7 @@ def _begun_things(village_data: VillageData, item: str) -> list[Thing]:
     now = begun(village_data, publishable(village_data.items.get(item, ())))
     until = max((resource.period.start for resource in now), default=date.min)
     return [
-        replace(thing, own=mentions)
+        thing._replace(own=mentions)
         for thing in village_data.things.by_id.values()
         if thing.id[0] == item
         and (mentions := tuple(mention for mention in thing.own if mention.resource.period.start <= until))
@@ -153,7 +152,7 @@ def dropped_things(village_data: VillageData, item: str) -> list[ListLink]:
             note = _("Listed as “{state}” in the table for {period}, but not in later tables").format(
                 period=last.resource.period.title, state=line.note
             )
-            lines.append(replace(line, note=note))
+            lines.append(line._replace(note=note))
     return lines
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.plain_cells import CellFields
@@ -20,8 +20,7 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import in_unit
 
 
-@dataclass(frozen=True, slots=True)
-class FormerView:
+class FormerView(NamedTuple):
     """A withdrawn record's ``rows``, ``notes`` on what is missing, and (title, url) of its successors."""
 
     rows: tuple[str, ...]

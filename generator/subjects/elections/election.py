@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
+from typing import NamedTuple
 
 from generator.core.config.catalogue.statutes import Statutes
 from generator.core.values.item import STATUTORY_POSTS
@@ -20,8 +21,7 @@ from generator.subjects.elections.majority import (
 CHAIR, DEPUTY_CHAIR, MEMBER = STATUTORY_POSTS
 
 
-@dataclass(frozen=True, slots=True)
-class Post:
+class Post(NamedTuple):
     """A post as the record has it (``written``), as pages print it (``name``) and as rules compare it.
 
     All three are "" if the record does not state the post.
@@ -42,8 +42,7 @@ class Post:
         return not self.is_chair, DEPUTY_CHAIR not in self.standard
 
 
-@dataclass(frozen=True, slots=True)
-class Candidate:
+class Candidate(NamedTuple):
     """One person's votes for one post in one round.
 
     ``outcome`` is "" if the record states no result. ``votes`` is None in a notice that only names winners.
@@ -65,8 +64,7 @@ class Candidate:
         return self.votes or 0
 
 
-@dataclass(frozen=True, slots=True)
-class Round:
+class Round(NamedTuple):
     """One round of voting. ``counts`` has the stated numbers of voters and ballots, by their column's role.
 
     ``day`` is ``stated_day``, or else the record's date. It decides which version of the law applies.
@@ -127,8 +125,7 @@ class Round:
         ]
 
 
-@dataclass(frozen=True, slots=True)
-class Race:
+class Race(NamedTuple):
     """The candidates for one post in one round, in the record's order, and the seats stated for them."""
 
     round_name: str
@@ -163,7 +160,7 @@ class Race:
         for candidate in self.candidates:
             members.setdefault(group_in_name(candidate.name), []).append(candidate)
         races = {
-            group: replace(self, seats=None, candidates=tuple(group_candidates))
+            group: self._replace(seats=None, candidates=tuple(group_candidates))
             for group, group_candidates in members.items()
         }
         if "" in races or not all(race.winners for race in races.values()):
@@ -171,8 +168,7 @@ class Race:
         return races
 
 
-@dataclass(frozen=True, slots=True)
-class Motion:
+class Motion(NamedTuple):
     """A motion to recall one person: the petition, and the vote on it."""
 
     name: str

@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.config.catalogue.statutes import StatuteArticle
 
 Keys = tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Mode:
+class Mode(NamedTuple):
     """An election method: the articles on turnout, and on the votes needed in round one and in a runoff."""
 
     turnout: Keys
@@ -76,8 +75,7 @@ RECALL_ARTICLES: Mapping[str, Mapping[str, tuple[str, ...]]] = {
 }
 
 
-@dataclass(frozen=True, slots=True)
-class Threshold:
+class Threshold(NamedTuple):
     """The share of ``whole`` voters or ballots that an article requires."""
 
     article: StatuteArticle

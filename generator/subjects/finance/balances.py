@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 from itertools import pairwise
 from operator import add, itemgetter, sub
-from typing import Any, ClassVar, Self
+from typing import Any, ClassVar, NamedTuple, Self
 
 from generator.core.values.item import DisclosureItem
 from generator.core.values.per_village import per_village
@@ -19,8 +19,7 @@ from generator.core.values.table import ZERO, Table
 Series = tuple[Any, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class Flow:
+class Flow(NamedTuple):
     """One account's figures for one period: opening + income − expense + moved = closing.
 
     Amounts are in the unit of the table's columns. ``moved`` is the net amount of internal transfers, which
@@ -39,8 +38,7 @@ class Flow:
     moved: Decimal = ZERO
 
 
-@dataclass(frozen=True, slots=True)
-class Turnover:
+class Turnover(NamedTuple):
     """One account's income and expense for one period. Used instead of ``Flow`` if its balance is unknown."""
 
     series: Series
@@ -51,8 +49,7 @@ class Turnover:
     closing: None = None
 
 
-@dataclass(frozen=True, slots=True)
-class LedgerSeries:
+class LedgerSeries(NamedTuple):
     """A ledger's amount columns, and the indexes of each account's ``rows`` in order of appearance.
 
     An account has a ``balance`` either in all of its rows or in none.

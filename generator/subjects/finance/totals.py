@@ -7,6 +7,7 @@ from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import attrgetter
+from typing import NamedTuple
 
 from generator.core.values.item import DisclosureItem
 from generator.core.values.nature import Nature
@@ -171,8 +172,7 @@ class CategoryTotals:
                     self.unclassified[key] = self.unclassified.get(key, ZERO) + entry.amount
 
 
-@dataclass(frozen=True, slots=True)
-class TableTotals:
+class TableTotals(NamedTuple):
     """The totals of one ledger or statement, in its unit."""
 
     owners: tuple[EntityTotals, ...]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from generator.core.language import _
@@ -20,8 +19,7 @@ class ArticleLine(NamedTuple):
     layout: Layout = NO_LAYOUT
 
 
-@dataclass(frozen=True, slots=True)
-class Article:
+class Article(NamedTuple):
     """One article, or an unnumbered passage among the articles."""
 
     # The number in the article's published anchor. It is usually the place in the text, from 1.
@@ -77,8 +75,7 @@ def articles_in_table(table: Table, layouts: Layouts) -> Iterator[Article]:
     """Yield the articles of a rule book, with their published positions and their layouts."""
     for index, article in enumerate(articles_in_records(table.schema, table.records())):
         text = "\n".join(line.text for line in article.lines)
-        yield replace(
-            article,
+        yield article._replace(
             position=table.positions[index] if table.positions else article.position,
             lines=lines_in(text, table.lines[index], layouts),
         )

@@ -142,9 +142,9 @@ def _apply(change: ArticleChange, amendment: AmendingText, articles: list[Articl
     index = _index_of(change.number, change.section, articles)
     old = articles[index].article
     if change.action is KeyRole.REPEAL:
-        new = replace(old, lines=())
+        new = old._replace(lines=())
     else:
-        new = replace(old, lines=_new_lines(change, old), title=change.source.title or old.title)
+        new = old._replace(lines=_new_lines(change, old), title=change.source.title or old.title)
     articles[index] = ArticleInForce(new, (*articles[index].steps, ArticleStep(amendment, change, old, new)))
 
 
@@ -190,7 +190,7 @@ def _add(change: ArticleChange, amendment: AmendingText, articles: list[ArticleI
     lines = tuple(map(ArticleLine, change.paragraphs))
     if namesakes:
         repealed = articles[namesakes[0]]
-        new = replace(repealed.article, lines=lines, title=change.source.title)
+        new = repealed.article._replace(lines=lines, title=change.source.title)
         articles[namesakes[0]] = ArticleInForce(
             new, (*repealed.steps, ArticleStep(amendment, change, None, new))
         )
@@ -198,9 +198,8 @@ def _add(change: ArticleChange, amendment: AmendingText, articles: list[ArticleI
     index = _place_for(change, section, articles)
     chapter = articles[index - 1].article.chapter
     opens = (change.section,) if change.section and not section else ()
-    new = replace(
-        change.source,
-        # Published anchors stay as they are, so a new article gets the next free one.
+    # Published anchors stay as they are, so a new article gets the next free one.
+    new = change.source._replace(
         position=max(entry.article.position for entry in articles) + 1,
         lines=lines,
         chapter=opens or chapter,
@@ -208,7 +207,7 @@ def _add(change: ArticleChange, amendment: AmendingText, articles: list[ArticleI
         former="",
     )
     if change.number and change.source.written_label.isdecimal():
-        new = replace(new, number=change.number[0], written_label="")
+        new = new._replace(number=change.number[0], written_label="")
     articles.insert(index, ArticleInForce(new, (ArticleStep(amendment, change, None, new),)))
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations, product
+from typing import NamedTuple
 
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.period import Period
@@ -14,8 +14,7 @@ from generator.core.values.table import ZERO
 from generator.subjects.subsidies.batch import Batch, batches_of
 
 
-@dataclass(frozen=True, slots=True)
-class SchemeTotal:
+class SchemeTotal(NamedTuple):
     """The sum of some batches. ``covered`` are their periods, which may leave gaps in a quarter or year."""
 
     paid: Decimal
@@ -28,8 +27,7 @@ class SchemeTotal:
         return self.paid - self.recovered
 
 
-@dataclass(frozen=True, slots=True)
-class Comparison:
+class Comparison(NamedTuple):
     """A ``committed`` total, and the sum of the lists of its period."""
 
     committed: Batch
@@ -41,8 +39,7 @@ class Comparison:
         return self.committed.amount in (self.listed.paid, self.listed.net)
 
 
-@dataclass(frozen=True, slots=True)
-class Scheme:
+class Scheme(NamedTuple):
     """One village's batches of one scheme, oldest first. A scheme ``is_known`` if a schema lists it."""
 
     key: str

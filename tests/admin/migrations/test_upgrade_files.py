@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -70,7 +69,7 @@ def test_a_script_is_fixed_where_the_engine_has_the_same_version(county: Path):
     lock, old = read_lock(county), b"pip install --require-hashes -r ci/requirements.txt\n"
     write_repository_files(county, {"ci/install.sh": old})
     write_repository_files(
-        county, {FILE: replace(lock, files={**lock.files, "ci/install.sh": sha256(old)}).content()}
+        county, {FILE: lock._replace(files={**lock.files, "ci/install.sh": sha256(old)}).content()}
     )
 
     apply_upgrade(county, plan_upgrade(county, NEW))
@@ -108,7 +107,7 @@ def test_a_file_of_the_countys_where_the_engine_brings_a_new_one_stays(county: P
 
 
 def test_the_county_chooses_where_pip_gets_the_engine(county: Path):
-    lock = replace(read_lock(county), requirement="./wheels/cunwu.whl")
+    lock = read_lock(county)._replace(requirement="./wheels/cunwu.whl")
     (county / FILE).write_bytes(lock.content())
 
     assert plan_upgrade(county, NEW).new.requirement == "./wheels/cunwu.whl"

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
 from generator.audit.flags.find_flags import county_flags, village_flags
@@ -49,7 +47,7 @@ def test_a_village_is_told_that_another_villages_ledger_could_not_be_compared(tm
 def test_a_flag_that_is_gone_names_the_unasked_ones_of_its_rule(tmp_path):
     flag = together(village(tmp_path, "xi"), village(tmp_path, "nan")).flags[0]
     log = FlagLog({flag.id: (Step.on(flag, StepKind.CLOSE, flag.day, "审计", "看过"),)})
-    changed, other = replace(flag, subject="b"), replace(flag, name="paid-twice")
+    changed, other = flag._replace(subject="b"), flag._replace(name="paid-twice")
 
     [gone] = log.gone([changed, other])
 

@@ -51,7 +51,7 @@ def test_an_earlier_release_s_closing_holds_while_the_cited_files_are_unchanged(
 
 
 def test_a_gap_becomes_a_flag_only_when_the_auditor_asks():
-    asked, other = replace(FLAG, is_gap=True), replace(FLAG, subject="road", amount=Decimal(50), is_gap=True)
+    asked, other = FLAG._replace(is_gap=True), FLAG._replace(subject="road", amount=Decimal(50), is_gap=True)
 
     flags, gaps = log_with("询问", "2026-04-01", asked.digest).sort_out([asked, other])
 

@@ -35,7 +35,7 @@ class OneSubject(EveryPayment):
     name = "one-subject"
 
     def find(self, books: Books) -> Iterator[Flag]:
-        return (replace(flag, subject="同一件") for flag in super().find(books))
+        return (flag._replace(subject="同一件") for flag in super().find(books))
 
 
 class Broken(EveryPayment):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
@@ -13,7 +12,7 @@ from generator.core.values.flag import Flag, FlaggedRow
 
 ROW = FlaggedRow("xi", "finance", "2026-03", "finance/2026-03.csv", 3, "002", "财务收支", "row")
 FLAG = Flag("rule", "xi", "水管", date(2026, 3, 10), Decimal(1200), "买水管 1,200.00 元", (ROW,))
-CHANGED = replace(FLAG, amount=Decimal(1300))
+CHANGED = FLAG._replace(amount=Decimal(1300))
 ASK, REMIND, ANSWER, CLOSE = StepKind
 TODAY = date(2026, 10, 20)
 
@@ -142,7 +141,7 @@ def test_an_empty_answer_and_one_with_personal_data_are_refused(text: str):
 
 @pytest.mark.parametrize("later", [(), (REMIND,), (ANSWER,)])
 def test_a_flag_that_grew_since_it_was_asked_says_so_until_it_is_asked_again(later: tuple[StepKind, ...]):
-    grown, content = replace(CHANGED, message="买水管 1,300.00 元"), written(ASK)
+    grown, content = CHANGED._replace(message="买水管 1,300.00 元"), written(ASK)
     for kind in later:
         content = with_step(content, Step.on(grown, kind, TODAY, "审计", "看过了"))
     again = with_step(content, Step.on(grown, ASK, TODAY, "审计"))

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 from random import Random
 
@@ -132,7 +131,7 @@ def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
     [flag] = flags_of(tmp_path, large_area(36_000, 0) | field | roster())[-1:]
     assert flag.name == "collective-field-area"
     assert flag.joined == ("large-area",)
-    assert flag.digest != replace(flag, joined=()).digest
+    assert flag.digest != flag._replace(joined=()).digest
 
 
 @pytest.mark.parametrize(

@@ -110,7 +110,7 @@ def test_an_older_entry_stays_a_correction_once_its_template_is_found_to_alter_a
 
 def test_a_change_with_an_amount_stays_a_correction(config):
     page = changed_page(config, LEDGER, "rules", "", "")
-    page = replace(page, shown=replace(page.shown, money=Decimal(900)))
+    page = replace(page, shown=page.shown._replace(money=Decimal(900)))
 
     assert split_site_changes([page], [changed_setting(config, "schemas")])[0] == [page]
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import tracemalloc
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from random import Random
@@ -69,12 +68,12 @@ def followed(commits: list[Commit], place: str) -> Timeline:
         passed: dict[str, dict[str, None]] = {}
         for one in brought:
             for change in one.changes:
-                sources.setdefault(change.path, replace(one, changes=()))
+                sources.setdefault(change.path, one._replace(changes=()))
                 if change.blob:
                     passed.setdefault(change.path, {})[change.blob] = None
         for change in commit.changes:
             source = sources.get(change.path) or sources.get(change.former)
-            own, blobs = replace(commit, changes=()), passed_by(change, passed)
+            own, blobs = commit._replace(changes=()), passed_by(change, passed)
             add_version(chains, change, FileVersion(change.path, change.blob, own, source, latest, blobs))
     inside = {path: tuple(chain) for path, chain in sorted(chains.items()) if path.startswith(f"{place}/")}
     return Timeline(commits[0].id, False, inside)

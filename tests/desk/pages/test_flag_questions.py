@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from io import BytesIO
 from pathlib import Path
 
@@ -71,7 +70,7 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     assert git(county, "log", "--all", "--format=%s") == "开始\n"
 
     village = desk.context.whole_county().county.village_named("qingshi")
-    shared = replace(flag, rows=(*flag.rows, flag.rows[0]._replace(village="shiqiao")))
+    shared = flag._replace(rows=(*flag.rows, flag.rows[0]._replace(village="shiqiao")))
     assert not is_for_village(Question(shared, village, FlagStatus(FlagState.ASKED, AS_OF)))
     logs = (parse_flag_log(with_step(b"", Step.on(one, StepKind.ASK, AS_OF, ""))) for one in (flag, shared))
     assert [log.steps[flag.id][0].names_others for log in logs] == [False, True]

@@ -6,7 +6,6 @@ import io
 import json
 import random
 import shutil
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -161,7 +160,7 @@ def payment(
         ([WHOLE], [payment("a", 11, amount=Decimal(320)), payment("b", 25)], ["b"]),
         ([WHOLE], [payment("a", 11), payment("b", 13)], [None]),
         ([WHOLE], [payment("a", 11), payment("b", 27)], ["a"]),
-        ([replace(WHOLE, day=DAY.replace(year=2024))], [payment("a", 11, payee="亮堂五金商行")], [None]),
+        ([WHOLE._replace(day=DAY.replace(year=2024))], [payment("a", 11, payee="亮堂五金商行")], [None]),
         ([WHOLE], [payment("a", 11), payment("b", 13, payee="亮堂五金商行")], ["b"]),
         ([WHOLE], [payment("a", 11), payment("b", 13, "付亮堂五金灯泡款")], ["b"]),
         ([WHOLE], [payment("a", 11, "付示范电脑公司电脑款")], [None]),

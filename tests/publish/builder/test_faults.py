@@ -10,7 +10,6 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -110,7 +109,7 @@ def test_another_program_s_build_leaves_no_stale_file_in_either_site(copied):
     expected = [tree(folder) for folder in folders]
     for folder in (copied / "site/xi", copied / "site-audit/assets"):
         (folder / "of-another-program.css").write_text("", "utf-8")
-    other = replace(engine_state(), folder=copied / "site_config", stats="")
+    other = engine_state()._replace(folder=copied / "site_config", stats="")
     for database in ("build/state/cache.sqlite", "build/flags/cache.sqlite"):
         with open_database(copied / database, other) as cache:
             cache.put("site", "xi", b"an entry in another format")

@@ -60,7 +60,7 @@ def test_an_office_number_written_with_brackets_hides_no_number_beside_it():
     config = load_config(chinese_sample())
     county = walk_county(config)
     village = county.village_named("qingshi")
-    village = replace(village, contacts=(replace(village.contacts[0], phone="(000)10010001"),))
+    village = replace(village, contacts=(village.contacts[0]._replace(phone="(000)10010001"),))
     page = LINK.replace(OFFICE, "(000)10010001") + "<p>139" + "12345678</p>"
     gate = PrivacyGate(config, county.townships, date(2026, 10, 20))
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import shutil
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 from unittest.mock import patch
@@ -171,7 +170,7 @@ def test_a_run_that_is_refused_after_its_build_leaves_no_list_for_the_cache(coun
 def full_host(county: Host, monkeypatch: pytest.MonkeyPatch) -> None:
     """Make even the site that ``county`` has already published too large."""
     monkeypatch.setenv("CUNWU_PAGES", "github")
-    monkeypatch.setitem(HOST_LIMITS, "github", replace(HOST_LIMITS["github"], megabytes=0))
+    monkeypatch.setitem(HOST_LIMITS, "github", HOST_LIMITS["github"]._replace(megabytes=0))
 
 
 @pytest.mark.usefixtures("full_host")

@@ -353,7 +353,7 @@ def test_a_spoiled_pack_changes_nothing_that_is_published_and_is_replaced(pipeli
 def test_a_file_that_was_added_to_a_pack_is_not_unpacked(pipeline, tmp_path):
     pack = pack_in(pipeline.work, pipeline.work)
     config = load_config(pipeline.work)
-    Packer(config, pipeline.www / "current").pack(replace(pack, files={"index.html": "", **pack.files}))
+    Packer(config, pipeline.www / "current").pack(pack._replace(files={"index.html": "", **pack.files}))
 
     assert Packer(config, tmp_path).unpack(pack)
     assert pages(tmp_path) == pack.files

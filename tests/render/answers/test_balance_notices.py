@@ -70,7 +70,7 @@ def test_a_newer_version_with_errors_is_mentioned_everywhere(county: SmallCounty
     finding = Finding.of("balance-missing", Place(august.path), series="", period="", line=1, closing="1")
     package = replace(checked.package, resources=(replace(august, waiting=(finding,)), september))
 
-    texts = places(village_data(replace(checked, package=package), village.config, village.versions))
+    texts = places(village_data(checked._replace(package=package), village.config, village.versions))
 
     for place, text in texts.items():
         assert text.count("2026年8月的账交了新的一版") == 1, place

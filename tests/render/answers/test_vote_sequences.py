@@ -77,7 +77,7 @@ def renamed(random: Random, vote: Election) -> Election:
     return replace(
         vote,
         seats={(name, posts[post]): count for (name, post), count in vote.seats.items()},
-        candidates=tuple(replace(one, post=posts[one.post]) for one in vote.candidates),
+        candidates=tuple(one._replace(post=posts[one.post]) for one in vote.candidates),
     )
 
 

@@ -74,7 +74,7 @@ def _with_projects(site: Site, *items: str) -> Site:
     children = tuple(NavEntry(item, f"{site.url}{item}/") for item in items)
     category = NavEntry("工程", f"{site.url}works/", children)
     pages = tuple(Page(entry.url, entry.title, "", "", entry.url) for entry in (category, *children))
-    return replace(site, nav=(*site.nav, category), pages=(*site.pages, *pages))
+    return site._replace(nav=(*site.nav, category), pages=(*site.pages, *pages))
 
 
 def _print_all(page_renderer: PageRenderer, site: Site) -> list[str]:
@@ -198,7 +198,7 @@ def test_a_root_without_mkdocs_yml_is_a_broken_set_up(tmp_path: Path, settings: 
 
 def test_a_site_that_is_not_public_has_no_address_on_the_web(root: Path, settings: Settings, village: Site):
     page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example/"))
-    board = replace(village, is_public=False)
+    board = village._replace(is_public=False)
 
     for page in village.pages:
         if not page.is_passing:

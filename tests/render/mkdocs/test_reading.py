@@ -25,7 +25,7 @@ _META = re.compile(r'<meta property="(og:\w+)" content="([^"]*)">')
 def fed(village: Site) -> Site:
     """Return a village with a feed of its own and one of an item."""
     feeds = [File("qingshi/feed.xml", b""), File("qingshi/finance/feed.xml", b"")]
-    return replace(village, files=(*village.files, *feeds))
+    return village._replace(files=(*village.files, *feeds))
 
 
 def test_a_page_names_the_feed_of_its_village_and_that_of_its_item(shell: PageRenderer, fed: Site):
@@ -72,8 +72,8 @@ def test_only_a_search_page_asks_for_search(
     root: Path, settings: Settings, shell: PageRenderer, village: Site
 ):
     page = Page("qingshi/search/", "搜索", "", "<h1>搜索</h1>", "qingshi/search/")
-    nav = (*village.nav, replace(village.nav[0], title="搜索", url="qingshi/search/"))
-    html = shell.render(replace(village, nav=nav), page)
+    nav = (*village.nav, village.nav[0]._replace(title="搜索", url="qingshi/search/"))
+    html = shell.render(village._replace(nav=nav), page)
     names = {file.path for file in public_files(shell, theme_files(root, settings))}
 
     scripts = re.findall(r'="\.\./\.\./(assets/(?:search|traditional|question|ranking|cards)\.[^"]+)"', html)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -66,6 +65,6 @@ def test_a_community_without_a_binding_date_is_never_overdue(county: SmallCounty
 def test_a_note_does_not_repeat_the_badge_published(county: SmallCounty):
     county.put("finance/2026-09.csv", MONTH)
     [obligation] = county.book().obligations.values()
-    published = replace(obligation, state=ObligationStatus.POSTED)
+    published = obligation._replace(state=ObligationStatus.POSTED)
 
     assert (note_of(published), note_of(published, 1)) == ("", "更正 1 次")

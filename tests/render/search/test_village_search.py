@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -171,7 +170,7 @@ def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
     asked = [answer["asked"] for answer in answers]
     holders = {name for answer in answers for name in answer.get("holders", ())}
     others = tuple(file for file in site.files if not file.path.endswith("answers.json"))
-    found = everything_found(replace(site, files=others)) + str(asked)
+    found = everything_found(site._replace(files=others)) + str(asked)
 
     assert [name for name in names if name in found] == []
     # The roster has the winners, and the losers who lead a group.

@@ -201,7 +201,7 @@ def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
 
 def test_a_closed_flag_that_is_gone_stays_in_the_tab_of_closed_ones():
     worklist = large_worklist()
-    flag = replace(worklist.questions[0].flag, message="改正过的那一笔")
+    flag = worklist.questions[0].flag._replace(message="改正过的那一笔")
     worklist.gone["v7"] = [GoneFlag("a" * 10, (Step.on(flag, StepKind.CLOSE, DAY, "审计", "看过"),))]
 
     front, closed = (pages_of(worklist).listing(Selection(state=one)).content for one in ("", "closed"))

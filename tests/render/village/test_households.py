@@ -215,7 +215,7 @@ def test_a_village_says_its_own_figures_and_leads_to_the_strips(county: SmallCou
     village = replace(village_data.village, households=300)
     village_data = replace(
         village_data,
-        checked_village=replace(checked_village, package=replace(checked_village.package, village=village)),
+        checked_village=checked_village._replace(package=replace(checked_village.package, village=village)),
     )
 
     assert household_lines(village_data)[0].endswith("村集体的收入：平均每户 8 元")

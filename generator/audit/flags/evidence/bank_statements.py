@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from datetime import timedelta
 from decimal import Decimal
 
@@ -71,7 +70,7 @@ def _said(result: Reconciliation, line: MoneyLine) -> str:
 
 
 def _as_gap(flag: Flag) -> NotCompared:
-    return NotCompared(flag.name, flag.village, flag.message, flag.amount, gap=replace(flag, is_likely=True))
+    return NotCompared(flag.name, flag.village, flag.message, flag.amount, gap=flag._replace(is_likely=True))
 
 
 class OnlyAtBank(_BankFlag):
@@ -118,7 +117,7 @@ class OnlyAtBank(_BankFlag):
                 equal = [x.line for x in result.unmatched if x.line.row and x.amount == line.amount]
                 flag = self._on(books, result, [line, *equal[-1:]], _said(result, line))
                 may_be_booked = result.is_last and any(x.amount == line.amount for x in ahead.lines)
-                yield replace(flag, is_likely=is_early or may_be_booked)
+                yield flag._replace(is_likely=is_early or may_be_booked)
         if (charges := [line for line in lines if line.kind in CHARGES]) and _is_overdue(books, result):
             sentence = ngettext(
                 "The ledger is missing {count} fee or interest entry for {month}.",
@@ -139,7 +138,7 @@ class OnlyAtBank(_BankFlag):
                 else _("The amounts match (¥{amount}), but the bank and the ledger name different parties.")
             )
             flag = self._on(books, result, question.lines, sentence.format(amount=money(question.amount)))
-            flag = replace(flag, amount=question.amount, is_likely=True)
+            flag = flag._replace(amount=question.amount, is_likely=True)
             is_grave = question.amount >= self.large_expense or first.is_cash or flag.details
             yield flag if question.is_contrary and first.amount < 0 and is_grave else _as_gap(flag)
 
@@ -159,7 +158,7 @@ class OnlyAtBank(_BankFlag):
                         "and neither is in the ledger."
                     ),
                 )
-                flag = replace(flag, subject=f"{first.day}/{flag.amount:.2f}", is_likely=True)
+                flag = flag._replace(subject=f"{first.day}/{flag.amount:.2f}", is_likely=True)
                 yield (
                     flag if days and flag.details and size_of(match) >= self.large_expense else _as_gap(flag)
                 )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from itertools import groupby
@@ -93,7 +93,7 @@ def kind_of(name: str) -> str:
 
 def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:
     """Return a flag on ``area`` 亩 that has no amount, with a stand-in to rank it by."""
-    return replace(flag, stand_in=area * _STAND_IN_PER_MU) if area else flag
+    return flag._replace(stand_in=area * _STAND_IN_PER_MU) if area else flag
 
 
 def _lease(row: Row) -> Lease:

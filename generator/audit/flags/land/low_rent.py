@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 from statistics import median
 from typing import NamedTuple
@@ -138,7 +137,7 @@ class LowRent(CountyRedFlag[Rents]):
 
 def _worded(draft: Flag, sentence: str, price: Decimal, quantity: Decimal, usual: Decimal) -> Flag:
     message = sentence.format(price=money(round(price, 2)), usual=money(round(usual, 2)))
-    return replace(draft, amount=round((usual - price) * quantity, 2), message=message, is_estimate=True)
+    return draft._replace(amount=round((usual - price) * quantity, 2), message=message, is_estimate=True)
 
 
 def _unit_prices(books: Books) -> dict[tuple[str, str], list[_Priced]]:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.audit.flags.lists.list_entries import ListEntry
@@ -54,7 +53,7 @@ class RateAboveStandard(RateFlag):
             yield flag
         else:
             yield NotCompared(
-                self.name, flag.village, flag.message, flag.amount, replace(flag, is_likely=True)
+                self.name, flag.village, flag.message, flag.amount, flag._replace(is_likely=True)
             )
 
 
@@ -75,8 +74,7 @@ def _flag_on(above: Sequence[Paid], standard: Decimal) -> Flag:
         count,
     ).format(count=count, unit=translate_term(first.at.unit), due=money(standard), rate=money(first.at.rate))
     excess = round(sum((paid_rate.amount - standard * paid_rate.quantity for paid_rate in ordered), ZERO), 2)
-    return replace(
-        first.draft,
+    return first.draft._replace(
         amount=excess,
         message=sentence,
         rows=tuple(paid_rate.draft.rows[0] for paid_rate in ordered),

@@ -5,7 +5,6 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 from itertools import chain
 from typing import NamedTuple
@@ -89,7 +88,7 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
         names = ",".join(chain.from_iterable(entry.household for entry in entries))
         unsealed = row.unsealed and short_digest(row.unsealed, names)
         row = row._replace(digest=short_digest(row.digest, names), unsealed=unsealed)
-        return replace(draft, subject=f"{at.scheme}/{at.year}/{at.unit}", rows=(row,))
+        return draft._replace(subject=f"{at.scheme}/{at.year}/{at.unit}", rows=(row,))
 
     def compare(self, facts: Sequence[Standard | Paid], config: CountyConfig) -> Iterator[Flag | NotCompared]:
         """Yield the flags of each village, scheme and year."""

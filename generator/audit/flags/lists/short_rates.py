@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.audit.flags.lists.list_entries import ListEntry
@@ -75,7 +74,7 @@ class RateBelowStandard(RateFlag):
             )
             rows = tuple(paid_rate.draft.rows[0] for paid_rate, _due in short)
             is_likely = year != at.year or due != grades[0]
-            yield replace(first.draft, amount=missing, message=sentence, rows=rows, is_likely=is_likely)
+            yield first.draft._replace(amount=missing, message=sentence, rows=rows, is_likely=is_likely)
 
 
 def _grades(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Decimal]]:

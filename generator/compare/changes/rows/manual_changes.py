@@ -6,6 +6,7 @@ from collections.abc import Container, Iterator
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from operator import itemgetter
+from typing import NamedTuple
 
 from generator.check.arithmetic.balances import PeriodBalance
 from generator.check.arithmetic.totals import Total
@@ -29,8 +30,7 @@ MONEY_ROLES = ("income", "expense", "amount")
 _AMOUNT_ROLES = (*MONEY_ROLES, "opening", "balance", "closing")
 
 
-@dataclass(frozen=True, slots=True)
-class AmountChange:
+class AmountChange(NamedTuple):
     """The change of a money column: ``net`` is the change of its sum, ``moved`` the gross change."""
 
     column: str
@@ -160,7 +160,7 @@ def with_amounts(
     """Return ``manual`` with the change of each money column."""
     mixed = set(_mixed_columns(manual, difference, item)) if item and item.is_ledger else set()
     moves = (
-        replace(change, is_mixed=change.column in mixed)
+        change._replace(is_mixed=change.column in mixed)
         for change in amount_changes(manual, difference, schema)
     )
     return replace(manual, moves=tuple(moves))

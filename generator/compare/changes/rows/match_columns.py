@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.compare.changes.rows.text_table import CompareProblem
 from generator.core.language import _
 from generator.core.values.item import TableSchema
 
 
-@dataclass(frozen=True, slots=True)
-class ColumnMatch:
+class ColumnMatch(NamedTuple):
     """The columns of two versions of a table. ``names`` is their union, in the later version's order.
 
     ``before`` and ``after`` list each version's columns in its own order, with aliases replaced by field

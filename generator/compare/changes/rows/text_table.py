@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from itertools import compress, repeat
 from operator import ne
+from typing import NamedTuple
 
 from generator.core.language import _, ngettext
 
@@ -23,8 +24,7 @@ _PLAIN = re.compile(r"[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
 ZERO = Decimal(0)
 
 
-@dataclass(frozen=True, slots=True)
-class CompareProblem:
+class CompareProblem(NamedTuple):
     """Why tables could not be compared, with the row number (as in a spreadsheet) and the column.
 
     The reason never quotes a cell, because the table may list persons.

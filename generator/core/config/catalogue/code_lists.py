@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.config_reader import Section
@@ -16,8 +17,7 @@ _ACCOUNTS = "schemas/codes/accounts_2024.yaml"
 _ROUND_BRACKETS = str.maketrans("（）", "()")
 
 
-@dataclass(frozen=True, slots=True)
-class RequiredDisclosure:
+class RequiredDisclosure(NamedTuple):
     """One matter that collective finance must disclose."""
 
     group: str
@@ -27,8 +27,7 @@ class RequiredDisclosure:
     categories: tuple[str, ...]  # the categories under which the ledger books it
 
 
-@dataclass(frozen=True, slots=True)
-class ListedAccount:
+class ListedAccount(NamedTuple):
     """One account: its code, name, class and former names."""
 
     code: str
@@ -37,8 +36,7 @@ class ListedAccount:
     formerly: tuple[str, ...]
 
 
-@dataclass(frozen=True, slots=True)
-class RetiredAccount:
+class RetiredAccount(NamedTuple):
     """An abolished account that was split into several; a bookkeeper must choose among them."""
 
     name: str

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from itertools import count
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.config.config_reader import Section
 from generator.core.config.rule_files import RuleFiles
@@ -61,8 +62,7 @@ class Workdays:
 NO_WORKDAYS = Workdays(frozenset(), frozenset(), frozenset())
 
 
-@dataclass(frozen=True, slots=True)
-class DueRule:
+class DueRule(NamedTuple):
     """How long after the end of a period, or after an event, a disclosure is due."""
 
     days_after_end: int
@@ -71,8 +71,7 @@ class DueRule:
     in_workdays: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class DueDate:
+class DueDate(NamedTuple):
     """The day by which a period is to be disclosed; without a ``basis`` it is only a suggestion."""
 
     day: date

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import lru_cache
 from itertools import pairwise
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator import SHIPPED_FOLDER
 from generator.core.config.catalogue.answer_rules import load_answers, load_in_force
@@ -102,8 +102,7 @@ RESERVED_NAMES = frozenset({"calendar", "data", "entitlement", "receipts", "sear
 _NAME = "abcdefghijklmnopqrstuvwxyz0123456789_"
 
 
-@dataclass(frozen=True, slots=True)
-class Catalogue:
+class Catalogue(NamedTuple):
     """All disclosure items, each with its versions; ``register`` describes publications.csv.
 
     ``digest`` identifies the county's own schema files. The log has it, so that they can be found in git.

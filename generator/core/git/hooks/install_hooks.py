@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import os
 from collections.abc import Mapping
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.hooks.hook_templates import (
     CHAINED,
@@ -28,8 +28,7 @@ _HOOKS_PATH = "core.hooksPath"
 _OWN_SCOPES = ("local", "worktree")
 
 
-@dataclass(frozen=True, slots=True)
-class InstalledHook:
+class InstalledHook(NamedTuple):
     """An installed hook: its path, whether it was written, and the new name of the previous hook."""
 
     path: Path

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import replace
 from pathlib import Path
 
 from generator.core.git.queries import commit_of, reaches
@@ -37,4 +36,4 @@ def push_in_turn(
         if not (result.is_behind or is_overtaken):
             return result
         follow()
-    return replace(result, is_behind=True)
+    return result._replace(is_behind=True)

@@ -7,8 +7,8 @@ import re
 import sys
 import tempfile
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
 from pathlib import Path
+from typing import NamedTuple
 
 from generator.core.git.init_repository import hash_option
 from generator.core.git.run_git import git_lines, git_output, try_git
@@ -21,8 +21,7 @@ _HEADER_LIMIT = 4_000_000
 _SIGNATURES = (b"# v2 git bundle\n", b"# v3 git bundle\n")
 
 
-@dataclass(frozen=True, slots=True)
-class PushResult:
+class PushResult(NamedTuple):
     """The result of a push."""
 
     has_arrived: bool
@@ -37,8 +36,7 @@ class PushResult:
         return self.has_arrived and not self.refused
 
 
-@dataclass(frozen=True, slots=True)
-class Bundle:
+class Bundle(NamedTuple):
     """A bundle's header: its refs, and the commits that it requires."""
 
     heads: dict[str, str]

@@ -5,8 +5,8 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from pathlib import Path, PureWindowsPath
+from typing import NamedTuple
 
 from generator.core.git.run_git import git_lines, git_output, has_git, run_git
 from generator.core.system.windows import IS_WINDOWS
@@ -19,8 +19,7 @@ _PUSHING = r"^(branch\..*\.(remote|pushremote)|remote\.pushdefault)$"
 _SUBMODULE = "160000"
 
 
-@dataclass(frozen=True, slots=True)
-class Remote:
+class Remote(NamedTuple):
     """Where a repository's commits may go; ``host`` is "" for this machine, None where it is not clear."""
 
     name: str

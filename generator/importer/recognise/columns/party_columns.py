@@ -80,4 +80,4 @@ def with_parties(
     if not rows_left_out:
         return records, []
     note = reporter.finding("sheet-parties-own", rows_left_out[0], count=len(rows_left_out))
-    return records, [replace(note, is_routine=True)]
+    return records, [note._replace(is_routine=True)]

@@ -101,7 +101,7 @@ def _unanswered(
         answer = answer.format(words=words or _("THE WHOLE TEXT"))
         row = None if text.line is None else text.line - 1
         asked = sheet.reporter.finding(code, row, text.column, under=None, option_hint=answer, **facts)
-        return replace(asked, acceptable=words)
+        return asked._replace(acceptable=words)
     return None
 
 

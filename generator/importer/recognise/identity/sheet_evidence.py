@@ -97,7 +97,7 @@ def _titled_batch(texts: Sequence[SheetText]) -> tuple[BatchWords, list[SheetTex
             rest.append(text)
             continue
         titled = titled.over(words)
-        rest.append(replace(text, value=without_added_kinds(words.rest)))
+        rest.append(text._replace(value=without_added_kinds(words.rest)))
     return titled, rest
 
 
@@ -110,7 +110,7 @@ def _without_scheme_lists(texts: Sequence[SheetText], sheet: _Sheet) -> list[She
     for text in texts:
         named = [] if text.is_of_scheme else longest_names(text.value, listed)
         value = re.sub("|".join(map(re.escape, named)), "", text.value) if len(named) > 1 else text.value
-        shortened.append(replace(text, value=value))
+        shortened.append(text._replace(value=value))
     return shortened
 
 

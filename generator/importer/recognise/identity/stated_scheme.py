@@ -114,7 +114,7 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     is_lost = len(slugs) > 1 or not all(_slug(scheme_name, item) for scheme_name in names)
     is_unfit = is_unfit or (slug != placed and item.open_schemes is None)
     if is_unfit or (is_lost and not item.scheme_named(placed)):
-        quoted = replace(sheet.reporter, hides_all=is_personal).shown(_(", ").join(sorted(names)) or name)
+        quoted = sheet.reporter._replace(hides_all=is_personal).shown(_(", ").join(sorted(names)) or name)
         finding = _unknown_scheme_finding(quoted, stated, item, sheet)
         findings = (*_without_column_reminder(draft, stated).findings, finding)
         return replace(draft, slug="" if is_unfit else slug, findings=findings)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_database import CacheDatabase
@@ -27,8 +27,7 @@ _AGGREGATES = "aggregate"
 _NO_CHART = "no chart"
 
 
-@dataclass(frozen=True, slots=True)
-class PortalVillage:
+class PortalVillage(NamedTuple):
     """The portal's view of one village: its summary as packed JSON, and the root hash of its manifest.
 
     If the village could not be built this time, ``leftovers`` is a digest of the names of its remaining

@@ -5,9 +5,9 @@ from __future__ import annotations
 import hashlib
 import json
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.system.program_files import file_names
@@ -30,8 +30,7 @@ LazyFile: TypeAlias = tuple[str, Callable[[], bytes]]
 _OUTDATED = (-1, -1)
 
 
-@dataclass(frozen=True, slots=True)
-class PageGroup:
+class PageGroup(NamedTuple):
     """Files rendered together; ``key`` is the digest of their inputs, ``name`` unique in the site."""
 
     name: str
@@ -39,8 +38,7 @@ class PageGroup:
     make: Callable[[], Iterable[LazyFile]]
 
 
-@dataclass(frozen=True, slots=True)
-class SiteTarget:
+class SiteTarget(NamedTuple):
     """A site that is written group by group below ``folder``; ``name`` is the key of its cache entry."""
 
     name: str

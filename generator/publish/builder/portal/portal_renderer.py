@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import replace
 from functools import cached_property, lru_cache, partial
 from pathlib import Path
 from typing import Any
@@ -196,7 +195,7 @@ def _with_moved_pages(page_group: CachedPageGroup, edition: AuditEdition) -> Cac
         urls = (entry[0] for entry in entries if not isinstance(entry, File))
         return [*entries, *edition.moved_pages(urls)]
 
-    return replace(page_group, make=make)
+    return page_group._replace(make=make)
 
 
 def _content(file: File) -> bytes:

@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from generator.core.language import _
 from generator.publish.builder.jobs import BuildContext, BuildFailure, Result, VillageJob
@@ -22,8 +21,7 @@ class BuildExecutor(Protocol):
         ...
 
 
-@dataclass(frozen=True, slots=True)
-class ProcessPool:
+class ProcessPool(NamedTuple):
     """Runs jobs in ``workers`` local processes, or in the calling process if there are only a few jobs."""
 
     workers: int
@@ -52,8 +50,7 @@ class ProcessPool:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class SomeVillages:
+class SomeVillages(NamedTuple):
     """Has ``executor`` build the villages whose folders are among ``paths``, and leaves the others out."""
 
     executor: BuildExecutor

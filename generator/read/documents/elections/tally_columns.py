@@ -80,7 +80,7 @@ def tally_blocks(grid: Grid, vocabulary: Vocabulary) -> Iterator[TallyBlock]:
     reporter = FindingFactory("", "", is_long_number, False)
     for table in _tables(grid, vocabulary):
         labels, given = _known_labels(grid, table, vocabulary)
-        known = replace(table, heading=replace(table.heading, labels=tuple(labels)))
+        known = replace(table, heading=table.heading._replace(labels=tuple(labels)))
         plan = plan_columns(
             grid=grid,
             table=known,
@@ -94,7 +94,7 @@ def tally_blocks(grid: Grid, vocabulary: Vocabulary) -> Iterator[TallyBlock]:
             written = tuple(column for column in block.columns if column.index not in plan.added)
             if len(written) == 1 and len(plan.blocks) > 1:
                 raise TextProblem("header-duplicate", table.heading.row + 1, {"column": written[0].heading})
-            columns = replace(block, columns=written)
+            columns = block._replace(columns=written)
             keys = _with_unheaded_results(grid, table, _keys(grid, table.heading, columns), vocabulary)
             cells = {name: cell for index in keys for name, cell in given.get(index, {}).items()}
             yield TallyBlock(table, columns, keys, cells)
@@ -190,7 +190,7 @@ def _known_labels(
         elif "round" not in roles and _lists_rounds(grid, table, label, vocabulary):
             words = schema.name_of("round") or ""
         if vocabulary.field_of("", words):
-            labels.append(replace(label, upper="", lower=words))
+            labels.append(label._replace(upper="", lower=words))
     return labels or list(table.heading.labels), given
 
 

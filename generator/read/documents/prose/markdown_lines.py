@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from typing import Any
 
 from markdown_it.token import Token
@@ -42,7 +41,7 @@ def markdown_lines(lines: Sequence[str]) -> list[tuple[int, Paragraph]]:
     ):
         # A top-level heading on the first line is the document's title.
         number, title = text_lines[0]
-        text_lines[0] = number, replace(title, is_section=False)
+        text_lines[0] = number, title._replace(is_section=False)
     return text_lines
 
 
@@ -130,7 +129,7 @@ def _block_lines(block: Token, opening: Token, read: _ReadBlock, *, depth: int) 
         styles = lines[0].layout.last_styles(len(without_spaces(lines[0].text)))
         bold = {style: style._replace(tags=("strong",)) for style in set(styles)}
         layout = Layout(tuple(bold[style] for style in styles), depth)
-        return [replace(lines[0], layout=layout, is_heading=True, is_section=True)]
+        return [lines[0]._replace(layout=layout, is_heading=True, is_section=True)]
     return lines
 
 
@@ -161,10 +160,10 @@ def _list_item(line: Paragraph, markers: Sequence[str], level: int) -> Paragraph
     """Return ``line`` as the start of a list item. A bullet before a written number is left out."""
     numbers = [marker for marker in markers if marker != BULLET]
     if not numbers and is_article(line.text):
-        return replace(line, level=level)
+        return line._replace(level=level)
     labels = numbers or [BULLET]
     text = " ".join((*labels, line.text)).strip()
     layout = line.layout._replace(depth=max(line.layout.depth, 1), starts_item=True)
-    return replace(
-        line, text=text, layout=layout, is_numbered=True, label=labels[0], level=level + 1 - len(markers)
+    return line._replace(
+        text=text, layout=layout, is_numbered=True, label=labels[0], level=level + 1 - len(markers)
     )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import replace
 from itertools import islice, pairwise
 from typing import NamedTuple
 
@@ -47,7 +46,7 @@ def split_run_on(lines: Lines) -> list[tuple[int, Paragraph]]:
             text = line.text[start:end].strip()
             layout = line.layout._replace(styles=tuple(islice(styles, len(without_spaces(text)))))
             if not start:
-                pieces.append((number, replace(line, text=text, layout=layout)))
+                pieces.append((number, line._replace(text=text, layout=layout)))
             elif text:
                 pieces.append((number, Paragraph(text, level=line.level, layout=layout)))
     return pieces

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from itertools import pairwise
 
 from generator.core.values.text_layout import Style, without_spaces
@@ -110,4 +109,4 @@ def _joined(lines: Sequence[Paragraph]) -> Paragraph:
     for line in lines:
         if styles or line.layout.styles:
             styles += line.layout.last_styles(len(without_spaces(line.text)))
-    return replace(lines[0], text="".join(pieces), layout=lines[0].layout._replace(styles=tuple(styles)))
+    return lines[0]._replace(text="".join(pieces), layout=lines[0].layout._replace(styles=tuple(styles)))

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
@@ -35,8 +35,7 @@ _FLOAT_PRECISION = Decimal("1e-10")
 _LONG_DECIMAL = lazy_regex(rf"-?(?:0|[1-9][0-9]{{0,14}})\.[0-9]{{{MOST_DECIMALS + 1},}}")
 
 
-@dataclass(frozen=True, slots=True)
-class Amount:
+class Amount(NamedTuple):
     """A parsed number; with a ``unit`` of its own (元, 万元) it is in 元, whatever the sheet's unit."""
 
     number: Decimal

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
@@ -103,8 +103,7 @@ def _is_mojibake(text: str) -> bool:
     return False
 
 
-@dataclass(frozen=True, slots=True)
-class DamageRule:
+class DamageRule(NamedTuple):
     """One kind of damage.
 
     ``code`` is the warning for a stored record. ``refusal`` is the error during an import, while the clerk

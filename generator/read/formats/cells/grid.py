@@ -9,6 +9,7 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.look_alikes import without_look_alikes
@@ -82,8 +83,7 @@ NOT_CALCULATED = Cell(Kind.UNCOUNTED)
 TRUNCATED = Cell(Kind.LOST)
 
 
-@dataclass(frozen=True, slots=True)
-class Merge:
+class Merge(NamedTuple):
     """A block of merged cells, all four counted from 0 and included."""
 
     top: int
@@ -92,8 +92,7 @@ class Merge:
     right: int
 
 
-@dataclass(frozen=True, slots=True)
-class SeenCell:
+class SeenCell(NamedTuple):
     """The OCR confidence of a cell, and its corners as fractions of the picture's width and height."""
 
     sureness: float
@@ -210,8 +209,7 @@ class SheetDetails:
         )
 
 
-@dataclass(frozen=True, slots=True)
-class Workbook:
+class Workbook(NamedTuple):
     """A file's sheets. ``form`` is xlsx, xls or the encoding of a text file.
 
     Macros, cell notes and pictures are reported but not read.

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Mapping
-from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.english_names import choice_in_english, unit_in_english
@@ -55,8 +55,7 @@ def without_brackets(text: str) -> tuple[str, tuple[str, ...]]:
     return _BRACKET.sub("", text), tuple(_BRACKET.findall(text))
 
 
-@dataclass(frozen=True, slots=True)
-class WordList:
+class WordList(NamedTuple):
     """The words that a field lists, by their normalised and by their other spellings."""
 
     words: tuple[str, ...]

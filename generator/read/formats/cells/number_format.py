@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
 from decimal import MAX_PREC, ROUND_HALF_UP, Context, Decimal
 from fractions import Fraction
 from functools import lru_cache
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.numerals import chinese_digits, chinese_number
@@ -32,8 +32,7 @@ _DISPLAYED, _DISPLAYED_IN_CHINESE = (
 )
 
 
-@dataclass(frozen=True, slots=True)
-class ShownNumber:
+class ShownNumber(NamedTuple):
     """A displayed number: its ``digits`` and the text ``before`` and ``after`` them.
 
     The displayed value is ``scale`` times the stored value. ``digits`` is "" when the
@@ -51,8 +50,7 @@ class ShownNumber:
         return f"{self.before}{self.digits}{self.after}".strip()
 
 
-@dataclass(frozen=True, slots=True)
-class _Section:
+class _Section(NamedTuple):
     """One part of a format between semicolons: its tokens by kind, and what it is for."""
 
     tokens: tuple[tuple[str, str], ...]

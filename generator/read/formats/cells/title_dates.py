@@ -11,6 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from functools import partial
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
@@ -160,8 +161,7 @@ def period_of(span: tuple[date, date]) -> Period | None:
     return None
 
 
-@dataclass(frozen=True, slots=True)
-class TitleTimes:
+class TitleTimes(NamedTuple):
     """The times that a table's texts state: periods that fit the item, and wider spans."""
 
     fitting: tuple[Period, ...]

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.core.language import N_, _, translate_message
 
@@ -25,8 +24,7 @@ _FEN = Decimal("0.01")
 _ROUNDING = 5 * _FEN
 
 
-@dataclass(frozen=True, slots=True)
-class Invoice:
+class Invoice(NamedTuple):
     """An invoice; what is not known is None or "". Buyer and seller may be private persons.
 
     ``number`` has 20 digits, or is an older invoice's code, a hyphen and 8 digits. ``total`` includes the
@@ -74,7 +72,7 @@ def joined(readings: Sequence[Invoice]) -> Invoice:
         # Some issuers put the net amount into the code.
         nets = {reading.net for reading in readings} - {None}
         readings = [
-            replace(reading, total=None) if reading.net is None and reading.total in nets else reading
+            reading._replace(total=None) if reading.net is None and reading.total in nets else reading
             for reading in readings
         ]
     agreed: dict[str, Any] = {}

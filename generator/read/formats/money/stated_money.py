@@ -7,10 +7,10 @@ A text that only mentions money states nothing. That is the case if the words be
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
 from decimal import Decimal
 from functools import lru_cache
 from itertools import takewhile
+from typing import NamedTuple
 
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.meanings.matcher import MeaningWords
@@ -32,8 +32,7 @@ _SHORT_WORD = 3
 _ROUND_FIGURE = 1000
 
 
-@dataclass(frozen=True, slots=True)
-class StatedMoney:
+class StatedMoney(NamedTuple):
     """What one text says about the amounts of its table.
 
     ``factors`` convert them to yuan, and ``doubtful`` are factors that the text may or may not mean.

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from generator.core.values.text_layout import NO_LAYOUT, Layout
 
 
-@dataclass(frozen=True, slots=True)
-class Paragraph:
+class Paragraph(NamedTuple):
     """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
 
     A row of a table that is read as a line of text has its ``cells``. A line ``is_heading`` where it is
@@ -44,8 +44,7 @@ class DocumentTable:
     sheet_rows: tuple[int, ...] = field(default=(), compare=False)
 
 
-@dataclass(frozen=True, slots=True)
-class UnreadPart:
+class UnreadPart(NamedTuple):
     """Something in the file that is not read, such as struck-out words; ``what`` never quotes it.
 
     It ``may_matter`` where a reader sees it as part of the text, like a picture between two paragraphs.

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from typing import NamedTuple
 
 from generator.read.formats.csv_text import cells_under_headings
 from generator.read.formats.office.xml_parts import parse_xml
@@ -18,8 +19,7 @@ _PART = re.compile(r"word/(document|header|footer|comments|footnotes|endnotes)[^
 _LOCATION_BY_PART = {"document": None, "comments": "comment"}
 
 
-@dataclass(frozen=True, slots=True)
-class WordParagraph:
+class WordParagraph(NamedTuple):
     """A paragraph outside tables; ``line`` counts all paragraphs, ``is_numbered`` marks a list entry."""
 
     text: str

@@ -6,8 +6,7 @@ A "part" is a file inside the workbook's zip file.
 from __future__ import annotations
 
 import posixpath
-from dataclasses import dataclass
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from generator.read.formats.office.xml_parts import local, parse_xml
 
@@ -21,8 +20,7 @@ class Parts(Protocol):
         """Return what a part holds, or None where there is no such part."""
 
 
-@dataclass(frozen=True, slots=True)
-class SheetPart:
+class SheetPart(NamedTuple):
     """A sheet as the workbook lists it: name, state ("" or hidden) and the part that holds it."""
 
     name: str

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from decimal import ROUND_DOWN, ROUND_HALF_UP, ROUND_UP, Decimal
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import is_plain_decimal
@@ -57,8 +58,7 @@ class CellArea:
         return len(self.rows) * len(self.columns)
 
 
-@dataclass(frozen=True, slots=True)
-class FormulaCall:
+class FormulaCall(NamedTuple):
     """An operator or a function with its arguments."""
 
     name: str

@@ -164,7 +164,7 @@ def _money_columns(heading: Heading, vocabulary: Vocabulary) -> Iterator[_MoneyC
         # A heading that names no account is tried last, as the total of all accounts.
         for word in (*words, ""):
             rest = text.replace(word, "").replace("()", "").strip("-_/")
-            plain = replace(label, upper="", lower=rest)
+            plain = label._replace(upper="", lower=rest)
             if (role := role_of(plain, vocabulary)) in MONEY_ROLES:
                 yield _MoneyColumn(spellings.get(word, _TOTAL), role, plain)
                 break
@@ -195,7 +195,7 @@ def _sheet_of(
         for label in table.heading.labels
         if label.column not in foreign
     )
-    heading = replace(table.heading, labels=labels)
+    heading = table.heading._replace(labels=labels)
     roles = columns_by_role(heading, vocabulary)
     foreign_rows, opening_row = _foreign_rows(whole, roles, columns)
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.grids.accounts.account_columns import heading_of_accounts, split_by_columns
@@ -39,4 +37,4 @@ def finish_account(reading: TableReading, sheet: AccountSheet) -> None:
     for index, claim in enumerate(claims):
         # A total or balance in this account's columns is its own. One in a title or note may be about all.
         if figure_in(reading.filled.rows[claim.row][claim.column]) is not None:
-            claims[index] = replace(claim, label=sheet.account)
+            claims[index] = claim._replace(label=sheet.account)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from typing import NamedTuple
 
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.names import Names, names_in
@@ -11,8 +12,7 @@ from generator.read.formats.cells.grid import BLANK, Cell, Grid, Workbook, text_
 from generator.read.grids.row_data.row_records import Record
 
 
-@dataclass(frozen=True, slots=True)
-class AddedColumns:
+class AddedColumns(NamedTuple):
     """The columns added to one table, by index, and the number of its header row. Both count from 0."""
 
     file: str
@@ -64,7 +64,7 @@ def completed(
         _with_texts(grid, texts[grid.name], enums[grid.name]) if grid.name in texts else grid
         for grid in workbook.grids
     )
-    return replace(workbook, grids=grids)
+    return workbook._replace(grids=grids)
 
 
 def _named(cell: str, field: Field | None, names: Names) -> str:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
 from typing import Any
@@ -73,7 +73,7 @@ class ColumnPlan:
 
 def _by_position(label: HeadingLabel) -> HeadingLabel:
     """Name a column by its letter ("column C"), for use when its heading may be a person's name."""
-    return replace(label, upper="", lower=f"{column_name(label.column)}列", original="")
+    return label._replace(upper="", lower=f"{column_name(label.column)}列", original="")
 
 
 @dataclass
@@ -106,7 +106,7 @@ class BlockDraft:
         self.twins: dict[int, HeadingLabel] = {}
         for label in (label for label in self.labels if counts[label.text] > 1):
             seen[label.text] += 1
-            self.twins[label.column] = replace(label, upper=f"第{seen[label.text]}个{label.upper}")
+            self.twins[label.column] = label._replace(upper=f"第{seen[label.text]}个{label.upper}")
         answered = {
             at: twin for at, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
         }
@@ -176,7 +176,7 @@ class BlockDraft:
 
     def heading(self, label: HeadingLabel) -> str:
         """Return a heading for use in a message, or a placeholder if it may be personal data."""
-        reporter = replace(self.reporter, hides_all=False) if self._is_no_name(label) else self.reporter
+        reporter = self.reporter._replace(hides_all=False) if self._is_no_name(label) else self.reporter
         if reporter.heading(label.text, self.vocabulary.schema) == HIDDEN:
             return translate_message(HIDDEN)
         return quoted_heading(label.written)
@@ -219,7 +219,7 @@ class BlockDraft:
         """Report that a column is ignored; the finding is routine for the usual columns of a bank export."""
         self.say("sheet-heading-left", label)
         if self.vocabulary.sides and label.text.startswith(("交易", "对手", "日志")):
-            self.plan.findings[-1] = replace(self.plan.findings[-1], is_routine=True)
+            self.plan.findings[-1] = self.plan.findings[-1]._replace(is_routine=True)
 
     def ask(self, code: str, label: HeadingLabel, **facts: object) -> None:
         """Ask about a column, which is not read until the clerk has answered."""

@@ -7,7 +7,6 @@ maps a column, ``leave`` ignores it, ``say`` reports a finding and ``ask`` asks 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import replace
 from datetime import date
 from itertools import pairwise
 from typing import Protocol
@@ -293,7 +292,7 @@ def _with_year(draft: BlockDraft, split_date: SplitDate | None) -> SplitDate | N
         years = set(draft.cells.texts(label).values()) if normalise_label(label.lower) == "年" else set()
         if len(years) == 1 and (match := _YEAR.fullmatch(years.pop())):
             draft.leave(label, _("joined with month and day into the date"))
-            return replace(split_date, year=int(match[1]))
+            return split_date._replace(year=int(match[1]))
     return split_date
 
 
@@ -358,7 +357,7 @@ def _add_columns(grid: Grid, vocabulary: Vocabulary, confirmed: ColumnMapping, p
             plan.added[index] = column
             index += 1
         if added:
-            plan.blocks[number] = replace(block, columns=(*block.columns, *added))
+            plan.blocks[number] = block._replace(columns=(*block.columns, *added))
 
 
 _PERSONAL = {

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.read.formats.cells.grid import Grid, Kind
 from generator.read.formats.money.stated_money import StatedMoney, is_label, stated_money
@@ -13,8 +13,7 @@ from generator.read.grids.heading.split_tables import SheetTable
 _NOTE_CELLS = 2
 
 
-@dataclass(frozen=True, slots=True)
-class MoneyText:
+class MoneyText(NamedTuple):
     """A text and what it states. A sheet's or file's name has no cell."""
 
     text: str

@@ -8,10 +8,10 @@ is a number of something in each row.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import combinations
 from math import prod
+from typing import NamedTuple
 
 from generator.core.language import _, join_texts, translate_term
 from generator.core.system.lazy_regex import lazy_regex
@@ -40,8 +40,7 @@ _OF_HOUSEHOLDS = lazy_regex("户|(?i:household)")
 _HOUSEHOLD_SUM = lazy_regex("金|额")
 
 
-@dataclass(frozen=True, slots=True)
-class _Count:
+class _Count(NamedTuple):
     """A number of ``unit`` in each row. ``label`` is None if no column has it, and ``unit`` may be ""."""
 
     unit: str

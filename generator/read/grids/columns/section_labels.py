@@ -7,8 +7,8 @@ this module the two sides are receivables (债权) and payables (债务).
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
@@ -35,8 +35,7 @@ _WHO_OWES = lazy_regex(
 VILLAGE = ""
 
 
-@dataclass(frozen=True, slots=True)
-class _SectionLabel:
+class _SectionLabel(NamedTuple):
     """A possible section heading, which sets the field ``name`` (or VILLAGE) to ``value`` for its rows.
 
     ``figures`` are the sums in the heading's own row, by column.

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import read_amount
@@ -26,8 +27,7 @@ _SMALL = 100
 _TEN_THOUSANDS = lazy_regex(r"([0-9]+(?:\.[0-9]+)?)万")
 
 
-@dataclass(frozen=True, slots=True)
-class SheetUnit:
+class SheetUnit(NamedTuple):
     """The unit of a table's money.
 
     ``factor`` converts amounts to yuan. ``rows`` are the titles and notes that state a unit. ``name`` is
@@ -40,8 +40,7 @@ class SheetUnit:
     has_scale_word: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class _Mention:
+class _Mention(NamedTuple):
     row: int | None
     column: int | None
     text: str
@@ -124,7 +123,7 @@ def _money_columns(plan: ColumnPlan) -> list[MappedColumn]:
 
 def _as_earlier(text: MoneyText) -> MoneyText:
     """Return a text as earlier versions read it. A unit in an entry was never applied."""
-    return text if text.is_in_entry else replace(text, stated=as_understood_earlier(text.text, text.stated))
+    return text if text.is_in_entry else text._replace(stated=as_understood_earlier(text.text, text.stated))
 
 
 def _heading_texts(grid: Grid, table: SheetTable, plan: ColumnPlan) -> list[MoneyText]:
@@ -165,7 +164,7 @@ def _give_factor(columns: Sequence[MappedColumn], factor: Decimal, plan: ColumnP
         changed = (
             replace(c, factor=factor) if c in columns and c.factor is None else c for c in block.columns
         )
-        plan.blocks[number] = replace(block, columns=tuple(changed))
+        plan.blocks[number] = block._replace(columns=tuple(changed))
 
 
 def _beside_ten_thousands(

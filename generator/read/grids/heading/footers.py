@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
 from datetime import date
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.date_parser import read_day
@@ -41,8 +41,7 @@ _SIGNED_ON = lazy_regex(r"[,;]?(?:\((?:[盖公签]章|签[字名])\))?(?:[0-9]{1
 _TO = lazy_regex(r"[-—–~至到]+")
 
 
-@dataclass(frozen=True, slots=True)
-class Footer:
+class Footer(NamedTuple):
     """The values of a footer that go into the publication register. Signers are job titles, never names."""
 
     prepared_by: str = ""
@@ -86,18 +85,18 @@ def _with_value(footer: Footer, match: re.Match[str], value: str, year: int | No
     signer = _SIGNED_ON.sub("", value.partition(_CELL_END)[0])
     value = value.replace(_CELL_END, "")
     if match["prepared"]:
-        return replace(footer, prepared_by=footer.prepared_by or _office(label, signer))
+        return footer._replace(prepared_by=footer.prepared_by or _office(label, signer))
     if match["reviewed"]:
         if label.startswith(("村务监督委员会", "监委会")):
-            return replace(footer, reviewed_by=footer.reviewed_by or "村务监督委员会")
-        return replace(footer, reviewed_by=footer.reviewed_by or _office(label, signer))
+            return footer._replace(reviewed_by=footer.reviewed_by or "村务监督委员会")
+        return footer._replace(reviewed_by=footer.reviewed_by or _office(label, signer))
     if match["reviewed_on"]:
-        return replace(footer, reviewed_on=_day(value, year))
+        return footer._replace(reviewed_on=_day(value, year))
     if match["place"]:
-        return replace(footer, location=value[:40])
+        return footer._replace(location=value[:40])
     if match["posted"]:
         start, end = _posting_days(value, year)
-        return replace(footer, posted_from=start, posted_to=end)
+        return footer._replace(posted_from=start, posted_to=end)
     return footer
 
 

@@ -6,8 +6,9 @@ A ``vocabulary`` matches heading texts to schema fields. A ledger's two sides ar
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
@@ -31,8 +32,7 @@ _NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
 _MIN_COLUMN_NUMBERS = 3
 
 
-@dataclass(frozen=True, slots=True)
-class HeadingLabel:
+class HeadingLabel(NamedTuple):
     """The heading of one column, which may span several header rows.
 
     ``lower`` is the bottom text, which is ``down`` rows below the first header row. ``upper`` joins the texts
@@ -59,8 +59,7 @@ class HeadingLabel:
         return readable_label(self.original or self.lower)
 
 
-@dataclass(frozen=True, slots=True)
-class Heading:
+class Heading(NamedTuple):
     """A table's header: its first row, its number of rows, and the heading of each column that has one."""
 
     row: int
@@ -88,8 +87,7 @@ class MappedColumn:
     shared: str = ""
 
 
-@dataclass(frozen=True, slots=True)
-class SplitDate:
+class SplitDate(NamedTuple):
     """A date split over two columns. ``month`` and ``day`` are column indexes; ``year`` is a value."""
 
     month: int
@@ -98,8 +96,7 @@ class SplitDate:
     year: int | None
 
 
-@dataclass(frozen=True, slots=True)
-class GroupStart:
+class GroupStart(NamedTuple):
     """The ``row`` from which a list's persons belong to a villagers' ``group``; "" if it is not stated.
 
     A row that ``is_caption`` says nothing else that matters.
@@ -110,8 +107,7 @@ class GroupStart:
     is_caption: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class TableBlock:
+class TableBlock(NamedTuple):
     """One of the tables that are side by side on a sheet, from column ``first`` to column ``last``.
 
     ``serials`` are the columns of row numbers, imported or not. ``captions`` are the rows that only label a
@@ -255,7 +251,7 @@ def _with_numbering_row(grid: Grid, heading: Heading) -> Heading:
     """Return a header that is one row deeper if the next row only numbers the columns, else ``heading``."""
     below = heading.row + heading.depth
     is_numbered = below < len(grid.rows) and numbers_columns(grid.rows[below], len(heading.labels))
-    return replace(heading, depth=heading.depth + 1) if is_numbered else heading
+    return heading._replace(depth=heading.depth + 1) if is_numbered else heading
 
 
 def _is_multirow_heading(grid: Grid, row: int, depth: int) -> bool:

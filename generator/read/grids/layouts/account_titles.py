@@ -127,4 +127,4 @@ def note_cut_sub_accounts(reading: TableReading) -> Iterator[CellFinding]:
     field = reading.schema.account_field
     texts = {record.account.in_full for record in reading.records if record.account}
     if field is not None and any(private_sub_accounts(text, field) for text in texts):
-        yield replace(reading.reporter.finding("sub-account-cut"), is_routine=True)
+        yield reading.reporter.finding("sub-account-cut")._replace(is_routine=True)

@@ -17,12 +17,12 @@ from generator.read.grids.table_reading import TableReading
 def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
     """Return ``table`` with its English headings and units translated into Chinese."""
     labels = tuple(
-        replace(label, lower=word, original=label.lower)
+        label._replace(lower=word, original=label.lower)
         if (word := chinese_heading(label.lower, vocabulary)) != label.lower
         else label
         for label in table.heading.labels
     )
-    return replace(table, heading=replace(table.heading, labels=labels))
+    return replace(table, heading=table.heading._replace(labels=labels))
 
 
 def chinese_heading(heading: str, vocabulary: Vocabulary) -> str:

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import is_money, read_amount
@@ -20,8 +21,7 @@ from generator.read.grids.table_reading import TableReading
 _REFUND = lazy_regex("退[回还款费多]|更正|调减|^冲(?![洗水刷锋沟])|^退(?![耕役休伍])")
 
 
-@dataclass(frozen=True, slots=True)
-class _Figure:
+class _Figure(NamedTuple):
     """A positive amount in a column, with its colour and the text cells of its row."""
 
     row: int

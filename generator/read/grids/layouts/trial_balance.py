@@ -6,8 +6,8 @@ A trial balance has a row for each account and sub-account, with its opening and
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.core.config.catalogue.chart import read_title
 from generator.core.system.lazy_regex import lazy_regex
@@ -36,8 +36,7 @@ _HEAD_ROWS = 12
 _DEEPEST_HEADING = 3
 
 
-@dataclass(frozen=True, slots=True)
-class StatedBalance:
+class StatedBalance(NamedTuple):
     """A balance and its cell, counted from 0. ``amount`` is None if the cell is not a number."""
 
     row: int
@@ -45,8 +44,7 @@ class StatedBalance:
     amount: Decimal | None
 
 
-@dataclass(frozen=True, slots=True)
-class MoneyBalances:
+class MoneyBalances(NamedTuple):
     """The balances of all cash, or of all bank deposits. ``account`` is 现金 or 银行."""
 
     account: str
@@ -54,8 +52,7 @@ class MoneyBalances:
     closing: StatedBalance
 
 
-@dataclass(frozen=True, slots=True)
-class TrialBalance:
+class TrialBalance(NamedTuple):
     """What is read of a trial balance. With ``opens_year``, its openings are those of 1 January."""
 
     heading: Heading

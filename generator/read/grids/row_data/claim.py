@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
 
 
-@dataclass(frozen=True, slots=True)
-class Claim:
+class Claim(NamedTuple):
     """A balance, or a total of the column ``field``, that the sheet states and that must be verified.
 
     - ``role`` is None if it is not known what the number is.

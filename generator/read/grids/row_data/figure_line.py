@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from enum import Enum, IntEnum, auto
+from typing import NamedTuple
 
 from generator.read.formats.cells.row_words import Role
 
@@ -94,8 +95,7 @@ class FigureLine:
         return self.figure if sum(map(bool, self.amounts.values())) <= 1 else None
 
 
-@dataclass(frozen=True, slots=True)
-class TableFacts:
+class TableFacts(NamedTuple):
     """The facts about a whole table that are needed to classify its rows.
 
     ``names`` are the summable columns, ``money`` those that must add up to confirm a total, ``sides`` a

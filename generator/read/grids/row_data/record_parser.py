@@ -5,7 +5,6 @@ A block is one of several side-by-side tables, and a side is income or expense.
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.core.language import _
@@ -170,7 +169,7 @@ def _parse_cell(context: ReadContext, cell: Cell, column: MappedColumn, row: int
     if isinstance(parsed, str):
         return parsed
     finding = problem_finding(context.reporter, parsed, column.field, row, column.index)
-    context.reading.findings.append(replace(finding, is_unread=cell is context.grid.rows[row][column.index]))
+    context.reading.findings.append(finding._replace(is_unread=cell is context.grid.rows[row][column.index]))
     return ""
 
 

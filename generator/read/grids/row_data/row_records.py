@@ -10,7 +10,7 @@ from collections.abc import Collection, Container, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from decimal import Decimal
-from typing import Any
+from typing import Any, NamedTuple
 
 from generator.core.language import _
 from generator.core.values.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
@@ -133,8 +133,7 @@ class Record:
         return None if balance is None else balance - self.net_amount
 
 
-@dataclass(frozen=True, slots=True)
-class Divider:
+class Divider(NamedTuple):
     """A total or balance row between data rows. ``counted`` are the rows that a monthly total adds up."""
 
     row: int
@@ -143,8 +142,7 @@ class Divider:
     counted: Sequence[int] = ()
 
 
-@dataclass(frozen=True, slots=True)
-class Subtotal:
+class Subtotal(NamedTuple):
     """A verified subtotal and the rows that it adds up. For "Group 2 subtotal", ``name`` is "Group 2"."""
 
     row: int

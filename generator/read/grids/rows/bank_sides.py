@@ -105,7 +105,7 @@ def _weigh_votes(*, balances: int, layout: int, words: int, accounts: int, is_an
 def _with_swapped_fields(block: TableBlock, pair: Sequence[MappedColumn]) -> TableBlock:
     other = {pair[0].index: pair[1].field, pair[1].index: pair[0].field}
     columns = tuple(replace(column, field=other.get(column.index, column.field)) for column in block.columns)
-    return replace(block, columns=columns)
+    return block._replace(columns=columns)
 
 
 def _by_layout(table: SheetTable, plan: ColumnPlan, *, reads_like_book: bool) -> int:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.read.formats.cells.date_parser import read_day
@@ -172,7 +171,7 @@ def _totals_in_words(line: FigureLine, figures: Sequence[StatedFigure]) -> list[
         return []
     amounts = (*line.amounts.values(), line.balance)
     return [
-        replace(figure, role=figure.role or Role.TOTAL)
+        figure._replace(role=figure.role or Role.TOTAL)
         for figure in figures
         if figure.is_in_words and figure.amount not in amounts
     ]

@@ -7,7 +7,6 @@ each line's role, ``loose`` the numbers in titles and notes, ``facts`` what else
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
@@ -151,7 +150,7 @@ class Summaries:
             self._claim(row, figure.column, figure.role, figure.amount, figure.label, word)
         for row, figure in loose.mentioned:
             self._claim(row, figure.column, None, figure.amount, figure.label, "")
-            self._context.reading.claims[-1] = replace(self._context.reading.claims[-1], is_aside=True)
+            self._context.reading.claims[-1] = self._context.reading.claims[-1]._replace(is_aside=True)
         for row, figure in loose.unknown:
             if self._facts.sides:
                 self._claim(row, figure.column, None, figure.amount, figure.label, "")

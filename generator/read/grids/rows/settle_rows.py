@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 
 from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
@@ -70,7 +69,7 @@ def settle_rows(
         for line, role in structure.doubts.items()
         if line not in misdated or line in structure.roles
     }
-    structure = replace(structure, doubts=doubts)
+    structure = structure._replace(doubts=doubts)
     summaries = Summaries(context, structure, facts)
     reading.findings += [context.reporter.finding("sheet-table-above", row) for row in loose.table_above]
     for number, block in enumerate(blocks):
@@ -273,7 +272,7 @@ def _skip_text_row(
     elif kind is RowKind.NOTE or (kind is RowKind.LONE and is_remark):
         is_boilerplate = is_usual_note(whole_row_text(grid, row))
         reading.findings.append(
-            replace(context.reporter.finding("sheet-note", row), is_routine=is_boilerplate)
+            context.reporter.finding("sheet-note", row)._replace(is_routine=is_boilerplate)
         )
         context.skip(row, _("explanatory text"), block=block, is_understood=False)
     else:

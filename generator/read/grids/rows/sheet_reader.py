@@ -157,13 +157,13 @@ def _parse_rows(
     earlier = closings(records)
     _join_shared_books(rows, context.schema, None if context.is_record else earlier)
     facts = table_facts(context, list(earlier.values()), loose_figures.opening)
-    facts = replace(facts, stated_closings=loose_figures.closings)
+    facts = facts._replace(stated_closings=loose_figures.closings)
     days = sorted(row.line.day for row in rows if row.line and row.line.day)
     first = context.options.first_day
     if context.schema.rows.period_kind and (first or days):
         period = Period.holding(first or Period.parse(days[-1]).start, context.schema.rows.period_kind)
         last = context.options.last_day or period.end
-        facts = replace(facts, first_day=period.start.isoformat(), last_day=last.isoformat())
+        facts = facts._replace(first_day=period.start.isoformat(), last_day=last.isoformat())
     return rows, loose_figures, facts
 
 

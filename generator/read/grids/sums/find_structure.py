@@ -7,8 +7,8 @@ A *line* is a sheet row with amounts. It is *bare* if it lacks the date or numbe
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.read.formats.cells.row_words import (
     Role,
@@ -29,8 +29,7 @@ from generator.read.grids.sums.unlabelled_totals import unlabelled_totals
 from generator.read.grids.sums.worded_roles import Roles
 
 
-@dataclass(frozen=True, slots=True)
-class Structure:
+class Structure(NamedTuple):
     """The classification of a table's rows.
 
     ``roles`` has every row that is not a data row. ``doubts`` has the likeliest role of each ambiguous row.
@@ -77,7 +76,7 @@ def settled_by_payment(
     if sum(paid.values()) not in paid_totals:
         return structure
     doubts = {line: role for line, role in structure.doubts.items() if line not in paid}
-    return replace(structure, doubts=doubts)
+    return structure._replace(doubts=doubts)
 
 
 def _closings_of_assumed_opening(bold: LineSearch) -> list[FigureLine]:

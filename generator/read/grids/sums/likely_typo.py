@@ -48,11 +48,11 @@ def with_likely_row(
                 row=row + 1, amount=abs(amount), fits=abs(amount + difference)
             )
             words = _("{first}. {second}").format(first=words, second=likely)
-            return replace(finding, finding=replace(finding.finding, hint=words))
+            return finding._replace(finding=replace(finding.finding, hint=words))
         if explaining:
             break
     hint = _("{first}. {second}").format(first=words, second=finding.finding.hint)
-    return replace(finding, finding=replace(finding.finding, hint=hint))
+    return finding._replace(finding=replace(finding.finding, hint=hint))
 
 
 def _is_mistyped(amount: Decimal, corrected: Decimal) -> bool:

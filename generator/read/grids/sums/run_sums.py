@@ -8,10 +8,10 @@ its figures can be read as a total.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from itertools import combinations
 from operator import add
+from typing import NamedTuple
 
 from generator.read.formats.cells.row_words import Role, speaks_of_all
 from generator.read.grids.row_data.figure_line import (
@@ -28,8 +28,7 @@ _SLACK = "slack"
 _Checkpoint = tuple[int, tuple[Decimal, ...]]
 
 
-@dataclass(frozen=True, slots=True)
-class Run:
+class Run(NamedTuple):
     """A range of consecutive data rows, with their ``counted`` sums and the sums ``stated`` by a total."""
 
     entries: Sequence[FigureLine]

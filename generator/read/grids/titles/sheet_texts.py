@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Sequence
-from dataclasses import dataclass
 from enum import Enum, auto
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.amounts import read_amount
@@ -38,8 +38,7 @@ class Where(Enum):
     FOLDER = auto()
 
 
-@dataclass(frozen=True, slots=True)
-class SheetText:
+class SheetText(NamedTuple):
     """A normalised text, or the ``value`` behind a ``label``, and its cell if it has one."""
 
     where: Where

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
 from itertools import zip_longest
+from typing import NamedTuple
 
 from generator.check.elections.ballots import Ballots
 from generator.check.elections.elected_body import statutes_for
@@ -31,8 +31,7 @@ from generator.subjects.elections.majority import (
 RECALL_COUNTS = ("yes", "no", "abstained", "invalid")
 
 
-@dataclass(frozen=True, slots=True)
-class ElectionRound:
+class ElectionRound(NamedTuple):
     """One round of an election, or one recall: its results (``says``), explanations and charts."""
 
     title: str

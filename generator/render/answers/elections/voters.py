@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from generator.check.elections.ballots import Ballots
 from generator.check.elections.elected_body import may_elect_other_body
 from generator.check.elections.election_form import form_of
@@ -73,9 +71,9 @@ def with_voters_named(resource: Resource, rule: AnswerRule) -> AnswerRule:
     wording = _("in the first ballot, there were {registered}[{voters}|{voters}], and {voted} voted.")
     if not names_rounds:
         wording = _("there were {registered}[{voters}|{voters}], and {voted} voted.")
-        rule = replace(rule, heading=_("Voted"))
+        rule = rule._replace(heading=_("Voted"))
     first, *further = rule.sentences
     first = first._replace(
         say=wording.format(voters=translate_message(voters_name(resource)), **placeholders)
     )
-    return replace(rule, sentences=(first, *further))
+    return rule._replace(sentences=(first, *further))

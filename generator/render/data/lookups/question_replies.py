@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass, replace
+from typing import NamedTuple
 
 from generator.core.language import pgettext
 from generator.core.values.resource import Resource
@@ -15,8 +15,7 @@ ASKED = "asked"  # the role of the column with the reference that was asked abou
 ANSWERED = "answered"  # the role of the column with the date of the answer
 
 
-@dataclass(frozen=True, slots=True)
-class Reply:
+class Reply(NamedTuple):
     """One answer that is published: to which row ("" for the page), what was asked and answered, and when.
 
     ``anchor`` is the row that holds it, below the address of ``resource``.
@@ -41,7 +40,7 @@ def replies_in(resources: Iterable[Resource], tables: Mapping[str, Table]) -> di
     for reference, reply in answers:
         path, row = _resolve_reference(reference.lower(), by_reference)
         if path is not None:
-            replies[path] = (*replies.get(path, ()), replace(reply, row=row))
+            replies[path] = (*replies.get(path, ()), reply._replace(row=row))
     return replies
 
 

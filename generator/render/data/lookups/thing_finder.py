@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 from itertools import pairwise
-from typing import Any, TypeAlias
+from typing import Any, NamedTuple, TypeAlias
 
 from generator.check.arithmetic.cross_table import CrossTotal, Reference
 from generator.check.books.newest_rows import is_same_thing
@@ -71,8 +71,7 @@ class ThingMention:
         return in_unit(plain_amount(Decimal(number)), self.table.schema.field_named(name).unit)
 
 
-@dataclass(frozen=True, slots=True)
-class Thing:
+class Thing(NamedTuple):
     """One subject: the rows that define it (``own``), oldest first, and those that cite it (``others``)."""
 
     id: ThingId

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import ROUND_HALF_UP, Decimal
 from itertools import groupby
+from typing import NamedTuple
 
 from generator.core.language import _, stored_word, translate_term
 from generator.core.system.file_stats import digest
@@ -41,8 +41,7 @@ INCOME = stored_word("收入", "income")
 EXPENSE = stored_word("支出", "expense")
 
 
-@dataclass(frozen=True, slots=True)
-class ComparisonGroup:
+class ComparisonGroup(NamedTuple):
     """Villages that may be compared: one kind of village, one class, one figure over one period.
 
     ``values`` are each village's name and amount per household, in order of folder. ``period`` starts on

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from generator.core.language import _
@@ -60,7 +59,7 @@ def articles_in_force(rules: AmendedRules) -> tuple[ShownArticle, ...]:
 
 
 def _repealed(article: Article) -> Article:
-    return replace(article, lines=(ArticleLine(_("{text}.").format(text=action_mark(KeyRole.REPEAL))),))
+    return article._replace(lines=(ArticleLine(_("{text}.").format(text=action_mark(KeyRole.REPEAL))),))
 
 
 def marked_by_amendments(rules: AmendedRules) -> tuple[tuple[MarkedArticle, ...], tuple[ShownArticle, ...]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.core.language import _, ngettext, translate_term
 from generator.core.values.table import Table
@@ -14,8 +14,7 @@ from generator.render.parts.html_tables import format_cell
 _MIN_GROUPS = 2
 
 
-@dataclass(frozen=True, slots=True)
-class GroupsView:
+class GroupsView(NamedTuple):
     """The groups of a list: ``links`` are (group, how many rows it has, id of the first).
 
     ``written`` has the record's own word for each group, under which a phone remembers it in every language.

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
+from typing import NamedTuple
 
 from generator.core.language import _, ngettext, translate_term
 from generator.core.values.book_names import book_name
@@ -29,8 +30,7 @@ from generator.render.village.period.owner_corrections import corrections_by_own
 from generator.render.village.year.month_bill import MonthBill, month_bill
 
 
-@dataclass(frozen=True, slots=True)
-class Equation:
+class Equation(NamedTuple):
     """Opening + income − expense = closing, of one entity; ``rows`` are (label, figure)."""
 
     title: str

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from generator.check.bank_marks.bank_ledger import book_title
 from generator.core.language import _
@@ -40,7 +39,7 @@ def file_line(village_data: VillageData, resource: Resource) -> ListLink:
             unchecked_of(resource, village_data.summaries[resource.path]),
         ),
     )
-    return replace(line, note=" · ".join(filter(None, notes)))
+    return line._replace(note=" · ".join(filter(None, notes)))
 
 
 def reconciled_text(village_data: VillageData, resource: Resource) -> str:

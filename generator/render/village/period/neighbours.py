@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from generator.core.values.resource import Resource
 from generator.render.answers.editions import edition_of, neighbouring_editions
 from generator.render.answers.time_spans import (
@@ -49,5 +47,5 @@ def link_to_whole(village_data: VillageData, resource: Resource | None) -> ListL
     """Return a link to all ledgers of a neighbouring record's period."""
     link = link_to(village_data, resource)
     if link and resource and (url := whole_period_url(village_data, resource)):
-        return replace(link, title=resource.period_title, url=url)
+        return link._replace(title=resource.period_title, url=url)
     return link

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import left_behind
 from generator.compare.corrections.correction_kinds import CorrectionKind
@@ -18,8 +18,7 @@ from generator.render.village.correction_pages import corrections_url
 from generator.render.village.withdrawn_records import predecessors, withdrawal_anchor
 
 
-@dataclass(frozen=True, slots=True)
-class HeldBackNotice:
+class HeldBackNotice(NamedTuple):
     """Why a table is held back: which version, since when, and each finding as (place, message, hint)."""
 
     version: str

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -33,20 +32,20 @@ RULES = (
 ONE = Invoice(NUMBER, date(2026, 1, 5), Decimal(1000), None, "东山镇xi村村民委员会")
 READ = {
     "a": ONE,
-    "b": replace(ONE, buyer=""),  # another scan
-    "c": replace(ONE, number=OTHER, total=Decimal(500), buyer="xi股份经济合作社"),
-    "d": replace(ONE, total=None, net=Decimal(1000)),
-    "e": replace(ONE, buyer="xi村建材有限公司"),
-    "3": replace(ONE, buyer="邻水县东山镇xi村村民委员会"),
-    "4": replace(ONE, buyer="西山乡xi村股份经济合作社"),
-    "5": replace(ONE, buyer="广西壮族自治区萍乡市示范县xi村村民委员会"),
-    "f": replace(ONE, day=date(2026, 5, 20)),
-    "2": replace(ONE, seller="示范大酒店"),
-    "6": replace(ONE, seller="邻水县宏达建材有限公司"),
-    "7": replace(ONE, number=OTHER, total=Decimal(-1000), is_red=True),
-    "0": replace(ONE, number=OTHER, total=Decimal(500), buyer="xi村建材有限公司", day=None),
-    "8": replace(ONE, number=OTHER, total=Decimal(300), day=date(2026, 9, 1), seller="示范大酒店"),
-    "1": replace(ONE, total=None, doubts=("total",)),
+    "b": ONE._replace(buyer=""),  # another scan
+    "c": ONE._replace(number=OTHER, total=Decimal(500), buyer="xi股份经济合作社"),
+    "d": ONE._replace(total=None, net=Decimal(1000)),
+    "e": ONE._replace(buyer="xi村建材有限公司"),
+    "3": ONE._replace(buyer="邻水县东山镇xi村村民委员会"),
+    "4": ONE._replace(buyer="西山乡xi村股份经济合作社"),
+    "5": ONE._replace(buyer="广西壮族自治区萍乡市示范县xi村村民委员会"),
+    "f": ONE._replace(day=date(2026, 5, 20)),
+    "2": ONE._replace(seller="示范大酒店"),
+    "6": ONE._replace(seller="邻水县宏达建材有限公司"),
+    "7": ONE._replace(number=OTHER, total=Decimal(-1000), is_red=True),
+    "0": ONE._replace(number=OTHER, total=Decimal(500), buyer="xi村建材有限公司", day=None),
+    "8": ONE._replace(number=OTHER, total=Decimal(300), day=date(2026, 9, 1), seller="示范大酒店"),
+    "1": ONE._replace(total=None, doubts=("total",)),
 }
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.read.formats.cells.meanings.matcher import MeaningWords, clauses_of
 
@@ -16,8 +16,7 @@ _OTHER_MONEY = MeaningWords("other_money")
 _PAID_SINCE = MeaningWords("paid_since")
 
 
-@dataclass(frozen=True, slots=True)
-class PaymentMark:
+class PaymentMark(NamedTuple):
     """The words by which a cell doubts its row's amount.
 
     A mark that ``is_explicit`` contradicts even a total that includes the row. Any other only suggests that
@@ -28,8 +27,7 @@ class PaymentMark:
     is_explicit: bool
 
 
-@dataclass(frozen=True, slots=True)
-class MarkReader:
+class MarkReader(NamedTuple):
     """Finds the marks in one kind of column.
 
     The words of ``meanings`` count among other words too, and those of ``clause_meanings`` only in a clause

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from decimal import Decimal
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -22,4 +21,4 @@ def as_understood_earlier(text: str, stated: StatedMoney) -> StatedMoney:
         spaced = " ".join(map(normalise_label, text.split()))
         factors = chinese_factors(_STATEMENT.sub(lambda scale: f"({scale.lastgroup})", spaced))
     doubtful = (factor for factor in (*stated.factors, *stated.doubtful) if factor not in factors)
-    return replace(stated, factors=tuple(factors), doubtful=tuple(doubtful))
+    return stated._replace(factors=tuple(factors), doubtful=tuple(doubtful))

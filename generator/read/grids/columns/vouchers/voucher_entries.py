@@ -6,12 +6,11 @@ A voucher (凭证) has a line for each bookkeeping account (科目). A *money li
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
 from decimal import Decimal
+from typing import NamedTuple
 
 
-@dataclass(frozen=True, slots=True)
-class VoucherLine:
+class VoucherLine(NamedTuple):
     """One line of a voucher.
 
     ``account`` is written in full, and ``title`` is what may be published of it. ``book`` is 现金 or 银行
@@ -32,8 +31,7 @@ class VoucherLine:
         return self.debit - self.credit
 
 
-@dataclass(frozen=True, slots=True)
-class VoucherEntry:
+class VoucherEntry(NamedTuple):
     """An entry of the ledger: a ``money`` line, or a part of it, and the lines that explain it.
 
     ``others`` share one title. There are none if the voucher does not show which lines they are.
