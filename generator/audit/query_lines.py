@@ -1,4 +1,4 @@
-"""The red flags' amounts, for the queries that an export writes."""
+"""The thresholds of the red flags that the example queries of an export repeat."""
 
 from __future__ import annotations
 

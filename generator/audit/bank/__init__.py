@@ -1,1 +1,1 @@
-"""Holds the bank's statements against the ledger, line by line, and says which months agree."""
+"""Compares bank statements with the ledger, line by line, and reports which months agree."""

@@ -1,4 +1,7 @@
-"""What a statement, an explanation or a new comparison changes on disk; the marks always follow."""
+"""Plans the changes to files after a statement is imported or a line is explained.
+
+Every change also updates the public marks, which record the months that agree with the bank.
+"""
 
 from __future__ import annotations
 
@@ -37,15 +40,15 @@ _UNKNOWN = N_(
 
 
 class BankChange(NamedTuple):
-    """The ``files`` to write, None to delete one; the reconciliations that result, and those to show."""
+    """The files to change, and the reconciliations after the change."""
 
-    files: Mapping[Path, bytes | None]
+    files: Mapping[Path, bytes | None]  # None deletes a file
     results: list[Reconciliation]
-    concerned: list[Reconciliation]
+    concerned: list[Reconciliation]  # the results to show to the user
 
 
 def bank_folder(books: Books) -> Path:
-    """Return where the village's statements lie; raises BankError without a private content folder."""
+    """Return the folder of the village's statements; raises BankError without a private content folder."""
     private = books.config.settings.private_content
     if private is None or not private.is_dir():
         raise BankError(
@@ -74,11 +77,14 @@ def change_with(books: Books, private: Mapping[str, bytes], today: date) -> Bank
 def _marks_content(
     results: Iterable[Reconciliation], before: bytes, today: date, language: str
 ) -> bytes | None:
-    """Return the record of the ``results`` that agree, None if none does; an unchanged mark keeps its day."""
+    """Return the file of marks, or None if no month agrees. An unchanged mark keeps its date."""
     known = read_marks(before)
     marks = []
-    for result in (result for result in results if result.agrees):
-        others = {x for match in result.matches for x in match if x.row} - {*result.ledger.lines}
+    for result in results:
+        if not result.agrees:
+            continue
+        matched_rows = {line for match in result.matches for line in match if line.row}
+        others = matched_rows - {*result.ledger.lines}
         later = " ".join(sorted(set(map(line_name, others))))
         key = (result.month.text, result.entity)
         digest = result.ledger.digest
@@ -93,7 +99,8 @@ def explain_line(books: Books, explanation: Explanation) -> BankChange:
     reference = explanation.reference.strip().upper().partition("-")[0]
     if reference:
         for result in books.once(reconciliations):
-            asked = [x.reference for x in result.unmatched] + [x.reference for x in result.payees]
+            asked = [item.reference for item in result.unmatched]
+            asked += [question.reference for question in result.payees]
             if reference in (*asked, *result.lacking.values()):
                 return _recorded(books, result, explanation._replace(reference=reference))
     raise BankError(translate_message(_UNKNOWN))
@@ -123,9 +130,12 @@ def part_lines(books: Books, references: Iterable[str], by: str) -> BankChange:
     results = books.once(reconciliations)
     seen = {line for result in results for line in result.ledger.lines}
     for result in results:
-        if names in [(x.answer.reference.partition("-")[0],) for x in result.payees if x.answer]:
+        answers = [question.answer for question in result.payees if question.answer]
+        if names in [(answer.reference.partition("-")[0],) for answer in answers]:
             return _answered(books, result, names[0] + PARTED, pgettext("a confirmation", "Take back"), by)
-        for match in (x for x in result.matches if len(x) > 1 and names_of(result.entity, x) == names):
+        for match in result.matches:
+            if len(match) <= 1 or names_of(result.entity, match) != names:
+                continue
             if any(line.row and line not in seen for line in match):
                 raise BankError(_("This row's month has no statement yet; import it first"))
             return _answered(books, result, PARTED.join(names), _("Not the same"), by)
@@ -143,7 +153,7 @@ def _answered(books: Books, result: Reconciliation, reference: str, answer: str,
 
 
 def _recorded(books: Books, result: Reconciliation, explanation: Explanation) -> BankChange:
-    """Return the change that adds to what was said of ``result``; what was said earlier stays on file."""
+    """Return the change that appends an explanation about ``result``; earlier explanations are kept."""
     text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
     if not text or not by or max(len(text), len(by)) > LONGEST_EXPLANATION:
         raise BankError(

@@ -28,7 +28,7 @@ _ACCOUNT_HEADER = ("编号", "主体", "尾号", "校验值")
 _STATEMENT_HEADER = ("日期", "摘要", "对方", "其他", "金额", "余额")
 _OPEN_END = "末尾未证实"
 _EXPLANATION_HEADER = ("编号", "说明", "身份", "日期")
-# Seven digits or more, also in groups or partly starred; a date has hyphens after four and after two.
+# Matches seven or more digits, which may be grouped or partly starred, but not an ISO date.
 LONG_NUMBER = lazy_regex(r"(?!\d{4}-\d\d-\d\d(?![\d-]))[\d*＊](?:[ -]?[\d*＊]){6,}")
 _LONGEST_TEXT = 200
 
@@ -44,7 +44,7 @@ class Explanation(NamedTuple):
 
 @dataclass(slots=True)
 class BankFiles:
-    """What is on file about a village's bank accounts."""
+    """The stored files about a village's bank accounts."""
 
     accounts: dict[int, BankAccount] = field(default_factory=dict)
     statements: list[Statement] = field(default_factory=list)
@@ -52,7 +52,7 @@ class BankFiles:
 
 
 def read_bank_files(package: Package) -> BankFiles:
-    """Return the village's files, each statement proved again; raises BankError for a damaged one."""
+    """Return the village's bank files, rechecking the balances; raises BankError for a damaged file."""
     bank_files = BankFiles()
     files = package.bank_files
     for name in sorted(files, key=lambda name: (name != ACCOUNTS, name)):
@@ -66,7 +66,8 @@ def read_bank_files(package: Package) -> BankFiles:
             elif name == EXPLANATIONS:
                 rows = _rows(files[name], _EXPLANATION_HEADER)
                 bank_files.explanations = [
-                    Explanation(a, b, c, read_stored_day(day)) for _line, (a, b, c, day) in rows
+                    Explanation(reference, text, role, read_stored_day(day))
+                    for _line, (reference, text, role, day) in rows
                 ]
             else:
                 bank_files.statements.append(
@@ -161,11 +162,13 @@ def explanations_content(
 
 
 def stored_words(text: str, party: str, more: str) -> tuple[str, str, str]:
-    """Return a line's words without long numbers, or what the privacy scan would name."""
+    """Return a line's text cells without long numbers, and without cells that the privacy scan reports."""
     cells = [
         LONG_NUMBER.sub("…", " ".join(cell.split()))[:_LONGEST_TEXT].lstrip("=+-@ ").replace("*", "…")
         for cell in (text, party, more)
     ]
     while hits := detect_row(list(zip(_STATEMENT_HEADER[1:], cells, strict=False))):
-        cells[next(at for at in (hits[0][0], 2, 0, 1) if cells[at])] = ""
+        # Empty the reported cell. If it is already empty, the hit comes from another cell of the row.
+        filled = next(index for index in (hits[0][0], 2, 0, 1) if cells[index])
+        cells[filled] = ""
     return cells[0], cells[1], cells[2]

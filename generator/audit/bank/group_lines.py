@@ -1,14 +1,14 @@
-"""Finds several lines of one side that are one line of the other.
+"""Finds several lines of one side that add up to one line of the other.
 
-Some sum of the lines left over equals almost any round amount. So a sum counts only if its lines belong
-together by more than that, or if chance could hardly have made it.
+Almost any round amount equals some sum of the unmatched lines. A sum therefore counts only if its lines have
+something else in common, or if it is very unlikely to be a coincidence.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Hashable, Iterator, Sequence
 from datetime import date, timedelta
 from decimal import Decimal
 from itertools import accumulate, combinations
@@ -27,14 +27,23 @@ _FEW_SMALL = 6
 
 
 def _of_day(words: Key) -> Key:
-    return lambda line: (line.day, word) if (word := words(line)) else None
+    def key(line: MoneyLine) -> Hashable:
+        word = words(line)
+        return (line.day, word) if word else None
+
+    return key
 
 
 def _of_month(words: Key) -> Key:
-    return lambda line: (line.day.year, line.day.month, word) if (word := words(line)) else None
+    def key(line: MoneyLine) -> Hashable:
+        word = words(line)
+        return (line.day.year, line.day.month, word) if word else None
+
+    return key
 
 
-# What makes lines one matter, the strongest first, and how many days they may lie from the other side's.
+# A bond is a key that related lines share. The strongest come first, each with the number of days that may
+# separate the group from its counterpart.
 BONDS: tuple[tuple[Key, int], ...] = (
     (_of_day(lambda line: line.cell("voucher")), NEAR_DAYS),
     (_of_day(lambda line: party_of(line.party)), NEAR_DAYS),
@@ -48,19 +57,24 @@ BONDS: tuple[tuple[Key, int], ...] = (
 
 
 def sums_by(lines: Sequence[MoneyLine], bond: Key, days: int) -> Iterator[MoneyLine]:
-    """Yield a line for each whole group within ``days``; cash is never added to other money."""
+    """Yield a line with the sum of each group that spans at most ``days``; cash is summed separately."""
     for group in grouped(lines, bond).values():
         for parts in grouped(group, lambda line: (line.amount > 0, line.kind is LineKind.CASH)).values():
             if len(parts) > 1 and days_apart(parts[0], parts[-1]) <= days:
-                kind = parts[0].kind if all(p.kind is parts[0].kind for p in parts) else LineKind.PLAIN
+                kind = parts[0].kind if all(part.kind is parts[0].kind for part in parts) else LineKind.PLAIN
                 yield MoneyLine(parts[-1].day, total(parts), parts[0].text, kind=kind, parts=tuple(parts))
 
 
 def unlikely_sums(wholes: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> list[Match]:
-    """Return each of ``wholes`` with the only few of ``lines`` (by day) that make it, unless by chance."""
+    """Match each of ``wholes`` with the only subset of ``lines`` that adds up to it.
+
+    ``lines`` are in order of date. A sum that may be a coincidence is ignored.
+    """
     claims: list[Match] = []
     for is_income in (False, True):
-        same_side = [x for x in lines if (x.amount > 0) == is_income and x.kind is not LineKind.CASH]
+        same_side = [
+            line for line in lines if (line.amount > 0) == is_income and line.kind is not LineKind.CASH
+        ]
         days = [line.day for line in same_side]
         by_day: dict[date, list[MoneyLine]] = {}
         for whole in wholes:
@@ -91,13 +105,13 @@ def small_sums(rows: Sequence[MoneyLine], lines: Sequence[MoneyLine]) -> Iterato
 
 
 def _sums(near: Sequence[MoneyLine], wanted: set[Decimal]) -> tuple[int, dict[Decimal, Match]]:
-    """Return how many sums were tried, and the lines of each wanted one: none if several choices make it."""
+    """Return the number of sums tried, and the lines of each wanted sum; () if the sum is ambiguous."""
     count = 0
     by_total = dict[Decimal, Match]()
 
     def note(amount: Decimal, parts: Match) -> None:
         first = by_total.setdefault(amount, parts)
-        if [(x.day, x.amount) for x in first] != [(x.day, x.amount) for x in parts]:
+        if [(line.day, line.amount) for line in first] != [(line.day, line.amount) for line in parts]:
             by_total[amount] = ()
 
     amounts = [line.amount for line in near]
@@ -109,19 +123,21 @@ def _sums(near: Sequence[MoneyLine], wanted: set[Decimal]) -> tuple[int, dict[De
     if len(near) <= _FEW_LINES:
         for size in range(2, _MOST_PICKED + 1):
             for picked in combinations(range(len(near)), size):
-                if picked[-1] - picked[0] >= size:
-                    count += 1
-                    if (amount := sum((amounts[at] for at in picked[1:]), amounts[picked[0]])) in wanted:
-                        note(amount, tuple(near[at] for at in picked))
+                if picked[-1] - picked[0] < size:
+                    continue  # consecutive lines were tried above
+                count += 1
+                amount = sum((amounts[index] for index in picked[1:]), amounts[picked[0]])
+                if amount in wanted:
+                    note(amount, tuple(near[index] for index in picked))
     return count, by_total
 
 
 def _finest(parts: Match) -> Decimal:
     """Return how round the least round amount is: 100 for 2300, 0.1 for 12.30."""
-    return min(Decimal(1).scaleb(int(x.amount.normalize().as_tuple().exponent)) for x in parts)
+    return min(Decimal(1).scaleb(int(part.amount.normalize().as_tuple().exponent)) for part in parts)
 
 
 def _is_batch(parts: Match) -> bool:
-    """Return whether the lines, fees aside, have one day and one subject."""
+    """Return whether all lines except fees have the same date and subject."""
     matters = {(line.day, subject_of(line.text)) for line in parts if line.kind is not LineKind.FEE}
     return len(matters) == 1 and all(subject for _day, subject in matters)

@@ -27,12 +27,12 @@ _SURE_DAYS = 3
 _ROUND = 100
 _STRONG_BONDS = 3
 _MOST_TRIED = 144
-# Books that have this share of their lines on the bank's own day are taken to be kept to the day.
+# If this share of the lines has the same date in the ledger and at the bank, the ledger's dates are trusted.
 _PUNCTUAL = 0.97
 
 
 class Matching:
-    """``matches`` are sets of lines that cancel each other; ``bank`` and ``book`` hold the rest, by day."""
+    """``matches`` are sets of lines that cancel out; ``bank`` and ``book`` have the other lines, by date."""
 
     def __init__(self, lines: Iterable[MoneyLine], is_parted: Callable[[Match], bool]) -> None:
         in_order = sorted(lines, key=lambda line: line.day)
@@ -44,7 +44,7 @@ class Matching:
         self._booked = grouped(self.book, by_amount)
 
     def take(self, groups: Iterable[Sequence[MoneyLine]]) -> None:
-        """Note each of ``groups`` as a match, unless a person parted it or a line of it is taken."""
+        """Record each group as a match, unless a person rejected it or one of its lines is matched."""
         for lines in list(groups):
             match = tuple(part for line in lines for part in line.parts or (line,))
             if self._taken.isdisjoint(match) and not self._is_parted(match):
@@ -58,16 +58,18 @@ class Matching:
         return [line for line in lines if line not in self._taken]
 
     def match_near(self) -> None:
-        """Match what lies a few days apart, the surest way first."""
+        """Match lines that are a few days apart, using the most reliable methods first."""
         bank = self.bank
         book = self.book
         may_shift = not self._is_punctual()
-        # What the bank took back, unknown to the ledger, paid for no row.
-        self._take_reversed(bank, [x for x in bank if x.amount not in self._booked], _party, GROUP_DAYS)
+        # A payment that the bank reversed, and that the ledger never had, must not be matched with a row.
+        unbooked = [line for line in bank if line.amount not in self._booked]
+        self._take_reversed(bank, unbooked, _party, GROUP_DAYS)
         self.take(pairs_by(_charges(bank), _charges(book), by_amount, 1))
         self._take_monthly_charges(_charges(book), NEAR_DAYS)
-        # A sum that comes every month may be nearer to another month's than to its own.
-        self.take(x for x in pairs_by(bank, book, _by_period, FAR_DAYS) if _is_next(*x) and look_alike(*x))
+        # A monthly payment may be nearer to another month's row than to its own, so use the month it names.
+        same_period = pairs_by(bank, book, _by_period, FAR_DAYS)
+        self.take(pair for pair in same_period if _is_next(*pair) and look_alike(*pair))
         for key in (_by_party, _by_words):
             self.take(pairs_by(bank, book, key, NEAR_DAYS, may_shift=may_shift))
         for _round in range(2):
@@ -80,15 +82,15 @@ class Matching:
         self._take_charges(list(book))
         for wholes, lines in ((bank, book), (book, bank)) * 2:
             self.take(unlikely_sums(list(wholes), list(lines)))
-        # Cash drawn is taken for a payment only where no other row nearby has that amount.
+        # A cash withdrawal matches a payment only if no other row nearby has the same amount.
         for line, row in pairs_by(bank, book, by_amount, NEAR_DAYS):
-            rivals = (x for x in self._booked[row.amount] if days_apart(x, line) <= GROUP_DAYS)
-            if not line.is_cash or all(x is row for x in rivals):
+            rivals = (rival for rival in self._booked[row.amount] if days_apart(rival, line) <= GROUP_DAYS)
+            if not line.is_cash or all(rival is row for rival in rivals):
                 self.take([(line, row)])
         self._take_small(list(book))
 
     def match_far(self) -> None:
-        """Match what was cleared or booked by the next month, if more than a round amount speaks for it."""
+        """Match lines that were cleared or booked by the next month; a round amount alone is not enough."""
         count = Counter(line.amount for line in (*self.bank, *self.book))
         for line, row in pairs_by(self.bank, self.book, _by_cash, FAR_DAYS):
             is_cheque = (
@@ -98,7 +100,10 @@ class Matching:
                 self.take([(line, row)])
 
     def match_ahead(self, rows: Sequence[MoneyLine]) -> None:
-        """Match with the ``rows`` of a month without statements, most of which have their lines there."""
+        """Match with the ``rows`` of a month without statements.
+
+        The rules are strict, because most of these rows belong to lines of the missing statement.
+        """
         self._take_reversed(self.book, rows, _category, FAR_DAYS)
         self._take_charges(rows)
         self._take_small(rows)
@@ -106,9 +111,11 @@ class Matching:
         for line, row in pairs_by(earlier, self.free(rows), _by_cash, FAR_DAYS):
             is_new = row.amount not in self._booked
             days = days_apart(line, row)
-            if (is_new and (days <= GROUP_DAYS or not _is_round(row))) or (
-                days <= NEAR_DAYS and look_alike(line, row)
-            ):
+            if is_new and (days <= GROUP_DAYS or not _is_round(row)):
+                is_match = True
+            else:
+                is_match = days <= NEAR_DAYS and look_alike(line, row)
+            if is_match:
                 self.take([(line, row)])
         for bond, _days in BONDS[:_STRONG_BONDS]:
             self.take(pairs_by(sums_by(self.free(earlier), bond, 0), self.free(rows), _by_cash, GROUP_DAYS))
@@ -120,12 +127,15 @@ class Matching:
         return shared(lambda line: (line.amount, line.day)) >= _PUNCTUAL * shared(by_amount)
 
     def _take_batches(self, paired: set[MoneyLine]) -> None:
-        """Match a day's batches, though up to half of their parts could be ``paired`` by a round amount."""
+        """Match a day's batches, even if up to half of their parts are round amounts that are ``paired``."""
         for wholes, lines in ((self.book, self.bank), (self.bank, self.book)):
             for bond, _days in BONDS[:_STRONG_BONDS]:
-                sums = sums_by([x for x in lines if x not in paired or _is_round(x)], bond, 0)
-                loose = (x for x in sums if 2 * len(paired.intersection(x.parts)) <= len(x.parts))
-                self.take(pairs_by((x for x in wholes if x not in paired), loose, _by_cash, GROUP_DAYS))
+                sums = sums_by([line for line in lines if line not in paired or _is_round(line)], bond, 0)
+                loose = (
+                    batch for batch in sums if 2 * len(paired.intersection(batch.parts)) <= len(batch.parts)
+                )
+                unpaired = (whole for whole in wholes if whole not in paired)
+                self.take(pairs_by(unpaired, loose, _by_cash, GROUP_DAYS))
 
     def _take_one_sided(self) -> None:
         """Match reversals, transfers between the accounts, and rows with their later corrections."""
@@ -133,14 +143,19 @@ class Matching:
         self._take_reversed(book, book, _category, FAR_DAYS)
         self._take_reversed(book, book, lambda line: line.day, 0)
         self._take_reversed(bank, bank, _party, GROUP_DAYS)
-        self._take_reversed(bank, [x for x in bank if not x.outsider], lambda line: line.account, GROUP_DAYS)
+        internal = [line for line in bank if not line.outsider]
+        self._take_reversed(bank, internal, lambda line: line.account, GROUP_DAYS)
         for account in sorted({line.account for line in bank}):
-            inside = [x for x in bank if not x.outsider and x.kind is not LineKind.CASH]
-            paid = [x for x in inside if x.account == account and x.amount < 0]
-            arrived = [x for x in inside if x.account != account and x.amount > 0]
+            inside = [line for line in bank if not line.outsider and line.kind is not LineKind.CASH]
+            paid = [line for line in inside if line.account == account and line.amount < 0]
+            arrived = [line for line in inside if line.account != account and line.amount > 0]
             self.take(pairs_by(paid, arrived, lambda line: abs(line.amount), _SURE_DAYS))
-        for fix in [x for x in book if x.kind is LineKind.REVERSAL][:_MOST_TRIED]:
-            rows = (x for x in book if x is not fix and x.day <= fix.day and _category(x) == _category(fix))
+        for fix in [row for row in book if row.kind is LineKind.REVERSAL][:_MOST_TRIED]:
+            rows = (
+                row
+                for row in book
+                if row is not fix and row.day <= fix.day and _category(row) == _category(fix)
+            )
             sums = [MoneyLine(row.day, row.amount + fix.amount, parts=(row, fix)) for row in rows]
             self.take(pairs_by(bank, sums, by_amount, NEAR_DAYS))
 
@@ -151,11 +166,17 @@ class Matching:
             return line.account, bond(line), -line.amount if line.kind is LineKind.REVERSAL else line.amount
 
         if fixes := [line for line in later if line.kind is LineKind.REVERSAL]:
-            self.take(pairs_by((x for x in lines if x.kind is not LineKind.REVERSAL), fixes, key, days))
+            self.take(
+                pairs_by((line for line in lines if line.kind is not LineKind.REVERSAL), fixes, key, days)
+            )
 
     def _take_monthly_charges(self, rows: Sequence[MoneyLine], days: int) -> None:
         """Match one row with a month's fees, those of one wording, or its fees less its interest."""
-        bonds: tuple[Key, ...] = (lambda x: (_month(x), x.kind), lambda x: (_month(x), x.text), _month)
+        bonds: tuple[Key, ...] = (
+            lambda line: (_month(line), line.kind),
+            lambda line: (_month(line), line.text),
+            _month,
+        )
         for bond in bonds:
             sums = [
                 MoneyLine(
@@ -169,7 +190,7 @@ class Matching:
             self.take(pairs_by(sums, self.free(rows), by_amount, days))
 
     def _take_small(self, rows: Sequence[MoneyLine]) -> None:
-        """Match a month's small lines, whatever they are called, with one row of it or of the days after."""
+        """Match a month's small lines, whatever their text, with one row of that month or just after it."""
         by_month = grouped(rows, _month)
         for lines in grouped(self.bank, _month).values():
             month = _month(lines[0])
@@ -183,7 +204,9 @@ class Matching:
         self.take(pairs_by(_charges(self.bank), _charges(self.free(rows)), by_amount, FAR_DAYS))
         for row in sorted(self.free(rows), key=lambda row: row.kind not in CHARGES)[:_MOST_TRIED]:
             charges = [
-                x for x in _charges(self.bank) if x.amount * row.amount > 0 and _month(x) <= _month(row)
+                line
+                for line in _charges(self.bank)
+                if line.amount * row.amount > 0 and _month(line) <= _month(row)
             ]
             starts = {ZERO: 0}
             for end, so_far in enumerate(accumulate(line.amount for line in charges), 1):
@@ -225,7 +248,7 @@ def _by_cash(line: MoneyLine) -> Hashable:
 
 
 def _by_words(line: MoneyLine) -> Hashable:
-    # A bank's line has its own word for the transaction before the payer's.
+    # In a bank line, the bank's name for the transaction comes before the payer's text.
     return (line.amount, plain(line.text.rpartition("｜")[2])) if line.text else None
 
 

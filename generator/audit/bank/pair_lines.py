@@ -11,7 +11,7 @@ from generator.check.phrases.wording import are_alike
 
 Pair = tuple[MoneyLine, MoneyLine]
 Key = Callable[[MoneyLine], Hashable]
-# Up to so many possible pairs are compared one by one.
+# Up to this many possible pairs are compared one by one; with more, only their dates are compared.
 _FEW = 400
 NEAR_DAYS = 10
 FAR_DAYS = 62
@@ -32,29 +32,30 @@ def by_amount(line: MoneyLine) -> Hashable:
 
 
 def look_alike(first: MoneyLine, second: MoneyLine) -> bool:
-    """Return whether kind, words or party speak for one matter."""
+    """Return whether the kind, text or party suggests that two lines are the same transaction."""
     if first.kind is second.kind is not LineKind.PLAIN or same_party(first.party, second.party):
         return True
     return are_alike(f"{first.text} {first.party}", f"{second.text} {second.party}")
 
 
 def pairs_by(
-    ones: Iterable[MoneyLine], others: Iterable[MoneyLine], key: Key, days: int, *, may_shift: bool = False
+    lines: Iterable[MoneyLine], others: Iterable[MoneyLine], key: Key, days: int, *, may_shift: bool = False
 ) -> list[Pair]:
     """Return pairs with equal keys, at most ``days`` apart: those that look alike first, then the nearest.
 
-    Where equal amounts follow each other faster than the bank clears them, the nearest is the wrong one and
-    both ends are left over. With ``may_shift`` such lines are paired in turn.
+    If equal amounts follow each other faster than the bank clears them, the nearest line is the wrong one,
+    and the first and last lines stay unmatched. With ``may_shift``, such lines are paired in order.
     """
     pairs = []
-    theirs = grouped(others, key)
-    for name, left in grouped(ones, key).items():
-        right = theirs.get(name, [])
+    others_by_key = grouped(others, key)
+    for name, left in grouped(lines, key).items():
+        right = others_by_key.get(name, [])
         if len(left) == len(right) == 1:
-            pairs += [(left[0], right[0])] if days_apart(left[0], right[0]) <= days else []
+            if days_apart(left[0], right[0]) <= days:
+                pairs.append((left[0], right[0]))
         elif right:
-            is_few = len(left) * len(right) <= _FEW
-            new_pairs = list((_likeliest if is_few else _nearest)(left, right, days))
+            pair_up = _likeliest if len(left) * len(right) <= _FEW else _nearest
+            new_pairs = list(pair_up(left, right, days))
             if may_shift:
                 for reach in range(1, days + 1):
                     if len(new_pairs) < min(len(left), len(right)):
@@ -64,9 +65,7 @@ def pairs_by(
 
 
 def _likeliest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
-    near = [
-        (money_line, other) for money_line in left for other in right if days_apart(money_line, other) <= days
-    ]
+    near = [(line, other) for line in left for other in right if days_apart(line, other) <= days]
     used: set[MoneyLine] = set()
     for pair in sorted(near, key=lambda pair: (not look_alike(*pair), days_apart(*pair))):
         if used.isdisjoint(pair):
@@ -75,21 +74,23 @@ def _likeliest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int)
 
 
 def _nearest(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
-    ours: dict[int, deque[MoneyLine]] = {}
-    theirs: dict[int, deque[MoneyLine]] = {}
-    for by_day, lines in ((ours, left), (theirs, right)):
+    left_by_day: dict[int, deque[MoneyLine]] = {}
+    right_by_day: dict[int, deque[MoneyLine]] = {}
+    for by_day, lines in ((left_by_day, left), (right_by_day, right)):
         for line in lines:
             by_day.setdefault(line.day.toordinal(), deque()).append(line)
     for gap in sorted(range(-days, days + 1), key=abs):
-        for day, waiting in ours.items():
-            while waiting and theirs.get(day + gap):
-                yield waiting.popleft(), theirs[day + gap].popleft()
+        for day, waiting in left_by_day.items():
+            while waiting and right_by_day.get(day + gap):
+                yield waiting.popleft(), right_by_day[day + gap].popleft()
 
 
 def _in_turn(left: Sequence[MoneyLine], right: Sequence[MoneyLine], days: int) -> Iterator[Pair]:
-    ours, theirs = (deque(sorted(lines, key=lambda line: line.day)) for lines in (left, right))
-    while ours and theirs:
-        if days_apart(ours[0], theirs[0]) <= days:
-            yield ours.popleft(), theirs.popleft()
+    left_queue, right_queue = (deque(sorted(lines, key=lambda line: line.day)) for lines in (left, right))
+    while left_queue and right_queue:
+        if days_apart(left_queue[0], right_queue[0]) <= days:
+            yield left_queue.popleft(), right_queue.popleft()
+        elif left_queue[0].day < right_queue[0].day:
+            left_queue.popleft()
         else:
-            (ours if ours[0].day < theirs[0].day else theirs).popleft()
+            right_queue.popleft()

@@ -1,10 +1,14 @@
-"""Asks whether the bank's other party is the ledger's: once for a pair of names, apart from the money."""
+"""Asks whether the bank and the ledger name the same party.
+
+Each pair of names is asked about once. The answer does not affect whether the balances agree.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cache
+from itertools import product
 from typing import NamedTuple
 
 from generator.audit.bank.bank_files import Explanation
@@ -35,21 +39,18 @@ _OTHER = "其他"
 
 
 class PayeeQuestion(NamedTuple):
-    """A pair of names that differ, with all their ``lines``: the bank's first, each side by day.
+    """A pair of names that differ between the bank and the ledger."""
 
-    ``first`` are those of its first match. It ``is_contrary`` if the two are plainly not one party.
-    """
-
-    lines: Match
-    first: Match
+    lines: Match  # all lines with this pair: the bank's first, each side by date
+    first: Match  # the earliest match
     amount: Decimal
-    is_contrary: bool
+    is_contrary: bool  # whether the names are clearly of different parties
     reference: str
     answer: Explanation | None
 
 
 def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
-    """Give rows their payees and their invoices' sellers, and lines of both sides their outsider."""
+    """Set the payee and the invoices' sellers of each row, and the outside party of every line."""
     files = books.once(party_files)
     invoices = village_invoices(books.config, books.village.folder)
     is_outsider = cache(lambda name: not (is_go_between(name) or is_ours(books, name)))
@@ -58,10 +59,12 @@ def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
             if (fitted := files.get(row.resource.path)) and row.index in fitted.by_row:
                 line.party = fitted.by_row[row.index].payee
             if invoices and line.amount < 0:
-                bills = (x for receipt in row.receipts for x in invoices.get(receipt.sha256, ()))
-                line.sellers = tuple(x.seller for x in bills if x.seller and is_outsider(x.seller))
+                bills = (bill for receipt in row.receipts for bill in invoices.get(receipt.sha256, ()))
+                line.sellers = tuple(
+                    bill.seller for bill in bills if bill.seller and is_outsider(bill.seller)
+                )
         line.outsider = line.party if line.party and is_outsider(line.party) else ""
-        # Whoever pays may write 利息 or 手续费.
+        # Any payer can write 利息 or 手续费, so a large sum with an outside party is not a bank charge.
         if line.outsider and line.kind in CHARGES and abs(line.amount) > _TRANSFER_FEE:
             line.kind = LineKind.PLAIN
 
@@ -69,34 +72,37 @@ def name_parties(books: Books, lines: Iterable[MoneyLine]) -> None:
 def payee_questions(
     entity: str, matches: Iterable[Match], explanations: Mapping[str, Explanation]
 ) -> Iterator[PayeeQuestion]:
-    """Yield a question for each pair of names; an answer about one of its matches holds for all."""
+    """Yield a question for each pair of names; an answer about one of its matches applies to all."""
     pairs: dict[tuple[str, bool, str, bool], list[Match]] = {}
     for match in matches:
-        rows = [x for x in match if x.row and abs(x.amount) >= ASKED_FROM]
-        paid = grouped((x for x in match if rows and not x.row and x.kind not in CHARGES), lambda x: x.party)
-        for row, payments in ((row, payments) for row in rows for payments in paid.values()):
-            is_share = len(paid) > 1 and _AND_OTHERS in row.party
-            if (
-                abs(total(payments)) >= ASKED_FROM
-                and not is_share
-                and (difference := _differing(row, payments[0]))
-            ):
-                pairs.setdefault((payments[0].party, row.amount > 0, *difference), []).append(
-                    (*payments, row)
-                )
+        rows = [line for line in match if line.row and abs(line.amount) >= ASKED_FROM]
+        if not rows:
+            continue
+        bank_lines = (line for line in match if not line.row and line.kind not in CHARGES)
+        by_party = grouped(bank_lines, lambda line: line.party)
+        for row, payments in product(rows, by_party.values()):
+            is_share = len(by_party) > 1 and _AND_OTHERS in row.party
+            if abs(total(payments)) < ASKED_FROM or is_share:
+                continue
+            if difference := _differing(row, payments[0]):
+                key = (payments[0].party, row.amount > 0, *difference)
+                pairs.setdefault(key, []).append((*payments, row))
     for (*_names, is_contrary), cases in pairs.items():
         cases.sort(key=lambda case: case[0].day)
         names = [reference_of("N", *names_of(entity, case)) for case in cases]
         # Both sides may have been explained while they were not matched.
-        names += (name_of(entity, x[0]) for x in cases if explanations.keys() >= {*names_of(entity, x)})
-        lines = sorted(dict.fromkeys(x for case in cases for x in case), key=lambda x: (bool(x.row), x.day))
+        names += (
+            name_of(entity, case[0]) for case in cases if explanations.keys() >= {*names_of(entity, case)}
+        )
+        distinct = dict.fromkeys(line for case in cases for line in case)
+        lines = sorted(distinct, key=lambda line: (bool(line.row), line.day))
         amount = sum((min(abs(total(case[:-1])), abs(case[-1].amount)) for case in cases), Decimal(0))
         answer = next((explanations[name] for name in names if name in explanations), None)
         yield PayeeQuestion(tuple(lines), cases[0], amount, is_contrary, names[0], answer)
 
 
 def _is_called(paid: str, name: str) -> bool:
-    """Return whether ``name`` is the party ``paid``, or some of a firm's characters, as 城建二公司 is."""
+    """Return whether ``name`` is the party ``paid``, or an abbreviation of it such as 城建二公司."""
     is_short = is_office(paid) and (len(name) > 3 or is_office(name)) and set(name) < set(paid)
     return (is_short and _LIMITED not in name) or same_party(name, paid)
 
@@ -116,7 +122,8 @@ def _differing(row: MoneyLine, line: MoneyLine) -> tuple[str, bool] | None:
         # According to the ledger, the money stayed within the village's own accounts.
         return (written, True) if paid and not line.is_cash else None
     if line.is_cash:
-        is_to_firm = is_to_company or any(is_office(name) and not is_go_between(name) for name in names)
+        firms = (name for name in names if is_office(name) and not is_go_between(name))
+        is_to_firm = is_to_company or any(firms)
         return (written, is_to_firm) if _is_spending(row, is_to_firm=is_to_firm) else None
     if not paid:
         return None

@@ -1,4 +1,4 @@
-"""Holds each entity's ledger against the statements on file, with what people have said of their lines."""
+"""Compares each owner's ledger with the stored bank statements and the explanations of their lines."""
 
 from __future__ import annotations
 
@@ -27,7 +27,10 @@ from generator.core.values.table import ZERO
 
 
 def reconciliations(books: Books) -> list[Reconciliation]:
-    """Return them by month and entity; ask through ``books.once``. Raises BankError for a damaged file."""
+    """Return the reconciliations by month and owner; raises BankError for a damaged file.
+
+    Call this through ``books.once``, which caches the result.
+    """
     return reconcile(books, read_bank_files(books.package))
 
 
@@ -42,10 +45,9 @@ def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
     for entity in {statement.account.entity for statement in statements}:
         entity_statements = [statement for statement in statements if statement.account.entity == entity]
         ledger = ledgers.get(entity) or {month: LedgerMonth() for month in divided}
-        name_parties(
-            books,
-            [x for s in entity_statements for x in s.lines] + [x for m in ledger.values() for x in m.lines],
-        )
+        lines = [line for statement in entity_statements for line in statement.lines]
+        lines += [line for ledger_month in ledger.values() for line in ledger_month.lines]
+        name_parties(books, lines)
         results += _reconcile_entity(entity, entity_statements, ledger, files.explanations)
     return sorted(results, key=lambda result: (result.month, result.entity))
 
@@ -53,17 +55,12 @@ def reconcile(books: Books, files: BankFiles) -> list[Reconciliation]:
 def missing_months(books: Books) -> dict[str, list[Period]]:
     """Return the months in which an entity had money at the bank, and a statement is missing."""
     lacks = {(result.entity, result.month): result.lacking for result in books.once(reconciliations)}
-    return {
-        entity: missing
-        for entity, months in books.once(bank_ledger).items()
-        if (
-            missing := [
-                p
-                for p, ledger_month in months.items()
-                if lacks.get((entity, p), ledger_month.needs_statement)
-            ]
-        )
-    }
+    by_entity: dict[str, list[Period]] = {}
+    for entity, months in books.once(bank_ledger).items():
+        for month, ledger_month in months.items():
+            if lacks.get((entity, month), ledger_month.needs_statement):
+                by_entity.setdefault(entity, []).append(month)
+    return by_entity
 
 
 def _reconcile_entity(
@@ -74,16 +71,17 @@ def _reconcile_entity(
 ) -> Iterator[Reconciliation]:
     """Yield a reconciliation for each month in which an entity has both a ledger and a bank statement."""
     explanations = _current_explanations(log)
+    months = {statement.month for statement in entity_statements} & {*ledger}
     seen = {
-        month: [s for s in entity_statements if s.month == month]
-        for month in sorted({s.month for s in entity_statements} & {*ledger})
+        month: [statement for statement in entity_statements if statement.month == month]
+        for month in sorted(months)
     }
     lacking = {month: dict(lacking_accounts(month, entity_statements, explanations)) for month in seen}
     whole = [month for month in seen if not lacking[month]]
     bank_lines = [line for month in seen for statement in seen[month] for line in statement.lines]
     ledger_lines = [line for month in seen for line in ledger[month].lines]
 
-    matching, vouched = _as_told(entity, bank_lines + ledger_lines, log)
+    matching, vouched = _manual_matches(entity, bank_lines + ledger_lines, log)
     matching.match_near()
     dropped = _match_across_missing_months(matching, seen, whole, ledger)
     matching.match_far()
@@ -98,16 +96,19 @@ def _reconcile_entity(
         end = month.end
         gone = dropped.get(month, gone)
         matches = [match for first, last, match in spans if first <= end and last >= start]
-        still = (x for x in matching.free(left) if x.day <= end and x not in gone)
-        items = [Outstanding(x, x.amount, (), left[x], explanations.get(left[x])) for x in still]
+        unmatched = (line for line in matching.free(left) if line.day <= end and line not in gone)
+        items = [
+            Outstanding(line, line.amount, (), left[line], explanations.get(left[line])) for line in unmatched
+        ]
         items += (_under_way(match, month) for first, last, match in spans if first <= end < last)
+        outstanding = sorted((item for item in items if item.amount), key=lambda item: item.line.day)
         yield Reconciliation(
             entity=entity,
             month=month,
             statements=statements,
             ledger=ledger[month],
             lacking=lacking[month],
-            outstanding=sorted((item for item in items if item.amount), key=lambda item: item.line.day),
+            outstanding=outstanding,
             matches=matches,
             vouched={match: vouched[match] for match in matches if match in vouched},
             payees=[payee for payee in payees if start <= payee.lines[0].day <= end],
@@ -158,7 +159,11 @@ def _match_explained(
 
 def _with_dates(matches: Iterable[Match]) -> list[tuple[date, date, Match]]:
     """Return each match with the dates of its earliest and its latest line."""
-    return [(min(line.day for line in match), max(line.day for line in match), match) for match in matches]
+    spans = []
+    for match in matches:
+        days = [line.day for line in match]
+        spans.append((min(days), max(days), match))
+    return spans
 
 
 def _break_after(
@@ -170,19 +175,17 @@ def _break_after(
         for next_statement in all_statements
         if next_statement.month == month.following
     }
-    return sum(
-        (
-            abs(openings.get(statement.account, statement.closing) - statement.closing)
-            for statement in statements
-        ),
-        ZERO,
-    )
+    difference = ZERO
+    for statement in statements:
+        next_opening = openings.get(statement.account, statement.closing)
+        difference += abs(next_opening - statement.closing)
+    return difference
 
 
-def _as_told(
+def _manual_matches(
     entity: str, lines: Sequence[MoneyLine], log: Sequence[Explanation]
 ) -> tuple[Matching, dict[Match, Explanation]]:
-    """Return a matching that starts from what people joined and parted, and who vouches for each match."""
+    """Return a matching with the matches that people made or rejected, and the explanation of each."""
     joined: dict[tuple[str, ...], list[Explanation]] = {}
     parted: set[tuple[str, ...]] = set()
     for explanation in log:
@@ -193,14 +196,13 @@ def _as_told(
         elif PARTED in explanation.reference:
             joined.pop(names, None)
             parted.add(names)
-    matching = Matching(lines, lambda x: bool(parted) and names_of(entity, x) in parted)
+    matching = Matching(lines, lambda match: bool(parted) and names_of(entity, match) in parted)
     vouched = {}
     free = grouped(lines if joined else (), lambda line: name_of(entity, line))
-    for names, explanation in (
-        (names, explanation) for names, explanations in joined.items() for explanation in explanations
-    ):
-        if all(len(free.get(name, ())) >= names.count(name) for name in names):
-            vouched[tuple(free[name].pop() for name in names)] = explanation
+    for names, explanations in joined.items():
+        for explanation in explanations:
+            if all(len(free.get(name, ())) >= names.count(name) for name in names):
+                vouched[tuple(free[name].pop() for name in names)] = explanation
     matching.take(match for match in vouched if not surplus(match))
     return matching, vouched
 
@@ -208,7 +210,8 @@ def _as_told(
 def _cancelling(explained: Iterable[MoneyLine]) -> list[Match]:
     """Return the lines that cancel each other: in twos, all of a month, or all that are left."""
     lines = list(explained)
-    more, less = ([x for x in lines if surplus([x]) * sign > 0] for sign in (1, -1))
+    more = [line for line in lines if surplus([line]) > 0]
+    less = [line for line in lines if surplus([line]) < 0]
     cancelled: list[Match] = [*pairs_by(more, less, lambda line: abs(line.amount), 3 * 366)]
     for key in (lambda line: line.day.replace(day=1), lambda _line: True):
         taken = set[MoneyLine]().union(*cancelled)
@@ -218,7 +221,10 @@ def _cancelling(explained: Iterable[MoneyLine]) -> list[Match]:
 
 
 def _under_way(match: Match, month: Period) -> Outstanding:
-    """Return by how much one side of a match was ahead at the month's end; what both had does not count."""
-    sides = ([x for x in match if x.day <= month.end and bool(x.row) == side] for side in (False, True))
-    behind, ahead = sorted(sides, key=lambda lines: (abs(total(lines)), len(lines)))
-    return Outstanding(ahead[0], total(ahead) - total(behind), tuple(x for x in match if x.day > month.end))
+    """Return by how much one side of a match was ahead of the other at the end of the month."""
+    so_far = [line for line in match if line.day <= month.end]
+    at_bank = [line for line in so_far if not line.row]
+    in_ledger = [line for line in so_far if line.row]
+    behind, ahead = sorted((at_bank, in_ledger), key=lambda lines: (abs(total(lines)), len(lines)))
+    later = tuple(line for line in match if line.day > month.end)
+    return Outstanding(ahead[0], total(ahead) - total(behind), later)

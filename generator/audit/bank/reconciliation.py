@@ -1,4 +1,4 @@
-"""One entity's month beside the bank's: what is outstanding, and whether the money agrees."""
+"""The result of comparing one owner's month with the bank: the outstanding items, and whether they agree."""
 
 from __future__ import annotations
 
@@ -18,7 +18,8 @@ from generator.core.values.table import ZERO
 class Outstanding(NamedTuple):
     """The ``amount`` that only the side of ``line`` had at a month's end (未达账项).
 
-    ``later`` are the lines that have matched it since. One without any has a ``reference`` to explain it by.
+    ``later`` are the lines that have matched it since. If there are none, a person can explain the item by
+    its ``reference``.
     """
 
     line: MoneyLine
@@ -29,39 +30,35 @@ class Outstanding(NamedTuple):
 
     @property
     def is_struck_out(self) -> bool:
-        """Return whether the ledger itself took it back, so that it was never on its way to the bank."""
+        """Return whether the ledger reversed the entry, which therefore was never in transit."""
         return bool(self.later) and all(line.row for line in (self.line, *self.later))
 
 
 class Reconciliation(NamedTuple):
-    """``lacking`` are the accounts without a statement; then no balance is compared.
-
-    ``matches`` have a line in the month or span it; those ``vouched`` rest on a person's word. ``payees``
-    are first met in it. It ``is_last`` unless the next month has all its statements, which may begin
-    otherwise than these end, by ``gap``.
-    """
+    """One owner's ledger and bank statements for one month."""
 
     entity: str
     month: Period
     statements: Sequence[Statement]
     ledger: LedgerMonth
+    # The accounts without a statement, with their references. If there are any, no balance is compared.
     lacking: Mapping[BankAccount, str]
     outstanding: Sequence[Outstanding]
-    matches: Sequence[Match]
-    vouched: Mapping[Match, Explanation]
-    payees: Sequence[PayeeQuestion]
-    is_last: bool
-    gap: Decimal
+    matches: Sequence[Match]  # those that have a line in the month, or span it
+    vouched: Mapping[Match, Explanation]  # the matches that rely on a person's explanation
+    payees: Sequence[PayeeQuestion]  # the pairs of names that first appear in this month
+    is_last: bool  # false if the next month has all its statements
+    gap: Decimal  # the difference between the closing balances and the next month's opening balances
 
     @property
     def bank_balance(self) -> Decimal:
-        """Return what the bank says was there at the month's end."""
+        """Return the bank's balance at the end of the month."""
         return sum((statement.closing for statement in self.statements), ZERO)
 
     @property
     def difference(self) -> Decimal:
         """Return the bank's adjusted balance less the ledger's."""
-        under_way = sum(x.amount if x.line.row else -x.amount for x in self.outstanding)
+        under_way = sum(item.amount if item.line.row else -item.amount for item in self.outstanding)
         return self.bank_balance + under_way - self.ledger.closing
 
     @property
@@ -71,19 +68,22 @@ class Reconciliation(NamedTuple):
 
     @property
     def open_items(self) -> list[Outstanding]:
-        """Return those that hold up the month. Words excuse only a new payment, still safe at the bank."""
+        """Return the unmatched items that keep the month from agreeing.
+
+        An explanation excuses only a payment of the latest month whose money is still at the bank.
+        """
         return [
-            x
-            for x in self.unmatched
-            if not (self.is_last and x.explanation and x.line in self.ledger.lines and x.amount < 0)
+            item
+            for item in self.unmatched
+            if not (self.is_last and item.explanation and item.line in self.ledger.lines and item.amount < 0)
         ]
 
     def is_under_way(self, line: MoneyLine) -> bool:
-        """Return whether the next month may well bring the other side of an unmatched ``line``."""
+        """Return whether the counterpart of an unmatched ``line`` is likely to appear next month."""
         is_charge = line.kind in CHARGES and not line.row
         return self.is_last and (is_charge or (self.month.end - line.day).days < NEAR_DAYS)
 
     @property
     def agrees(self) -> bool:
-        """Return whether the money agrees, whoever was paid."""
+        """Return whether the amounts agree, regardless of questions about payees."""
         return not (self.lacking or self.gap or self.difference or self.open_items)

@@ -1,4 +1,4 @@
-"""Names the lines, so that what a person said of them can be found again."""
+"""Gives lines stable names, under which explanations of them are stored."""
 
 from __future__ import annotations
 
@@ -21,22 +21,23 @@ def reference_of(letter: str, *facts: str) -> str:
 
 def name_of(entity: str, line: MoneyLine, count: int = 1) -> str:
     """Return a name that changes with a line's day, amount, words and party; equal lines share it."""
-    # So little of the private words that no name can be guessed from it.
+    # Use only two digits of the private text's digest, so that a payee cannot be guessed from the name.
     private = short_digest(line.text, line.party, line.more)[:2]
     facts = str(line.day), f"{line.amount:.2f}", line.text if line.row else str(line.account), private
     return reference_of("Z" if line.row else "Y", entity, *facts, str(count))
 
 
 def names_of(entity: str, lines: Iterable[MoneyLine]) -> tuple[str, ...]:
-    """Return the names by which a match is kept."""
+    """Return the names under which a match is stored."""
     return tuple(sorted(name_of(entity, line) for line in lines))
 
 
 def references(entity: str, lines: Iterable[MoneyLine]) -> dict[MoneyLine, str]:
-    """Return a name of its own for each line."""
+    """Return a unique name for each line."""
     seen = Counter[str]()
     by_line = {}
     for line in lines:
-        seen[name := name_of(entity, line)] += 1
+        name = name_of(entity, line)
+        seen[name] += 1
         by_line[line] = name_of(entity, line, seen[name])
     return by_line

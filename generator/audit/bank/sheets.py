@@ -1,6 +1,6 @@
 """Puts a reconciliation into the form of a 银行存款余额调节表, with the ledger's lines beside the bank's.
 
-Of the bank's words it shows only the kind of a line, and a party in full only if it is an organisation.
+Of the bank's text, a sheet shows only the kind of each line. A party is masked unless it is an organisation.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from generator.privacy.detectors.masking import masked_text
 from generator.read.registers.marks_file import Mark
 
 _ORGANISATION = lazy_regex("[^ ,，、]+(?:公司|合作社|局|政府|供电所|委员会|联社)")
-# By whether only the ledger has it, and whether it came in.
+# The key is (whether the line is in the ledger, whether it is income).
 _SIDES = {
     (False, True): N_("received at the bank, not in the ledger"),
     (False, False): N_("paid at the bank, not in the ledger"),
@@ -43,28 +43,24 @@ class ReconciliationRow(NamedTuple):
 
 
 class ReconciliationSheet(NamedTuple):
-    """One 调节表. Each of ``rows`` has a label and a figure of the ledger's side, then of the bank's.
-
-    ``tables`` have a kind, a title and rows. It ``is_waiting`` if it only lacks what is still to come.
-    ``closable`` are the questions about accounts that may have been closed, by reference.
-    """
+    """One reconciliation statement (调节表)."""
 
     entity: str
     month: str
     title: str
     basis: str
-    rows: Sequence[tuple[str, ...]]
+    rows: Sequence[tuple[str, ...]]  # a label and a figure for the ledger, then the same for the bank
     verdict: str
     agrees: bool
-    is_waiting: bool
+    is_waiting: bool  # whether the month only needs a statement or ledger that is still to come
     is_marked: bool
     notes: Sequence[str]
-    closable: dict[str, str]
-    tables: Sequence[tuple[str, str, Sequence[ReconciliationRow]]]
+    closable: dict[str, str]  # the questions about accounts that may have been closed, by reference
+    tables: Sequence[tuple[str, str, Sequence[ReconciliationRow]]]  # the kind, title and rows of each
 
 
 def sheets_of(results: Iterable[Reconciliation], marks: Iterable[Mark]) -> list[ReconciliationSheet]:
-    """Return the sheets; ``marks`` are those that stand."""
+    """Return a sheet for each reconciliation; ``marks`` are the marks that are still valid."""
     by_key = {(mark.month, mark.entity): mark for mark in marks}
     return [_sheet(result, by_key.get((result.month.text, result.entity))) for result in results]
 
@@ -96,6 +92,10 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
         "If {account} has been closed or had not yet been opened, record an explanation; "
         "you only need to do this once."
     )
+    closable = {
+        name: closed.format(account=account.title) for account, name in result.lacking.items() if name
+    }
+    is_in_transit = not (result.agrees or faults)
     return ReconciliationSheet(
         entity=result.entity,
         month=result.month.text,
@@ -104,12 +104,10 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
         rows=[] if result.lacking else list(_figures(result)),
         verdict=_verdict(result, faults, mark),
         agrees=result.agrees,
-        is_waiting=bool(result.lacking) or not (result.agrees or faults),
+        is_waiting=bool(result.lacking) or is_in_transit,
         is_marked=mark is not None,
         notes=notes,
-        closable={
-            name: closed.format(account=account.title) for account, name in result.lacking.items() if name
-        },
+        closable=closable,
         tables=[table for table in _tables(result) if table[-1]],
     )
 
@@ -118,18 +116,23 @@ def _figures(result: Reconciliation) -> Iterator[tuple[str, ...]]:
     balances = [result.ledger.closing, result.bank_balance]
     yield _("Ledger balance"), money(balances[0]), _("Statement balance"), money(balances[1])
     for is_income, form in ((True, _("Add: {what}")), (False, _("Less: {what}"))):
-        side_lines = [x for x in result.outstanding if (x.amount > 0) == is_income and not x.is_struck_out]
+        items = [
+            item for item in result.outstanding if (item.amount > 0) == is_income and not item.is_struck_out
+        ]
         cells = []
         for in_ledger in (False, True):
-            amount = sum((x.amount for x in side_lines if bool(x.line.row) == in_ledger), ZERO)
+            amount = sum((item.amount for item in items if bool(item.line.row) == in_ledger), ZERO)
             balances[in_ledger] += amount
             cells += [form.format(what=translate_message(_SIDES[in_ledger, is_income])), money(abs(amount))]
         yield tuple(cells)
-    if struck := sum((x.amount for x in result.outstanding if x.is_struck_out), ZERO):
+    if struck := sum((item.amount for item in result.outstanding if item.is_struck_out), ZERO):
         balances[0] -= struck
         yield _("Reversed or corrected later"), money(-struck), "", ""
-    # Whatever is left over makes the two sides equal, so their sum would prove nothing.
-    book, bank = (_("Not settled") if result.open_items or result.gap else money(x) for x in balances)
+    if result.open_items or result.gap:
+        # Unmatched items always make the two sides equal, so the adjusted balances would prove nothing.
+        book = bank = _("Not settled")
+    else:
+        book, bank = map(money, balances)
     yield _("Adjusted balance"), book, _("Adjusted balance"), bank
 
 
@@ -167,42 +170,58 @@ def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -
             len(result.open_items),
         ).format(count=len(result.open_items))
     asked = sum(not question.answer for question in result.payees)
-    verdict = (
-        ngettext(
+    if asked:
+        verdict = ngettext(
             "The balances agree; {count} name needs checking. ",
             "The balances agree; {count} names need checking. ",
             asked,
         ).format(count=asked)
-        if asked
-        else _("The balances agree. ")
-    )
-    return verdict + (_("Marked as reconciled on {day}.").format(day=mark.day) if mark else "")
+    else:
+        verdict = _("The balances agree. ")
+    if mark:
+        return verdict + _("Marked as reconciled on {day}.").format(day=mark.day)
+    return verdict
 
 
 def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[ReconciliationRow]]]:
-    items = {x.line: x for x in result.unmatched if not (result.lacking and x.line.row)}
-    equal = pairs_by((x for x in items if x.row), (x for x in items if not x.row), by_amount, 366)
-    rows = [_row(pair, "", JOINED.join(items[x].reference for x in pair)) for pair in equal]
+    items = {item.line: item for item in result.unmatched if not (result.lacking and item.line.row)}
+    in_ledger = (line for line in items if line.row)
+    at_bank = (line for line in items if not line.row)
+    equal = pairs_by(in_ledger, at_bank, by_amount, 366)
+    rows = [_row(pair, "", JOINED.join(items[line].reference for line in pair)) for pair in equal]
     yield "equal", _("Equal amounts: are they the same?"), rows
-    rows = [_row((x,), _said(item.explanation) or side_of(x), item.reference) for x, item in items.items()]
+
+    rows = [
+        _row((line,), _explained(item.explanation) or side_of(line), item.reference)
+        for line, item in items.items()
+    ]
     yield "open", _("Unmatched"), rows
+
     in_all = _("{amount} yuan under this pair of names")
-    asked = (x for x in result.payees if not x.answer)
-    yield (
-        "payee",
-        _("Names to check"),
-        [_row(x.first, in_all.format(amount=money(x.amount)), x.reference) for x in asked],
-    )
-    vouched = [_row(x.first, _said(x.answer), x.answer.reference) for x in result.payees if x.answer]
+    asked = []
+    vouched = []
+    for question in result.payees:
+        if question.answer:
+            vouched.append(_row(question.first, _explained(question.answer), question.answer.reference))
+        else:
+            asked.append(
+                _row(question.first, in_all.format(amount=money(question.amount)), question.reference)
+            )
+    yield "payee", _("Names to check"), asked
+
     crossing = []
     matched = []
-    for match in sorted(result.matches, key=lambda match: min(x.day for x in match)):
-        state = _("Matched") if len({bool(x.row) for x in match}) > 1 else _("Cancel each other")
-        state = state if len(match) > 1 else _("Equals the opening difference")
-        row = _row(
-            match, _said(result.vouched.get(match)) or state, JOINED.join(names_of(result.entity, match))
-        )
-        if any(x.day > result.month.end for x in match):
+    for match in sorted(result.matches, key=lambda match: min(line.day for line in match)):
+        if match in result.vouched:
+            state = _explained(result.vouched[match])
+        elif len({bool(line.row) for line in match}) > 1:
+            state = _("Matched")
+        elif len(match) > 1:
+            state = _("Cancel each other")
+        else:
+            state = _("Equals the opening difference")
+        row = _row(match, state, JOINED.join(names_of(result.entity, match)))
+        if any(line.day > result.month.end for line in match):
             crossing.append(row)
         elif match in result.vouched:
             vouched.append(row)
@@ -214,33 +233,30 @@ def _tables(result: Reconciliation) -> Iterator[tuple[str, str, list[Reconciliat
 
 
 def _row(lines: Match, state: str, reference: str) -> ReconciliationRow:
-    return ReconciliationRow(
-        [_cells(x) for x in lines if x.row], [_cells(x) for x in lines if not x.row], state, reference
-    )
+    book = [_cells(line) for line in lines if line.row]
+    bank = [_cells(line) for line in lines if not line.row]
+    return ReconciliationRow(book, bank, state, reference)
 
 
 def _cells(line: MoneyLine) -> tuple[str, str, str, str]:
-    words = (
-        masked_text(line.text)
-        if line.row
-        else translate_message(line.shown_kind.value)
-        if line.shown_kind
-        else ""
-    )
+    if line.row:
+        words = masked_text(line.text)
+    elif line.shown_kind:
+        words = translate_message(line.shown_kind.value)
+    else:
+        words = ""
     party = line.party or _(", ").join(line.sellers)
     is_shown = party in words or _ORGANISATION.fullmatch(party) or is_go_between(party)
-    # A shop may bear its owner's name.
+    # Mask the start of a shop's name too, because it may be its owner's name.
     masked = f"**{party[3:][-3:]}" if party[4:].isalpha() and is_business(party) else f"{party[:1]}**"
     return str(line.day), f"{line.amount:+,.2f}", words, party if is_shown else masked
 
 
-def _said(explanation: Explanation | None) -> str:
-    return (
-        _("explained ({by}, {day}): {text}").format(
-            by=explanation.by, day=explanation.day, text=explanation.text
-        )
-        if explanation
-        else ""
+def _explained(explanation: Explanation | None) -> str:
+    if not explanation:
+        return ""
+    return _("explained ({by}, {day}): {text}").format(
+        by=explanation.by, day=explanation.day, text=explanation.text
     )
 
 
@@ -254,11 +270,17 @@ def sheets_text(
 ) -> Iterator[str]:
     """Yield the lines of the sheets for a terminal, without the tables of the ``hidden`` kind."""
     for sheet in sheets:
-        yield from (f"{_('Bank reconciliation')}  {village} {sheet.title}", sheet.basis)
-        for label, figure in (row[at : at + 2] for at in (0, 2) for row in sheet.rows if row[at]):
-            padding = " " * (48 - len(label)) if label.isascii() else "　" * (12 - len(label))
-            yield f"  {label}{padding}{figure:>16}"
-        for _kind, title, rows in (table for table in sheet.tables if table[0] != hidden):
+        yield f"{_('Bank reconciliation')}  {village} {sheet.title}"
+        yield sheet.basis
+        # The ledger's side is printed above the bank's.
+        figures = [row[:2] for row in sheet.rows] + [row[2:] for row in sheet.rows]
+        for label, figure in figures:
+            if label:
+                padding = " " * (48 - len(label)) if label.isascii() else "　" * (12 - len(label))
+                yield f"  {label}{padding}{figure:>16}"
+        for kind, title, rows in sheet.tables:
+            if kind == hidden:
+                continue
             yield title
             for row in rows:
                 sides = ((_("Ledger"), row.book), (_("bank statement"), row.bank))
@@ -266,14 +288,13 @@ def sheets_text(
                     " ".join(filter(None, (side, *cells))) for side, side_rows in sides for cells in side_rows
                 )
                 yield "  " + "  ".join(filter(None, (" / ".join(lines), row.state, row.reference)))
-        yield from (
-            sheet.verdict,
-            *(f"{text}  {name}" for name, text in sheet.closable.items()),
-            *sheet.notes,
-            "",
-        )
+        yield sheet.verdict
+        for reference, question in sheet.closable.items():
+            yield f"{question}  {reference}"
+        yield from sheet.notes
+        yield ""
 
 
 def sheets_html(village: str, sheets: Sequence[ReconciliationSheet]) -> str:
-    """Return the sheets as a page that loads nothing, one to a sheet of paper."""
+    """Return a self-contained HTML page that prints each sheet on its own page."""
     return render_report("bank.html.j2", f"{village} {_('Bank reconciliation')}", (), sheets=sheets)

@@ -13,9 +13,10 @@ from generator.core.values.period import Period
 
 
 def fit_of(opening: Decimal, amounts: Sequence[Decimal], months: Sequence[LedgerMonth]) -> int:
-    """Return how much speaks for a book: a balance that it has too, and half of the amounts or more.
+    """Return a score for how well a statement fits a book, or 0 if it does not fit.
 
-    A book that may include cash has the bank's amounts in any case, so it fits only with a balance.
+    The book must share a balance or at least half of the amounts. A book that may include cash contains the
+    bank's amounts in any case, so it must share a balance.
     """
     booked = [line.amount for month in months for line in month.lines]
     balances = set(accumulate(booked, initial=months[0].opening))

@@ -1,1 +1,1 @@
-"""The audit's share of a build."""
+"""The step of a build that computes the red flags and writes the audit site."""

@@ -1,6 +1,7 @@
-"""Writes the worklist into the audit site, where its inputs changed.
+"""Writes the pages of the worklist whose inputs changed into the audit site.
 
-Its record lies in the cache of flags: even the names of its pages say what was raised.
+The list of these pages is stored in the private cache of flags, because even their file names reveal which
+flags were raised.
 """
 
 from __future__ import annotations
@@ -30,9 +31,9 @@ _SEED = "seed of lots"
 def write_worklist(
     config: CountyConfig, county: County, context: PortalContext, flags: FlagCache, lists_head: str
 ) -> tuple[list[str], WriteResult]:
-    """Return the worklist's first page in each edition of the audit site, and write all its others.
+    """Write the worklist's pages except the first, whose content is returned for each edition.
 
-    ``lists_head`` is the commit of the private content folder, "" where it has none of its own.
+    ``lists_head`` is the commit of the private content folder, or "" if that has no repository of its own.
     """
     cache = flags.database
     sites = BuiltSites(flags.database)
@@ -55,7 +56,7 @@ def write_worklist(
     from generator.audit.pages.worklist_addresses import FOLDER
 
     if not former.stats:
-        # Without a record nothing would remove the pages of flags that are gone.
+        # Without the list of an earlier build, the pages of flags that are gone would never be removed.
         shutil.rmtree(context.audit / FOLDER, ignore_errors=True)
         shutil.rmtree(context.audit / ENGLISH / FOLDER, ignore_errors=True)
     editions = groups_by_edition(config, county, context, flags, seed)

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class CountyAudit:
-    """An ``AuditWithWorklist``. It imports late: a build without changes loads no red flag or template."""
+    """An ``AuditWithWorklist``. Its imports are lazy, so a build without changes loads no red flag."""
 
     write_worklist = staticmethod(write_worklist)
 
@@ -69,7 +69,15 @@ class CountyAudit:
         allowed = load_allowances(config.root).entries
         site_changes = county_site_changes(config.root, summaries, remember)
         plan = audit_plan(
-            townships, summaries, as_of, renderer, titles, allowed, remember, worklist, site_changes
+            townships=townships,
+            summaries=summaries,
+            as_of=as_of,
+            renderer=renderer,
+            titles=titles,
+            allowances=allowed,
+            remember=remember,
+            worklist=worklist,
+            site_changes=site_changes,
         )
         return plan.site, plan.parts
 

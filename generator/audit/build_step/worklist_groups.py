@@ -42,7 +42,7 @@ def groups_by_edition(
         for village in county.villages
         if village.slug in digests
     )
-    examined = {slug: examined for slug, examined in loaded if isinstance(examined, ExaminedVillage)}
+    examined = {slug: summary for slug, summary in loaded if isinstance(summary, ExaminedVillage)}
     with lazy_messages():
         worklist = gather_worklist(config, county, examined, context.as_of, seed)
     # Free the facts before the templates are loaded, to keep peak memory low.
@@ -95,7 +95,7 @@ class WorklistGroups:
     def _groups(self) -> Iterator[PageGroup]:
         worklist = self._worklist
         pages = self._pages
-        to = self._to
+        addresses = self._to
         raised = pages.raised_rules()
         shared = digest_of(
             repr((worklist.as_of, bool(worklist.seed), worklist.townships, worklist.notices, raised))
@@ -105,24 +105,29 @@ class WorklistGroups:
         yield from (self._lists(Selection(rule=name), shared) for name in raised)
         yield from map(self._village, worklist.villages.values())
         rules = (
-            self._lazy(to.rule(name), partial(pages.rule, name), to.rule()) for name in ("", *worklist.rules)
+            self._lazy(addresses.rule(name), partial(pages.rule, name), addresses.rule())
+            for name in ("", *worklist.rules)
         )
         yield self._group("rules", (pages.rule_views, pages.gone_by_rule), lambda: rules)
         numbers = range(1, len(pages.coverage_rows) + 1)
-        coverage = (self._lazy(to.coverage(number), partial(pages.coverage, number)) for number in numbers)
+        coverage = (
+            self._lazy(addresses.coverage(number), partial(pages.coverage, number)) for number in numbers
+        )
         yield self._group("coverage", pages.coverage_rows, lambda: coverage)
-        assets = [(self._prefix + to.asset(name), partial(asset_content, name)) for name in (STYLES, SCRIPT)]
+        assets = [
+            (self._prefix + addresses.asset(name), partial(asset_content, name)) for name in (STYLES, SCRIPT)
+        ]
         yield self._group("assets", (), lambda: assets)
 
     def _lists(self, scope: Selection, shared: str) -> PageGroup:
-        pages, to = self._pages, self._to
+        pages, addresses = self._pages, self._to
 
         def make() -> Iterator[LazyFile]:
             for selection in pages.selections(scope):
                 if selection != Selection():
-                    yield self._lazy(to.listing(selection), partial(pages.listing, selection))
+                    yield self._lazy(addresses.listing(selection), partial(pages.listing, selection))
             if not scope.rule:
-                yield self._lazy(to.visits(scope.township), partial(pages.visit_sheet, scope.township))
+                yield self._lazy(addresses.visits(scope.township), partial(pages.visit_sheet, scope.township))
 
         township = scope.township
         gone = [pages.gone_in(scope._replace(state=state)) for state in ("", FlagState.CLOSED)]
@@ -136,16 +141,15 @@ class WorklistGroups:
         receipts = {sha256: receipt_stat(worklist.store, sha256) for row in rows for sha256 in row.receipts}
         store = file_store(village, worklist.private)
         examined = worklist.examined.get(slug)
-        steps = (
-            (step for flag_steps in examined.log.steps.values() for step in flag_steps) if examined else ()
-        )
+        steps_by_flag = examined.log.steps if examined else {}
+        steps = (step for flag_steps in steps_by_flag.values() for step in flag_steps)
         files = {sha256: receipt_stat(store, sha256) for step in steps for sha256 in step.files}
 
         def make() -> Iterator[LazyFile]:
             yield self._lazy(self._to.village(slug), partial(self._village_page, village))
             if self._prefix:
                 return
-            # Copies, since the audit site is served apart from the public one.
+            # The audit site needs its own copies of the files, because it is served separately.
             for stored in (look_up(worklist.store, sha256) for sha256 in receipts):
                 if stored.is_sound:
                     yield self._to.receipt(slug, stored), partial(self._receipt, stored)

@@ -1,4 +1,4 @@
-"""The payments that fields and arithmetic account for, so that they need no meeting of their own."""
+"""Finds the routine or obligatory payments, which need no meeting of their own."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.subjects.finance.rows import LedgerEntry
 # A series is regular from this many months on.
 REGULAR_MONTHS = 3
 _BILLED = ("水电费", "税费", "利息")
-# Other rules hold the ledger against these tables.
+# Other rules compare the ledger with these tables.
 _OWED = ("debts", "distribution", "land_compensation")
 _CAME_AS = {
     Nature.REPAID: Nature.BORROWED,
@@ -42,7 +42,7 @@ def accounted(books: Books, entry: LedgerEntry) -> bool:
 
 
 def is_due(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether ``entry`` is pay, a bill, a transfer, owed by a table, or only goes out again."""
+    """Return whether ``entry`` is pay, a bill, a transfer, owed according to a table, or money passed on."""
     link = links_of(books)[entry]
     if (entry.category or link.category) in (*PAY, *_BILLED, "内部转账"):
         return True
@@ -51,7 +51,7 @@ def is_due(books: Books, entry: LedgerEntry) -> bool:
 
 
 def is_decided(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether ``entry`` is under a meeting or a project, against whose sum other rules hold it."""
+    """Return whether ``entry`` is linked to a meeting or a project, whose amount other rules check."""
     link = links_of(books)[entry]
     return bool(link.meetings) or any(thing.item == "projects" for thing in link.things)
 

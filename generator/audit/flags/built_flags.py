@@ -30,13 +30,13 @@ def built_flags(
 ) -> Iterator[tuple[str, VillageFlags]]:
     """Yield the slug and flags of each village that need not be read; ``setup`` is the ``config_digest``.
 
-    Only the villages ``in_full`` come with their notes. The summary of the others is enough to compare with.
+    Only the villages ``in_full`` include their notes. For the others, a summary is enough for comparisons.
     """
     paths = BuildPaths.below(config.root)
     if not setup or not paths.flags.is_file():
         return
     with suppress(DamagedCacheError, SetupError), open_database(paths.flags, read_only=True) as database:
-        # A cache that came with the commits could hide flags from an auditor.
+        # Refuse a cache that was committed to the repository, because it could hide flags from an auditor.
         require_own_output(config.root, [paths.flags.parent])
         cache = FlagCache(database, day, config, histories)
         for village, history in histories.items():

@@ -15,7 +15,7 @@ from generator.core.values.period import Period
 
 
 class ExaminedVillage(NamedTuple):
-    """What the red flags found in one village, what was said about it, and its ledger's last day and gaps."""
+    """A village's flags, their question log, and the last day and missing months of its ledger."""
 
     found: VillageFlags
     log: FlagLog

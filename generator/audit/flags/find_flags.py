@@ -65,25 +65,21 @@ _TITLES = {
 
 @dataclass(frozen=True, slots=True)
 class VillageFlags:
-    """What the red flags found, most money first. Those of ``county_flags`` are about several villages.
+    """What the red flags found in one village, or by comparing villages (``county_flags``)."""
 
-    ``facts`` are what the county's red flags compare, by their names, and what they could not see.
-    ``left_out`` names the tables that no red flag could see, as sentences. ``failures`` are the tracebacks of
-    red flags that broke. ``standing`` says by a flag's id what the records still show if it is gone.
-    ``spot_check`` names the payments that no flag asks about and no table accounts for. ``unfit`` names the
-    files of parties with lines that fit no row, as sentences. ``gaps`` are the links that were not found.
-    """
-
-    flags: tuple[Flag, ...] = ()
+    flags: tuple[Flag, ...] = ()  # the largest amount first
     not_compared: tuple[NotCompared, ...] = ()
+    # What the county-wide red flags compare and what they could not see, by the red flag's name.
     facts: Mapping[str, tuple[object, ...]] = field(default_factory=dict)
-    left_out: tuple[str, ...] = ()
-    failures: tuple[str, ...] = ()
+    left_out: tuple[str, ...] = ()  # sentences on the tables that no red flag could read
+    failures: tuple[str, ...] = ()  # the tracebacks of red flags that crashed
+    # By a flag's id, a sentence on what the records still show if that flag is no longer raised.
     standing: Mapping[str, str] = field(default_factory=dict)
+    # The payments that no flag asks about and no table accounts for.
     spot_check: SpotCheck = field(default_factory=SpotCheck)
-    unfit: tuple[str, ...] = ()
+    unfit: tuple[str, ...] = ()  # sentences on the files of parties with lines that match no row
     has_history: bool = False
-    gaps: tuple[Flag, ...] = ()
+    gaps: tuple[Flag, ...] = ()  # the links that were not found
     # The flags of earlier releases, which are listed only if somebody asked about them.
     former: tuple[Flag, ...] = ()
 
@@ -126,16 +122,10 @@ def village_flags(books: Books, *, only_facts: bool = False, with_spot_check: bo
         if missing := next((item for item in red_flag.needs if not books.resources(item)), ""):
             outcomes.append(_why_missing(name, missing, books))
         elif lacks_lists:
-            outcomes.append(
-                NotCompared(
-                    name,
-                    slug,
-                    _(
-                        "The private content folder is not available, "
-                        "so checks that involve individuals were skipped"
-                    ),
-                )
+            reason = _(
+                "The private content folder is not available, so checks that involve individuals were skipped"
             )
+            outcomes.append(NotCompared(name, slug, reason))
         else:
             outcomes += _attempt(name, partial(red_flag.find, books), failures)
             for subject, sentence in _attempt(name, partial(red_flag.standing, books), failures):
@@ -200,20 +190,22 @@ def _flags_and_notes(
     """Separate the flags from the notes on what was not compared, and complete every flag and gap."""
     raised = joined_flags([outcome for outcome in outcomes if isinstance(outcome, Flag)])
     flags = [completed(flag, red_flags[flag.name], books) for flag in raised]
-    notes = [
-        outcome._replace(gap=completed(outcome.gap, red_flags[outcome.name], books))
-        if outcome.gap
-        else outcome
-        for outcome in outcomes
-        if isinstance(outcome, NotCompared)
-    ]
+    notes = []
+    for outcome in outcomes:
+        if isinstance(outcome, Flag):
+            continue
+        if outcome.gap:
+            notes.append(outcome._replace(gap=completed(outcome.gap, red_flags[outcome.name], books)))
+        else:
+            notes.append(outcome)
     return flags, notes
 
 
 def missing_log(slug: str, raised: VillageFlags, config: CountyConfig) -> list[NotCompared]:
-    """Return notes on what a county without a publication log hides.
+    """Return notes on the changes that cannot be detected in a county without a publication log.
 
-    They are no part of ``raised``: that is cached, and the log's first line would outdate every village's.
+    They are kept out of ``raised``, which is cached: otherwise the first publication would invalidate the
+    cached flags of every village.
     """
     if not raised.has_history or has_log(config):
         return []
@@ -274,8 +266,8 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
 
 
 def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
-    # The same red flag may have raised one on this row in its village.
-    flag = flag._replace(subject=f"{flag.subject}/county")
+    # Change the subject, because the same red flag may have flagged this row within its village.
+    flag = replace(flag, subject=f"{flag.subject}/county")
     return unseen.said_on(flag, flag.day) if unseen else flag
 
 
@@ -289,7 +281,7 @@ def _attempt(name: str, look: Callable[[], Iterable[_Found]], failures: list[str
     try:
         return tuple(look())
     except Exception as error:
-        # The error's own text may quote a list.
+        # Leave out the error's message, which may quote a private list.
         failures.append(f"{''.join(traceback.format_tb(error.__traceback__))}{name}: {type(error).__name__}")
         return ()
 
@@ -301,9 +293,10 @@ def _finished(outcomes: Sequence[Flag | NotCompared], failures: Sequence[str]) -
     gaps = (note.gap._replace(is_gap=True) for note in notes if note.gap)
     flags = sorted(map(_masked, with_ids((*once, *gaps), {})), key=by_money)
     masked = {reason: without_leaks(reason) for reason in {note.reason for note in notes}}
+    reasons = tuple(note._replace(reason=masked[note.reason]) for note in notes if not note.gap)
     return VillageFlags(
-        tuple(flag for flag in flags if not flag.is_gap),
-        tuple(note._replace(reason=masked[note.reason]) for note in notes if not note.gap),
+        flags=tuple(flag for flag in flags if not flag.is_gap),
+        not_compared=reasons,
         failures=tuple(failures),
         gaps=tuple(flag for flag in flags if flag.is_gap),
     )
@@ -314,7 +307,7 @@ def _masked(flag: Flag) -> Flag:
 
 
 def _applies(item: str, books: Books) -> bool:
-    """Return whether such a village can have the item: an office keeps no ledger here."""
+    """Return whether the item applies to this kind of place; for example, a township has no ledger."""
     versions = books.config.catalogue.versions.get(item)
     return not versions or books.village.kind in versions[-1].applies_to
 
@@ -350,9 +343,10 @@ def _left_out(books: Books) -> Iterator[str]:
         elif resource.is_uncounted:
             yield _("{file} is not counted in the village's figures; it was not compared").format(file=file)
     held = [resource.period for resource in books.unusable(LEDGER)]
-    if missing := [
-        m for m in books.gaps if not any(period.start <= m.start <= period.end for period in held)
-    ]:
+    missing = [
+        month for month in books.gaps if not any(period.start <= month.start <= period.end for period in held)
+    ]
+    if missing:
         yield _("{village} has no ledger for {months}, so that period was not compared").format(
             village=books.village.name, months=months_named(missing)
         )

@@ -1,4 +1,4 @@
-"""Gives flags of one subject ids of their own, and lets an id stay with the rows that were asked about."""
+"""Gives distinct ids to flags with the same subject, and keeps an id with the rows that were asked about."""
 
 from __future__ import annotations
 
@@ -6,16 +6,16 @@ from collections.abc import Iterable, Mapping
 
 from generator.core.values.flag import Flag, short_digest
 
-# So many flags that were alike in everything may have gone, and the others are still recognised.
+# The remaining flags are still recognised after up to this many identical flags have disappeared.
 _MOST_GONE = 20
 
 
 def with_ids(flags: Iterable[Flag], noted: Mapping[str, str]) -> list[Flag]:
-    """Return ``flags``, each with an id of its own. ``noted`` are the ids with steps, and their last digest.
+    """Return ``flags``, each with a unique id. ``noted`` maps the ids that have steps to their last digest.
 
-    A flag that is alone with its subject is known by that, so that it outlasts a change of its rows. Several
-    are told apart by what their rows say, and by their order only where that is the same. One that has steps
-    keeps its id when such another comes or goes.
+    The only flag of a subject has the subject's id, which survives changes to its rows. Several flags of one
+    subject are distinguished by the content of their rows, or by their order if that is identical. A flag
+    that has steps keeps its id when another flag of its subject appears or disappears.
     """
     subjects: dict[str, list[Flag]] = {}
     for flag in flags:
@@ -53,10 +53,9 @@ def _told_apart(name: str, flags: list[Flag], noted: Mapping[str, str]) -> list[
                 taken.add(ids.pop(0))
             else:
                 rest.append(flag)
-        free = (
-            [name]
-            if len(flags) == 1 and references[0] not in noted
-            else [x for x in references if x not in taken]
-        )
+        if len(flags) == 1 and references[0] not in noted:
+            free = [name]
+        else:
+            free = [reference for reference in references if reference not in taken]
         numbered += (flag._replace(reference=reference) for flag, reference in zip(rest, free, strict=False))
     return numbered

@@ -1,4 +1,4 @@
-"""What was asked, answered and closed: one line a step, in each village's private flags.csv."""
+"""Reads and writes a village's private flags.csv, which has a line for each question, answer or closure."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ from generator.read.formats.side_files import known_headings, language_of_file
 from generator.read.registers.receipt_store import ReceiptFolder
 
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
-# A step's files follow its text, as receipts follow their captions: a new column would not merge by line.
+# The hashes of a step's files are appended to its text, because adding a column would break git's merges.
 _FILE = lazy_regex(" sha256:([0-9a-f]{64})")
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
@@ -64,10 +64,7 @@ _KINDS = {kind.value: kind for kind in StepKind} | {
 
 
 class FlagState(StrEnum):
-    """Whose turn it is: the auditor's to ask, the village's to answer, the auditor's to close, nobody's.
-
-    It is unknown where the steps cannot be read.
-    """
+    """How far the question about a flag has got. The state is unknown if the steps cannot be read."""
 
     OPEN = "open"
     ASKED = "asked"
@@ -91,26 +88,20 @@ class FlagLogError(WordedError):
 
 @dataclass(frozen=True, slots=True)
 class Step:
-    """One line: who (``by``, a role or an account) did what about the flag ``id``.
-
-    ``digest`` is the flag's at that time, "" if a person left it out. ``matter`` is its message at that time.
-    ``turn`` is its place among the flag's steps. ``rule`` names the red flag, which an id does not tell.
-    ``names_others`` is whether it had rows of another village then; None if the line does not say.
-    ``files`` are the SHA-256 of those that came with it.
-    """
+    """One line of flags.csv: what someone did about the flag ``id``."""
 
     id: str
     kind: StepKind
     day: date
-    by: str = ""
+    by: str = ""  # a role or an account
     text: str = ""
-    digest: str = ""
-    matter: str = ""
+    digest: str = ""  # the flag's digest at that time; "" if a person left it out
+    matter: str = ""  # the flag's message at that time
     line: int = 0
-    turn: int = 0
-    rule: str = ""
-    names_others: bool | None = None
-    files: tuple[str, ...] = ()
+    turn: int = 0  # its position among the flag's steps
+    rule: str = ""  # the name of the red flag, which cannot be derived from the id
+    names_others: bool | None = None  # whether the flag cited another village's rows; None if not recorded
+    files: tuple[str, ...] = ()  # the SHA-256 of each attached file
 
     @classmethod
     def on(cls, flag: Flag, kind: StepKind, day: date, by: str, text: str = "") -> Step:
@@ -120,7 +111,7 @@ class Step:
 
     @classmethod
     def on_gone(cls, name: str, kind: StepKind, day: date, by: str, text: str = "") -> Step:
-        """Return a step about a flag that is not raised; a reply holds only while that is so."""
+        """Return a step about a flag that is not raised. A reply lapses if the flag is raised again."""
         return cls(name, kind, day, by, text, _GONE if kind in _REPLIES else "")
 
     def as_stored(self, root: Path) -> Step:
@@ -129,16 +120,13 @@ class Step:
 
 
 class FlagStatus(NamedTuple):
-    """Where a flag stands. ``steps`` hold for its rows as they are, ``old_steps`` for earlier ones.
-
-    ``asked_on`` is the day of the question that waits or was answered. ``note`` is what must be said with it.
-    """
+    """The state of a flag, with the steps that led to it."""
 
     state: FlagState = FlagState.OPEN
-    asked_on: date | None = None
-    steps: tuple[Step, ...] = ()
-    old_steps: tuple[Step, ...] = ()
-    note: str = ""
+    asked_on: date | None = None  # the date of the question that is waiting or was answered
+    steps: tuple[Step, ...] = ()  # those that apply to the current rows
+    old_steps: tuple[Step, ...] = ()  # replies about earlier versions of the rows
+    note: str = ""  # a caveat to show with the state
 
     def age(self, today: date) -> int | None:
         """Return the days since it was asked; None if it is not asked by ``today``, or closed."""
@@ -166,25 +154,20 @@ class FlagStatus(NamedTuple):
 
 
 class GoneFlag(NamedTuple):
-    """A flag that has steps and is no longer raised. Unless it ``is_closed``, it still wants a look.
-
-    It ``is_unsure`` while some of the village's tables cannot be compared. ``standing`` says what the
-    records still show of its matter, and ``unfit`` which files of parties no longer fit the ledger.
-    ``successors`` are the ids of the village's unasked flags of the same rule.
-    """
+    """A flag that has steps and is no longer raised. It needs attention until it is closed."""
 
     id: str
     steps: tuple[Step, ...]
-    is_unsure: bool = False
-    standing: str = ""
-    unfit: str = ""
-    successors: tuple[str, ...] = ()
+    is_unsure: bool = False  # whether some of the village's tables cannot be compared
+    standing: str = ""  # a sentence on what the records still show of the matter
+    unfit: str = ""  # a sentence on the files of parties that no longer match the ledger
+    successors: tuple[str, ...] = ()  # the ids of the village's unasked flags of the same rule
 
     @property
     def state(self) -> FlagState:
-        """Return whose turn it is, by the last step.
+        """Return the state after the last step.
 
-        It is open again if it was closed while it was raised, and went although its matter stands.
+        A flag that was closed while it was raised is reopened if it disappears although its matter remains.
         """
         last = self.steps[-1]
         if last.kind is StepKind.CLOSE:
@@ -200,26 +183,26 @@ class GoneFlag(NamedTuple):
         for step in self.steps:
             if step.kind is StepKind.CLOSE:
                 day = None
-            elif step.kind is not StepKind.ANSWER and (
-                day is None or (step.kind is StepKind.ASK and not is_waiting)
-            ):
-                day = step.day
+            elif step.kind is not StepKind.ANSWER:
+                is_new_question = step.kind is StepKind.ASK and not is_waiting
+                if day is None or is_new_question:
+                    day = step.day
             is_waiting = step.kind not in _REPLIES
         return day
 
     @property
     def is_closed(self) -> bool:
-        """Return whether the auditor had the last word, and that holds."""
+        """Return whether the flag was closed and has not been reopened."""
         return self.state is FlagState.CLOSED
 
     @property
     def matter(self) -> str:
-        """Return what it asked, if a line has kept that."""
+        """Return the flag's last recorded message, if any."""
         return next((step.matter for step in reversed(self.steps) if step.matter), "")
 
     @property
     def as_asked(self) -> str:
-        """Return its matter as words of that time, whose lines and figures may no longer hold."""
+        """Return the recorded message, with a warning that its line numbers may be out of date."""
         return self.matter and _(
             "When the question was asked, the flag read (with the line numbers at that time): {matter}"
         ).format(matter=self.matter)
@@ -237,11 +220,9 @@ class GoneFlag(NamedTuple):
             "The same rule has other flags that have not been asked about (such as {ids}). "
             "They may be unrelated, but a flag's id can change when its records change. "
         )
-        successors = (
-            sentence.format(ids=_(", ").join(self.successors))
-            if self.successors and not self.is_unsure
-            else ""
-        )
+        successors = ""
+        if self.successors and not self.is_unsure:
+            successors = sentence.format(ids=_(", ").join(self.successors))
         if known := self.standing + successors + unfit:
             return _("{said}. {standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state
@@ -282,7 +263,7 @@ class GoneFlag(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class FlagLog:
-    """A village's steps by flag, by their days; ``problems`` name the lines that do not count."""
+    """A village's steps by flag, in order of date; ``problems`` describe the lines that were ignored."""
 
     steps: Mapping[str, tuple[Step, ...]] = field(default_factory=dict)
     problems: tuple[str, ...] = ()
@@ -290,23 +271,24 @@ class FlagLog:
     today: date = date.max
     changes: ChangeDays = field(default_factory=ChangeDays)
 
-    def sort_out(self, found: Sequence[Flag], former: Sequence[Flag] = ()) -> tuple[list[Flag], list[Flag]]:
-        """Return a village's flags, with the gaps that an auditor took up, and its gaps on other money.
+    def sort_out(
+        self, candidates: Sequence[Flag], former: Sequence[Flag] = ()
+    ) -> tuple[list[Flag], list[Flag]]:
+        """Divide ``candidates`` into a village's flags and its gaps.
 
-        Of the ``former`` flags, those that have steps are kept.
+        A gap that an auditor asked about becomes a flag, and a gap on the same row and amount as a flag is
+        dropped. Of the ``former`` flags, those that have steps are kept.
         """
         flags = list[Flag]()
         gaps = list[Flag]()
-        for named_flag in self.named(found):
-            is_gap = named_flag.is_gap and self.status(named_flag).state in (
-                FlagState.OPEN,
-                FlagState.UNKNOWN,
-            )
-            (gaps if is_gap else flags).append(named_flag)
+        for flag in self.named(candidates):
+            if flag.is_gap and self.status(flag).state in (FlagState.OPEN, FlagState.UNKNOWN):
+                gaps.append(flag)
+            else:
+                flags.append(flag)
         raised = {flag.id for flag in flags}
-        flags += {
-            flag.id: flag for flag in former if flag.id in self.steps and flag.id not in raised
-        }.values()
+        kept = {flag.id: flag for flag in former if flag.id in self.steps and flag.id not in raised}
+        flags += kept.values()
         asked = {(row.file, row.line, flag.amount) for flag in flags for row in flag.rows}
         return flags, [gap for gap in gaps if (gap.rows[0].file, gap.rows[0].line, gap.amount) not in asked]
 
@@ -322,18 +304,19 @@ class FlagLog:
         return False
 
     def _digests(self, flag: Flag) -> list[str]:
-        """Return the digests that stand for ``flag`` as it is now."""
+        """Return all digests that match ``flag`` as it is now, including those of earlier releases."""
         flag_digests = flag.digests
-        former = (step for step in self.steps[flag.id] if step.digest not in ("", _GONE, *flag_digests))
-        return flag_digests + [
-            step.digest
-            for step in former
-            if flag.is_settled
-            or (not step.digest.startswith(EDITION) and self.changes.is_unchanged(flag, step.day))
-        ]
+        accepted = list(flag_digests)
+        for step in self.steps[flag.id]:
+            if step.digest in ("", _GONE, *flag_digests):
+                continue
+            is_of_earlier_release = not step.digest.startswith(EDITION)
+            if flag.is_settled or (is_of_earlier_release and self.changes.is_unchanged(flag, step.day)):
+                accepted.append(step.digest)
+        return accepted
 
     def named(self, flags: Sequence[Flag]) -> Sequence[Flag]:
-        """Return all of the village's ``flags``, those with steps under the id that these name."""
+        """Return all of the village's ``flags``; those that have steps get the id that the steps use."""
         noted = {
             name: next((step.digest for step in reversed(steps) if step.digest not in ("", _GONE)), "")
             for name, steps in self.steps.items()
@@ -341,10 +324,10 @@ class FlagLog:
         return with_ids(flags, noted) if noted else flags
 
     def status(self, flag: Flag) -> FlagStatus:
-        """Return where ``flag`` stands.
+        """Return the status of ``flag``.
 
-        A line without a digest speaks of the same rows as the flag's step before it. If no line says which
-        rows, nobody would notice their change, so it closes nothing.
+        A step without a digest refers to the same rows as the flag's previous step. If no step has a digest,
+        a change to the rows could not be detected, so the flag cannot be closed.
         """
         if flag.id not in self.steps:
             return FlagStatus(FlagState.OPEN if self.is_known else FlagState.UNKNOWN)
@@ -403,12 +386,13 @@ class FlagLog:
         standing: Mapping[str, str] | None = None,
         unfit: Sequence[str] = (),
     ) -> list[GoneFlag]:
-        """Return those with steps that are not among all of the village's ``flags``, the county's too."""
+        """Return the flags that have steps but are not in ``flags``, which must include county-wide ones."""
         raised = {flag.id: (flag.name, *flag.joined) for flag in flags}
         unasked: dict[str, list[str]] = {}
-        for name in (flag_id for flag_id in raised if flag_id not in self.steps):
-            for rule in raised[name]:
-                unasked.setdefault(rule, []).append(name)
+        for flag_id, rules in raised.items():
+            if flag_id not in self.steps:
+                for rule in rules:
+                    unasked.setdefault(rule, []).append(flag_id)
         gone = [
             GoneFlag(name, steps, is_unsure, (standing or {}).get(name, ""), join_texts("", unfit))
             for name, steps in self.steps.items()
@@ -440,7 +424,7 @@ def _why_open_again(flag: Flag, reply: Step) -> str:
 
 
 def _since_asked(flag: Flag, steps: Sequence[Step], digests: Sequence[str]) -> str:
-    """Return the sentence that ``flag`` is no longer what the last question was about, if so."""
+    """Return a sentence if ``flag`` has changed since the last question about it, else ""."""
     asked = next((step for step in reversed(steps) if step.kind is StepKind.ASK and step.digest), None)
     if asked is None or asked.digest in digests:
         return ""
@@ -473,13 +457,8 @@ def read_flag_log(village: Village, config: CountyConfig, today: date) -> FlagLo
         content = path.read_bytes()
         file = config.display_path(path)
         if not content.removeprefix(BOM_UTF8).strip():
-            return FlagLog(
-                problems=(
-                    _(
-                        "{file} is empty; if it had questions and answers, please restore it from a backup"
-                    ).format(file=file),
-                )
-            )
+            problem = _("{file} is empty; if it had questions and answers, please restore it from a backup")
+            return FlagLog(problems=(problem.format(file=file),))
         changes = ChangeDays((config.settings.content / village.folder, path.parent))
         return replace(parse_flag_log(content, file, today), changes=changes)
     except OSError:
@@ -510,7 +489,7 @@ def parse_flag_log(content: bytes, file: str = FLAG_LOG, today: date = date.max)
 
 
 def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
-    """Return ``steps`` by day and line. One whose day is still to come stays behind the lines above it."""
+    """Return ``steps`` by date and line. A step with a future date is sorted after the lines above it."""
     latest = date.min
     days = {}
     for step in steps:

@@ -85,7 +85,7 @@ class FlagDict(TypedDict):
 
 @dataclass(frozen=True, slots=True)
 class FlagReport:
-    """Those of the flags ``found`` that lie in one of ``periods`` and ``below`` one of these paths."""
+    """A report of the flags that overlap one of ``periods`` and have a row ``below`` one of these paths."""
 
     found: CountyFlags
     periods: tuple[Period, ...] = ()
@@ -95,7 +95,7 @@ class FlagReport:
     def dicts(self) -> Iterator[FlagDict]:
         """Yield the flags as plain values, most money first."""
         flags = (flag for flag, _status in self._listed())
-        # Each flag is worded as it is made, because a county's flags need not be in memory at once.
+        # Translate one flag at a time, so that a county's flags are never all in memory.
         while flag := worded_json(partial(next, flags, None), self.found.config.settings.language):
             yield flag
 
@@ -107,6 +107,18 @@ class FlagReport:
             if is_hidden or not (self._is_then(flag) and self._is_there(flag)):
                 continue
             red_flag = red_flags[flag.name]
+            day = flag.day if flag.is_dated else min(flag.day, self.found.as_of)
+            rows = [
+                FlaggedRowDict(
+                    village=row.village,
+                    file=row.file,
+                    line=row.line or None,
+                    cells=self._named_cells(row),
+                    receipts=list(row.receipts),
+                )
+                for row in flag.rows
+            ]
+            steps = [_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps]
             values = FlagDict(
                 flag=flag.name,
                 village=flag.village,
@@ -117,7 +129,7 @@ class FlagReport:
                 id=flag.id,
                 state=status.state.value,
                 age=status.age(self.found.as_of),
-                day=(flag.day if flag.is_dated else min(flag.day, self.found.as_of)).isoformat(),
+                day=day.isoformat(),
                 dated=flag.is_dated,
                 village_name=names[flag.village],
                 title=translate_message(red_flag.title),
@@ -128,17 +140,8 @@ class FlagReport:
                 look_at=translate_message(red_flag.look_at),
                 note=status.note,
                 digest=flag.digest,
-                rows=[
-                    FlaggedRowDict(
-                        village=row.village,
-                        file=row.file,
-                        line=row.line or None,
-                        cells=self._named_cells(row),
-                        receipts=list(row.receipts),
-                    )
-                    for row in flag.rows
-                ],
-                steps=[_step_dict(step, is_old=step in status.old_steps) for step in status.all_steps],
+                rows=rows,
+                steps=steps,
             )
             yield values, status
 
@@ -182,14 +185,14 @@ class FlagReport:
         )
         villages = sum(village.kind in ("village", "community") for village in self.found.villages.values())
         offices = len(self.found.villages) - villages
-        summary = (
-            _(
+        if offices:
+            summary = _(
                 "Villages and communities checked: {villages}; township or county offices: {offices}; "
                 "flags listed: {count}"
             )
-            if offices
-            else _("Villages and communities checked: {villages}; flags listed: {count}")
-        ).format(villages=villages, offices=offices, count=states.total())
+        else:
+            summary = _("Villages and communities checked: {villages}; flags listed: {count}")
+        summary = summary.format(villages=villages, offices=offices, count=states.total())
         yield f"{summary}{counts and _(': ')}{counts}\n"
         yield from (f"{note}\n" for note in self._unlisted())
         if gone := sum(not gone_flag.is_closed for _slug, gone_flag in self.found.gone):
@@ -217,9 +220,8 @@ class FlagReport:
                 "The private content folder is not available, so private lists were not compared, "
                 "rules about individuals were not applied, and answers and closures cannot be shown"
             )
-        for file in sorted(
-            {finding.place.file for finding in county_flags.county.findings if finding.is_error}
-        ):
+        unread = {finding.place.file for finding in county_flags.county.findings if finding.is_error}
+        for file in sorted(unread):
             yield _("{file} was not read, and so not compared").format(file=mask_digits(file))
         left_out = [
             sentence
@@ -282,25 +284,31 @@ class FlagReport:
         yield from self._gaps()
         yield from self._spot_check()
         if len(county_flags.villages) == 1:
-            red_flags = red_flags_of(county_flags.config)
-            sentences = ordered_notes(county_flags.unseen(next(iter(county_flags.villages))).not_compared)
-            yield from (_("Not compared:"),) if sentences else ()
-            for sentence, rules in sentences.items():
-                titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
-                line = "  " + one_line(sentence)
-                yield line + _(" ({place})").format(place=titles) if titles else line
-            return
+            yield from self._not_compared_in_village(next(iter(county_flags.villages)))
+        else:
+            yield from self._not_compared_in_county(names)
+
+    def _not_compared_in_village(self, slug: str) -> Iterator[str]:
+        red_flags = red_flags_of(self.found.config)
+        sentences = ordered_notes(self.found.unseen(slug).not_compared)
+        if sentences:
+            yield _("Not compared:")
+        for sentence, rules in sentences.items():
+            titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
+            line = "  " + one_line(sentence)
+            yield line + _(" ({place})").format(place=titles) if titles else line
+
+    def _not_compared_in_county(self, names: dict[str, str]) -> Iterator[str]:
+        """Yield the largest amounts that were not compared, and the most common other reasons."""
+        county_flags = self.found
         reasons: Counter[str] = Counter()
         sums: list[tuple[Decimal, str, str]] = []
         for slug in county_flags.villages:
             notes = county_flags.unseen(slug).not_compared
             reasons.update(list(dict.fromkeys(note.reason for note in notes if not note.amount)))
             sums += dict.fromkeys((note.amount, names[slug], note.reason) for note in notes if note.amount)
-        yield from (
-            (_("Not compared (name a single village to see all: cunwu flags VILLAGE):"),)
-            if reasons or sums
-            else ()
-        )
+        if reasons or sums:
+            yield _("Not compared (name a single village to see all: cunwu flags VILLAGE):")
         for amount, name, reason in sorted(sums, key=lambda by_amount: -by_amount[0])[:_SHOWN_SUMS]:
             yield "  " + _("{village}, ¥{amount} involved: {reason}").format(
                 village=name, amount=money(amount), reason=one_line(reason)
@@ -319,11 +327,10 @@ class FlagReport:
 
     def _spot_check(self) -> Iterator[str]:
         """Yield the payments of a single village that no other table accounts for."""
-        county_flags = self.found
-        if (
-            len(county_flags.villages) == 1
-            and (check := county_flags.unseen(next(iter(county_flags.villages))).spot_check).largest
-        ):
+        if len(self.found.villages) != 1:
+            return
+        check = self.found.unseen(next(iter(self.found.villages))).spot_check
+        if check.largest:
             yield without_unseen(lines_text((check.sentence, *check.largest), "  "))
 
     def _gaps(self) -> Iterator[str]:
@@ -331,9 +338,10 @@ class FlagReport:
         county_flags = self.found
         names = self._names()
         villages = ((slug, county_flags.unseen(slug).gaps) for slug in county_flags.villages)
-        for _key, slug, sentence in sorted(
+        largest_first = sorted(
             (by_money(gaps[0]), slug, said_of_gaps(gaps)) for slug, gaps in villages if gaps
-        ):
+        )
+        for _key, slug, sentence in largest_first:
             yield names[slug] + _(": ") + sentence
             if len(county_flags.villages) == 1:
                 for gap in county_flags.unseen(slug).gaps:
@@ -352,7 +360,9 @@ class FlagReport:
         if not self.periods:
             return True
         spans = [Period.holding(flag.day, "day"), *filter(None, (_period_of(row.stem) for row in flag.rows))]
-        return any(p.start <= span.end and span.start <= p.end for p in self.periods for span in spans)
+        return any(
+            period.start <= span.end and span.start <= period.end for period in self.periods for span in spans
+        )
 
     def _is_there(self, flag: Flag) -> bool:
         """Return whether one of the flag's rows is below one of the paths."""
@@ -373,9 +383,11 @@ def _step_dict(step: Step, *, is_old: bool) -> StepDict:
 
 def _step_line(step: StepDict) -> str:
     words = " ".join(filter(None, (step["day"], step["by"], step["step"])))
-    return (
-        f"{words}{_(' (before the change)') if step['old'] else ''}{step['text'] and _(': ')}{step['text']}"
-    )
+    if step["old"]:
+        words = f"{words}{_(' (before the change)')}"
+    if step["text"]:
+        words = f"{words}{_(': ')}{step['text']}"
+    return words
 
 
 def _place(row: FlaggedRowDict) -> str:
@@ -403,7 +415,8 @@ def _lines(flag: FlagDict, state: str) -> Iterator[str]:
         yield _("Ask: {question}").format(question=flag["question"])
         yield _("Possible innocent explanation: {innocent}").format(innocent=flag["innocent"])
     yield from map(_step_line, flag["steps"])
-    yield from filter(None, [flag["note"]])
+    if flag["note"]:
+        yield flag["note"]
     yield _("{state} (id {id}, digest {digest})").format(state=state, id=flag["id"], digest=flag["digest"])
 
 

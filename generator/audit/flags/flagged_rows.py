@@ -1,4 +1,4 @@
-"""Describes rows and words for a flag, without what is personal in them."""
+"""Describes rows and quotes text for a flag, leaving out personal data."""
 
 from __future__ import annotations
 
@@ -34,14 +34,11 @@ _detected = lru_cache(maxsize=256)(detect)
 
 
 class _TableKeys(NamedTuple):
-    """What tells the rows of a table apart.
-
-    ``serial`` is the column that only counts them. ``names`` are the columns that say what a row is about.
-    """
+    """What identifies the rows of a table."""
 
     keys: Sequence[str]
-    serial: str
-    names: tuple[str, ...]
+    serial: str  # the column of serial numbers, if any
+    names: tuple[str, ...]  # the columns that describe what a row is about
 
 
 @per_village
@@ -51,14 +48,15 @@ def _keys_of(table: Table) -> _TableKeys:
     serial = ""
     if len(names) == 1 and all(map(str.isdecimal, table.texts[names[0]])):
         serial = names[0]
-    if (serial or not names) and (lead := schema.name_of("person") or schema.name_of("lead")):
+    lead = schema.name_of("person") or schema.name_of("lead")
+    if lead and (serial or not names):
         when = schema.name_of("date") or schema.name_of("entity")
         names = tuple(filter(None, (when, schema.name_of("group"), lead, "对方")))
     return _TableKeys(row_keys(table, schema), serial, names)
 
 
 def is_figure(field: Field) -> bool:
-    """Return whether a list's column tells nothing of who is meant."""
+    """Return whether a private list's column cannot identify a person."""
     return not field.privacy and (field.type != "string" or field.role == "measure")
 
 
@@ -75,7 +73,7 @@ def _shown(row: Row, cells: Sequence[tuple[Field, str]]) -> list[tuple[Field, st
 
 
 def _entered(row: Row, cells: Iterable[tuple[Field, str]]) -> Iterator[str]:
-    """Yield the cells that say something of their own, however a spreadsheet has saved their figures."""
+    """Yield the cells that are neither derived nor mere numbering, with their numbers normalised."""
     serial = _keys_of(row.table).serial
     for field, text in cells:
         if not field.is_derived and field.name != serial and field.role != "voucher":
@@ -83,9 +81,9 @@ def _entered(row: Row, cells: Iterable[tuple[Field, str]]) -> Iterator[str]:
 
 
 def lasting_name(row: Row) -> str:
-    """Return what a row is known by wherever it stands, also in a later table; other rows may share it.
+    """Return a name for a row that survives moves, even to a later table. Other rows may share the name.
 
-    Ids go to the village and outlast the lists, so a list's row is known only by its list and group.
+    Ids are shown to the village and outlive the lists, so a list's row is named only by its list and group.
     """
     keys = _keys_of(row.table)
     item = row.resource.item
@@ -100,23 +98,29 @@ def lasting_name(row: Row) -> str:
 
 
 def variant_of(row: Row) -> str:
-    """Return what tells ``row`` from others with its lasting name, as far as no private name is needed."""
+    """Return a digest that distinguishes ``row`` from others with its lasting name, without private names."""
     shown = _shown(row, _filled(row))
     return short_digest(*_entered(row, shown))
 
 
 def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
-    """Return where ``row`` stands and what it says; of a list, or with ``hides_words``, only its figures."""
+    """Return the location and cells of ``row``; for a list, or with ``hides_words``, only its figures."""
     resource = row.resource
     keys = _keys_of(row.table)
     filled = _filled(row)
     entered = list(_entered(row, filled))
-    # The same household on the next list is paid anew.
-    entered += [resource.stem] if resource.item.is_private else []
-    # A document's head stands for its lists too, as the roster's for its names.
+    if resource.item.is_private:
+        # The same household on the next list is a different payment.
+        entered.append(resource.stem)
+    # The digest of a document's head includes its lists, such as the names in a roster.
     if not row.part:
         for table in resource.parts.values():
             entered += sorted(map(repr, zip(*table.texts.values(), strict=True)))
+    cells = []
+    for field, text in _shown(row, filled):
+        is_personal = field.privacy or field.role in ("person", ROLE)
+        if not is_personal and (not hides_words or is_figure(field)):
+            cells.append((field.name, _redacted(resource.village, field, text)))
     return FlaggedRow(
         village=resource.village.slug,
         item=resource.item.name,
@@ -127,12 +131,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         title=resource.title,
         # The salt keeps a list's names from being guessed by their digest once the list is deleted.
         digest=short_digest(resource.salt, *entered),
-        cells=tuple(
-            (field.name, _redacted(resource.village, field, text))
-            for field, text in _shown(row, filled)
-            if not field.privacy and field.role not in ("person", ROLE)
-            if not hides_words or is_figure(field)
-        ),
+        cells=tuple(cells),
         receipts=tuple(receipt.sha256 for receipt in row.receipts),
         unsealed=short_digest("", *entered) if resource.salt else "",
         lead_column=row.table.schema.name_of("lead") or "",
@@ -159,7 +158,7 @@ def digest_with_parties(books: Books, row: Row, entry: LedgerEntry | None) -> st
 
 
 def payment_cells(day: str, paid: str) -> tuple[tuple[str, str], ...]:
-    """Return the cells that such a flag shows of a payment."""
+    """Return the cells of a payment, for a flag that is raised without its books."""
     return ("日期", day), ("支出", f"{Decimal(paid):.2f}")
 
 
@@ -170,7 +169,7 @@ def flagged_entries(flag: Flag, books: Books) -> list[LedgerEntry]:
 
 
 def _entries_by_place(books: Books) -> dict[tuple[str, int], LedgerEntry]:
-    # A bank's statement has the item and the period of its ledger.
+    # Use the file as the key, because a bank statement has the same item and period as its ledger.
     files = {resource.path: mask_digits(resource.path) for resource in books.resources(LEDGER)}
     return {
         (files[net_entry.row.resource.path], net_entry.row.line): net_entry

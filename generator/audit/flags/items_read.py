@@ -1,4 +1,4 @@
-"""Tells all the items that a red flag reads: those that it names, and those that are read with them."""
+"""Lists all the items that a red flag reads: those that it names, and those that are read with them."""
 
 from __future__ import annotations
 

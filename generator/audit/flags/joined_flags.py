@@ -12,7 +12,7 @@ _PAID_TOO_MUCH = ("project-overpaid", "invoice-overused", "receipt-twice")
 _ON_CHANGES = {
     kind.name: tuple(greater_kind.name for greater_kind in kind.yields_to) for kind in CORRECTION_FLAGS
 }
-# Each red flag with those that may put its question too. No rule keeps silent for another's sake.
+# Maps a red flag to those into which its flags may be merged. Every rule runs independently of the others.
 _JOINS = {
     "no-receipt": _UNDECIDED,
     "round-sum": ("split-spending", *_UNDECIDED),
@@ -30,27 +30,22 @@ _JOINS = {
 
 
 def joined_flags(flags: Sequence[Flag]) -> list[Flag]:
-    """Return ``flags`` less each that another covers, among whose details its message then stands."""
+    """Return ``flags``, merging each flag that another covers into the details of that other flag."""
     kept = dict(enumerate(flags))
     by_name = dict[str, list[int]]()
     by_row: dict[tuple[str, FlaggedRow], list[int]] = {}
-    for at, flag in kept.items():
-        by_name.setdefault(flag.name, []).append(at)
+    for index, flag in kept.items():
+        by_name.setdefault(flag.name, []).append(index)
         for row in flag.rows:
-            by_row.setdefault((flag.name, row), []).append(at)
+            by_row.setdefault((flag.name, row), []).append(index)
     for lesser, greater in _JOINS.items():
-        for at in by_name.get(lesser, ()):
-            flag = kept[at]
-            others = (
-                position
-                for name in greater
-                for position in by_row.get((name, flag.rows[0]), ())
-                if position in kept
-            )
-            if (
-                main := next((position for position in others if _stands_for(kept[position], flag)), None)
-            ) is not None:
-                kept[main] = _with(kept[main], kept.pop(at))
+        for index in by_name.get(lesser, ()):
+            flag = kept[index]
+            on_same_row = (other for name in greater for other in by_row.get((name, flag.rows[0]), ()))
+            for other in on_same_row:
+                if other in kept and _stands_for(kept[other], flag):
+                    kept[other] = _with(kept[other], kept.pop(index))
+                    break
     return list(kept.values())
 
 

@@ -25,22 +25,27 @@ def total_of(entries: Iterable[LedgerEntry]) -> Decimal:
 
 def same_payee(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool | None:
     """Return whether one party received both; None if a payee is unknown, or the names leave it open."""
-    ours = parties_of(books, first).payee
-    theirs = parties_of(books, second).payee
-    payee_match = sameness(ours, theirs) if ours and theirs else Sameness.NEAR
+    first_payee = parties_of(books, first).payee
+    second_payee = parties_of(books, second).payee
+    payee_match = sameness(first_payee, second_payee) if first_payee and second_payee else Sameness.NEAR
     return None if payee_match is Sameness.NEAR else payee_match >= Sameness.LIKELY
 
 
 def are_distinct(books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
     """Return whether two payments are for different periods, things or payees."""
-    ours = links_of(books)[first]
-    theirs = links_of(books)[second]
-    pairs = (ours.period, theirs.period), (ours.stated_things, theirs.stated_things)
-    return any(a and b and a != b for a, b in pairs) or same_payee(books, first, second) is False
+    first_link = links_of(books)[first]
+    second_link = links_of(books)[second]
+    if first_link.period and second_link.period and first_link.period != second_link.period:
+        return True
+    first_things = first_link.stated_things
+    second_things = second_link.stated_things
+    if first_things and second_things and first_things != second_things:
+        return True
+    return same_payee(books, first, second) is False
 
 
 def equal_amounts(entries: Iterable[LedgerEntry]) -> list[list[LedgerEntry]]:
-    """Return each two or more entries whose amounts lie within 1 元 of the least, by day."""
+    """Return the groups of two or more entries whose amounts differ by at most 1 yuan, each by date."""
     groups: list[list[LedgerEntry]] = []
     for entry in sorted(entries, key=attrgetter("amount")):
         if not groups or entry.amount - groups[-1][0].amount > 1:

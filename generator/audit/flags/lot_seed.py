@@ -13,12 +13,12 @@ from generator.core.values.period import Period
 def lot_seed(config: CountyConfig, day: date) -> str:
     """Return the last commit of the lists' repository before the quarter of ``day``; "" if there is none.
 
-    It stays the same for the quarter, and the public repository says nothing of it.
+    The seed stays the same for the whole quarter, and cannot be derived from the public repository.
     """
     lists = config.settings.private_content
     if lists is None or repository_root(lists) in (None, repository_root(config.root)):
         return ""
     before = f"--before={Period.holding(day, 'quarter').start}T00:00:00+08:00"
     commits = (git_output(lists, "rev-list", "--first-parent", "-2", before, "HEAD") or "").split()
-    # A first commit may hold only what every county begins with.
+    # The first commit may be predictable, because it has only the files that every county begins with.
     return commits[0] if len(commits) == 2 else ""

@@ -1,4 +1,4 @@
-"""Says which of the names and invoices that a red flag compares a village's records lack."""
+"""Lists the names, invoices and tables that a red flag needs and a village's records lack."""
 
 from __future__ import annotations
 
@@ -24,12 +24,10 @@ def missing_inputs(rule: str, books: Books) -> Iterator[str]:
         yield _("a roster of officials")
     if rule in _ON_PAYEES and (count := books.once(_count_without_payee)):
         yield _of_some(_("payees"), count, books)
-    if rule == "handler-approves" and (
-        count := sum(
-            not (entry_parties.handler and entry_parties.approver) for entry_parties in books.once(_parties)
-        )
-    ):
-        yield _of_some(_("handlers and approvers"), count, books)
+    if rule == "handler-approves":
+        count = sum(not (parties.handler and parties.approver) for parties in books.once(_parties))
+        if count:
+            yield _of_some(_("handlers and approvers"), count, books)
     if rule in ("income-not-booked", "fund-not-booked") and books.has_only_ledger:
         yield _("tables to compare with the ledger")
     if rule.startswith("invoice-") and not books.once(read_invoices):
@@ -47,10 +45,7 @@ def _count_without_payee(books: Books) -> int:
 
 
 def _of_some(names: str, count: int, books: Books) -> str:
-    return (
-        names
-        if count == len(books.ledger.payments)
-        else ngettext("{names} ({count} entry)", "{names} ({count} entries)", count).format(
-            names=names, count=count
-        )
-    )
+    if count == len(books.ledger.payments):
+        return names
+    text = ngettext("{names} ({count} entry)", "{names} ({count} entries)", count)
+    return text.format(names=names, count=count)

@@ -1,4 +1,4 @@
-"""Puts one village's notes on what was not compared into the order and the words in which they are read."""
+"""Sorts and formats one village's notes on what was not compared."""
 
 from __future__ import annotations
 
@@ -13,14 +13,13 @@ from generator.core.values.flag import Flag, NotCompared
 def ordered_notes(
     notes: Sequence[NotCompared], worded: Callable[[str], str] = in_current_language
 ) -> dict[str, list[str]]:
-    """Return each sentence with the names of its red flags, most money first; all that lacks is one.
+    """Return each sentence with the names of its red flags, the largest amount first.
 
-    ``worded`` puts a note's reason into the reader's language.
+    All missing records are listed in one last sentence. ``worded`` translates a note's reason.
     """
     by_rule: dict[str, dict[str, None]] = {}
-    for note in sorted(
-        (skipped for skipped in notes if not skipped.lacks), key=lambda skipped: -(skipped.amount or 0)
-    ):
+    with_reason = (note for note in notes if not note.lacks)
+    for note in sorted(with_reason, key=lambda note: -(note.amount or 0)):
         form = _("¥{amount} involved: {reason}") if note.amount else "{reason}"
         sentence = form.format(amount=note.amount and money(note.amount), reason=worded(note.reason))
         by_rule.setdefault(sentence, {})[note.name] = None
@@ -39,7 +38,7 @@ def said_of_lacking(records: str) -> str:
 
 
 def said_of_gaps(gaps: Sequence[Flag]) -> str:
-    """Return the line that stands for a village's gaps. Two may be about the same money, so it has no sum."""
+    """Return a summary of a village's gaps. It has no total, because two gaps may be about the same money."""
     sentence = _("{count} to be completed").format(count=len(gaps))
     largest = max(filter(None, (gap.amount for gap in gaps)), default=None)
     return sentence + _(", the largest ¥{amount}").format(amount=money(largest)) if largest else sentence

@@ -1,4 +1,4 @@
-"""Raises a flag on each row that a person picked to ask about, so that the question lives as any other."""
+"""Raises a flag on each row that an auditor picked, so that its question is tracked like any other."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from generator.subjects.finance.rows import Row
 
 
 class PickedRow(RedFlag):
-    """No rule of the registry: the first step in the village's flags.csv raises it."""
+    """A red flag that is not in the registry. A step in the village's flags.csv raises it."""
 
     name = "picked-row"
     title = N_("Spot check")
@@ -54,9 +54,9 @@ class PickedRow(RedFlag):
 
 
 def row_subjects(resource: Resource, commits: Sequence[Correction]) -> Iterator[str]:
-    """Yield what each row is known by: its key, day and lead as first committed, which outlast corrections.
+    """Yield each row's subject, from its key, date and lead as first committed, so it survives corrections.
 
-    A list keeps no history. Its row is known by the salted name, which cannot be guessed once it is deleted.
+    A list has no history. Its rows use the salted name, which cannot be guessed once the list is deleted.
     """
     table = resource.table
     schema = resource.table.schema

@@ -1,4 +1,4 @@
-"""Adds to a flag's digest what stands beside its rows: parties, invoices and officers' posts."""
+"""Adds private facts about a flag's rows to its digest: parties, invoices and officials' posts."""
 
 from __future__ import annotations
 
@@ -37,7 +37,8 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
     index = 0 if resource.item.is_document else bisect_left(resource.table.lines, row.line)
     fitted = books.once(party_files).get(resource.path)
     parties = fitted.by_row.get(index, ()) if fitted else ()
-    yield from parties if any(parties) else ()
+    if any(parties):
+        yield from parties
     if red_flag.name == PartyChanged.name and fitted:
         yield from fitted.former.get(index, ())
     for receipt in row.receipts:
@@ -53,7 +54,7 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
             )
     if ROSTER in red_flag.also_reads:
         named = officers_named(books, "，".join((*_texts(resource, index), *parties)), None)
-        # A list's row has the name already, and there it is salted.
+        # Leave out the names themselves: a list's row already has them in its salted digest.
         yield from sorted({f"{officer.body} {officer.post}" for officer in named})
 
 

@@ -1,4 +1,4 @@
-"""Reads a county from disk, village by village, and keeps its flags with where each stands."""
+"""Reads a county from disk, village by village, and collects its flags with their statuses."""
 
 from __future__ import annotations
 
@@ -186,7 +186,8 @@ class _VillageReader:
 
     def __init__(self, config: CountyConfig, as_of: date, is_single: bool) -> None:
         self._is_single = is_single
-        self._config, self._as_of = config, as_of
+        self._config = config
+        self._as_of = as_of
         self._reader = PackageReader(config)
 
     def read(self, task: tuple[Village, PackedHistory | None]) -> _PartedFlags:

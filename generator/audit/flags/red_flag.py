@@ -24,43 +24,42 @@ from generator.core.values.flag import Flag, NotCompared, in_file_order
 from generator.core.values.spoken_references import row_keys
 from generator.subjects.finance.rows import Row
 
-# In 元, where the county sets no ``large_expense``.
+# The threshold in yuan, if the county does not set ``large_expense``.
 LARGE_EXPENSE = Decimal(10_000)
 _MOST_NAMED = 8
-# These say when something should happen, not that it did.
+# These columns hold planned dates, so they do not date an event.
 _DUE_DAYS = ("约定付款日", "约定日", "到期日")
 _Fact = TypeVar("_Fact")
 
 
 class RedFlag(ABC):
-    """One trace that misuse leaves in the records. Its entry in the manual is made from what it states.
+    """A rule that finds one trace of misuse in the records. Its page in the manual is generated from it.
 
-    Its annotated attributes are its numbers, which ``rule`` names in braces. A number that is called
-    like one of the county's ``thresholds`` takes that value. ``kind`` is the misuse, ``question`` what the
-    worklist asks, ``innocent`` the harmless explanations, and ``look_at`` what to see on a visit. It does not
-    run in a village without a usable table of each item that it ``needs``, nor, if it ``names_persons``,
-    without the private content folder. It runs without the items that it ``also_reads``, and says so if
-    one of them is held back, or one that is read with them (``items_read``).
-    Only if it ``reads_parties`` do unused lines of payees make its flags uncertain: those of any later
-    month, or only up to ``parties_ahead`` days after a flag's last table.
+    A subclass declares its thresholds as annotated attributes that are not class variables, and ``rule``
+    names them in braces. The county's ``thresholds`` override those with the same name.
     """
 
     name: ClassVar[str]
-    kind: ClassVar[str]
+    kind: ClassVar[str]  # the misuse that it may reveal
     title: ClassVar[str]
-    question: ClassVar[str]
+    question: ClassVar[str]  # what the worklist asks
     rule: ClassVar[str]
     example: ClassVar[str] = ""
     why: ClassVar[str]
-    innocent: ClassVar[str]
-    look_at: ClassVar[str]
+    innocent: ClassVar[str]  # the harmless explanations
+    look_at: ClassVar[str]  # what to check on a visit
+    # The rule runs only in a village that has a usable table of each of these items.
     needs: ClassVar[tuple[str, ...]]
+    # The rule runs without these items, but reports it if one is withheld; see ``items_read``.
     also_reads: ClassVar[tuple[str, ...]] = ()
+    # Whether the rule compares personal names, and so needs the private content folder.
     names_persons: ClassVar[bool] = False
+    # Whether its flags become uncertain when lines in a file of payees no longer match the ledger.
     reads_parties: ClassVar[bool] = True
+    # How many days after a flag's last table such lines matter; None for any later month.
     parties_ahead: ClassVar[int | None] = None
 
-    # No dataclass: making sixty of those would delay every build that has a changed row.
+    # This is not a dataclass, because creating sixty of those would slow down every build with a change.
     def __init__(self, **numbers: object) -> None:
         vars(self).update(numbers)
 
@@ -72,7 +71,7 @@ class RedFlag(ABC):
 
     @staticmethod
     def whose(name: str, config: CountyConfig) -> str:
-        """Return whose line the number ``name`` is, for a message."""
+        """Return the words that say whether the county or the program set the threshold ``name``."""
         return _("set by the county") if name in config.settings.thresholds else _("the program's default")
 
     @property
@@ -102,12 +101,13 @@ class RedFlag(ABC):
         known_by: Row | None = None,
         is_dated: bool | None = None,
     ) -> Flag:
-        """Return a flag on ``rows``. Unless given, the day is the first row's, the subject the earliest's.
+        """Return a flag on ``rows``, which also cites any reversals of them.
 
-        Where a row is of a list, no words are kept of any row. Its subject is then that row's, or that of the
-        earlier row that the matter is ``known_by``. Unless ``is_dated`` says, a day that no row states as
-        past counts as the one up to which the records reach.
-        What was taken off a row of the ledger is said and cited.
+        By default, the date is the first row's and the subject is the earliest row's. If a row is from a
+        private list, the text of all rows is left out, and the subject is that row's or that of ``known_by``.
+
+        A flag ``is_dated`` by default if a row states its date as a past event. Otherwise the date only shows
+        how far the records reach.
         """
         first = rows[0]
         listed = next((row for row in rows if row.resource.item.is_private), None)
@@ -119,14 +119,17 @@ class RedFlag(ABC):
             is_dated = day is not None and day in stated
         reversals = [reversal for row in rows for reversal in row.reversals]
         if reversals:
-            rows = list(
-                {row.place: row for row in (*rows, *(reversal.row for reversal in reversals))}.values()
-            )
-        taken = sum((reversal.amount for reversal in reversals), Decimal(0))
+            cited = (*rows, *(reversal.row for reversal in reversals))
+            rows = list({row.place: row for row in cited}.values())
+        details: tuple[str, ...] = ()
+        if taken := sum((reversal.amount for reversal in reversals), Decimal(0)):
+            details = (_("Reversals and refunds of ¥{amount} are deducted.").format(amount=money(taken)),)
+        if not subject or listed is not None:
+            subject = lasting_name(naming)
         return Flag(
             name=self.name,
             village=first.resource.village.slug,
-            subject=subject if subject and listed is None else lasting_name(naming),
+            subject=subject,
             day=day or first.resource.period.end,
             amount=amount,
             message=without_names_of(rows, message),
@@ -134,9 +137,7 @@ class RedFlag(ABC):
             is_likely=is_likely,
             is_dated=is_dated,
             variant=variant_of(naming),
-            details=(_("Reversals and refunds of ¥{amount} are deducted.").format(amount=money(taken)),)
-            if taken
-            else (),
+            details=details,
         )
 
     def gap(
@@ -152,7 +153,7 @@ class RedFlag(ABC):
 
 
 def _earliest(rows: Sequence[Row]) -> Row:
-    """Return the first row, or if that is the ledger's its earliest, which later payments do not displace."""
+    """Return the first row; for the ledger, the earliest, so that later payments do not change the id."""
     if rows[0].resource.item.name != LEDGER:
         return rows[0]
     entries = (row for row in rows if row.resource.item.name == LEDGER)
@@ -166,17 +167,14 @@ def title_of_rows(rows: Sequence[Row], most: int = _MOST_NAMED) -> str:
         numbers = tables.setdefault(row.resource.title, {})
         if not row.resource.item.is_document:
             numbers[row_keys(row.table, row.table.schema)[row.index]] = None
-    title = _(", ").join(
-        (_("no. {number} of “{table}”") if numbers else _("“{table}”")).format(
-            table=table, number=_(", ").join(numbers)
-        )
-        for table, numbers in tables.items()
-    )
-    return (
-        _("{rows} and others, {count} in total").format(rows=title, count=len(rows))
-        if len(rows) > most
-        else title
-    )
+    titles = []
+    for table, numbers in tables.items():
+        form = _("no. {number} of “{table}”") if numbers else _("“{table}”")
+        titles.append(form.format(table=table, number=_(", ").join(numbers)))
+    title = _(", ").join(titles)
+    if len(rows) > most:
+        return _("{rows} and others, {count} in total").format(rows=title, count=len(rows))
+    return title
 
 
 def title_with_amount(row: Row, amount: Decimal | None) -> str:

@@ -37,11 +37,11 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
     }
     links = links_of(books)
     has_pay_table = bool(books.resources("cadre_pay"))
-    rest = [
-        entry
-        for entry in books.ledger.payments
-        if entry not in asked and not links[entry].things and not (has_pay_table and entry.category in _PAY)
-    ]
+    rest = []
+    for entry in books.ledger.payments:
+        is_in_pay_table = has_pay_table and entry.category in _PAY
+        if entry not in asked and not links[entry].things and not is_in_pay_table:
+            rest.append(entry)
     if not rest:
         return SpotCheck()
     alike: dict[object, list[LedgerEntry]] = {}
@@ -56,16 +56,15 @@ def spot_check(books: Books, flags: Iterable[Flag]) -> SpotCheck:
         len(rest),
     ).format(count=len(rest), amount=money(sum((entry.amount for entry in rest), Decimal(0))))
     rows = [row_without_officers(flagged_row(payments[0].row), books) for payments in largest]
-    places = tuple(row._replace(cells=()) for row in rows)  # the whole county's are kept
+    # Drop the cells to save memory, because the spot checks of the whole county are kept.
+    places = tuple(row._replace(cells=()) for row in rows)
     return SpotCheck(sentence, tuple(map(_described, largest, rows)), places)
 
 
 def _described(alike: list[LedgerEntry], row: FlaggedRow) -> str:
     """Return the first payment's place, sum and summary, masked as the rows of a flag are."""
     entry = alike[0]
-    more = (
-        _(" (one of {count} with this amount and a similar description)").format(count=len(alike))
-        if alike[1:]
-        else ""
-    )
+    more = ""
+    if len(alike) > 1:
+        more = _(" (one of {count} with this amount and a similar description)").format(count=len(alike))
     return join_texts(" ", (title_with_amount(entry.row, entry.amount), *row.lead.split())) + more

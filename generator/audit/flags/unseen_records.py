@@ -1,4 +1,4 @@
-"""Says on a flag itself which of the records that its rule reads could not be seen."""
+"""Adds a caveat to a flag if some of the records that its rule reads were unavailable."""
 
 from __future__ import annotations
 
@@ -75,15 +75,14 @@ class Unseen(NamedTuple):
     held_back: tuple[str, ...]
 
     def said_on(self, flag: Flag, first: date) -> Flag:
-        """Return ``flag`` as only likely, and saying why, if records from ``first`` on could change it."""
-        sentences = [
-            sentence.format(months=months_named(of_sentence))
-            for sentence, months in (
-                (_("The ledger for {months} is missing or withheld"), self.gaps),
-                (_("Some payees and handlers of {months} could not be read"), self.without_parties),
-            )
-            if (of_sentence := [month for month in months if month.end >= first])
-        ]
+        """Return ``flag`` marked as uncertain, with a caveat, if records from ``first`` on are missing."""
+        sentences = []
+        if gaps := [month for month in self.gaps if month.end >= first]:
+            sentence = _("The ledger for {months} is missing or withheld")
+            sentences.append(sentence.format(months=months_named(gaps)))
+        if without_parties := [month for month in self.without_parties if month.end >= first]:
+            sentence = _("Some payees and handlers of {months} could not be read")
+            sentences.append(sentence.format(months=months_named(without_parties)))
         sentences += (
             _("Part of “{item}” is withheld").format(item=translate_term(title)) for title in self.held_back
         )
@@ -96,20 +95,24 @@ class Unseen(NamedTuple):
 
 
 def unseen_by(red_flag: RedFlag, books: Books) -> Unseen | None:
-    """Return what ``red_flag`` reads and is not there; None if all is."""
+    """Return the records that ``red_flag`` reads and that are unavailable; None if there are none."""
     items = items_read(red_flag)
     gaps = tuple(books.gaps if LEDGER in items else ())
     unused = list[Period]()
     if LEDGER in items and red_flag.reads_parties and books.once(unused_parties):
         files = books.once(party_files)
-        unused += (r.period for r in books.resources(LEDGER) if r.path in files and files[r.path].unfit != [])
+        unused += (
+            resource.period
+            for resource in books.resources(LEDGER)
+            if resource.path in files and files[resource.path].unfit != []
+        )
     held = (resource for item in items if item != LEDGER for resource in only_held_back(books.unusable(item)))
     titles = tuple(dict.fromkeys(resource.item.title for resource in held))
     return Unseen(books.village.slug, gaps, tuple(unused), titles) if gaps or unused or titles else None
 
 
 def with_unseen(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
-    """Return ``flag`` as only likely, and saying why, if records that could change it are not there."""
+    """Return ``flag`` marked as uncertain, with a caveat, if records that could change it are missing."""
     if (unseen := unseen_by(red_flag, books)) is None:
         return flag
     tables = {(row.item, row.stem) for row in flag.rows}

@@ -43,18 +43,18 @@ def timeliness_board(
     place: AuditScope,
 ) -> Page:
     """Return the page of on-time and late disclosures; ``names`` are the townships' names by folder."""
+    late = [_late_row(summary, entry) for summary in villages for entry in summary.details.translated().late]
+    unpublished = [
+        (place_name(village), items) for village in villages if (items := unpublished_items(village))
+    ]
     content = renderer.content(
         "audit.html.j2",
         place.url,
         place=place,
         as_of=as_of,
         rows=[_village_row(summary, names) for summary in villages],
-        late=[
-            _late_row(summary, entry) for summary in villages for entry in summary.details.translated().late
-        ],
-        unpublished=[
-            (place_name(village), items) for village in villages if (items := unpublished_items(village))
-        ],
+        late=late,
+        unpublished=unpublished,
     )
     title = _("Timeliness (internal)")
     return Page(place.url, f"{place.title}{title}", title, content, section=place.section)

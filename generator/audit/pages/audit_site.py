@@ -1,4 +1,4 @@
-"""Plans the audit site, which shows supervisors, and only them, what to ask and which villages were late."""
+"""Plans the private audit site, which shows supervisors what to ask and which villages were late."""
 
 from __future__ import annotations
 
@@ -72,7 +72,15 @@ def audit_plan(
             )
         )
     else:
-        make = partial(_county_pages, townships, villages, as_of, renderer, titles, site_changes)
+        make = partial(
+            _county_pages,
+            townships=townships,
+            villages=villages,
+            as_of=as_of,
+            renderer=renderer,
+            titles=titles,
+            site_changes=site_changes,
+        )
         boards = (CachedPageGroup("boards", (as_of.isoformat(), townships, site_changes), make, villages),)
     allowed = CachedPageGroup(ALLOWED, allowances, partial(_allowlist_page, allowances, renderer))
     if not worklist:
@@ -104,7 +112,7 @@ def _boards_menu(timeliness: str) -> tuple[NavEntry, ...]:
 
 
 def _behind_worklist(group: CachedPageGroup, worklist: str) -> Iterator[LazyPage | File]:
-    """Yield the pages of ``group``; the one that was the front page stands below the worklist, and alone."""
+    """Yield the pages of ``group``; its front page appears both below the worklist and on its own."""
     for entry in group.make():
         if isinstance(entry, File):
             yield entry
@@ -121,7 +129,7 @@ def _own_page(make: Callable[[], Page]) -> Page:
 
 
 def _front_page(make: Callable[[], Page], worklist: str) -> Page:
-    # A page has one head, so the board's becomes the heading of a section.
+    # A page has only one main heading, so the board's heading becomes that of a section.
     board = make().content.replace('<header class="cw-head">', "<header>")
     board = board.replace('<div class="cw-title">', "<div>")
     board = board.replace("<h1", "<h2").replace("</h1>", "</h2>")
@@ -137,45 +145,22 @@ def _county_pages(
     site_changes: Sequence[ChangeOfSite],
 ) -> Iterator[LazyPage]:
     names = {township.folder: place_name(township) for township in townships}
-    yield (
-        "",
-        partial(
-            timeliness_board,
-            villages,
-            names,
-            as_of,
-            renderer,
-            AuditScope("", "", corrections_url=CORRECTIONS),
-        ),
-    )
+    timeliness_scope = AuditScope("", "", corrections_url=CORRECTIONS)
+    yield "", partial(timeliness_board, villages, names, as_of, renderer, timeliness_scope)
     yield BOARD, partial(items_board, villages, titles, renderer, AuditScope(BOARD, BOARD))
-    yield (
-        CORRECTIONS,
-        partial(
-            corrections_board,
-            largest_first(villages),
-            names,
-            renderer,
-            AuditScope(CORRECTIONS, CORRECTIONS),
-            site_changes,
-        ),
-    )
+    listed = largest_first(villages)
+    corrections_scope = AuditScope(CORRECTIONS, CORRECTIONS)
+    yield CORRECTIONS, partial(corrections_board, listed, names, renderer, corrections_scope, site_changes)
     yield HOUSEHOLDS, partial(households_board, villages, renderer)
 
 
 def _allowlist_page(allowances: Sequence[AllowlistEntry], renderer: Renderer) -> Iterator[LazyPage]:
     """Yield the page of the allowlist: each entry with its reason and the role responsible."""
-    rows = [
-        (
-            entry.file,
-            entry.column or "",
-            translate_message(KINDS[entry.kind].message),
-            entry.reason,
-            entry.role,
-            day(entry.until) if entry.until else _("No limit"),
-        )
-        for entry in allowances
-    ]
+    rows = []
+    for entry in allowances:
+        kind = translate_message(KINDS[entry.kind].message)
+        until = day(entry.until) if entry.until else _("No limit")
+        rows.append((entry.file, entry.column or "", kind, entry.reason, entry.role, until))
 
     def make() -> Page:
         content = renderer.content("audit_allowed.html.j2", ALLOWED, rows=rows)

@@ -99,7 +99,15 @@ def township_boards(
     overview = partial(_corrections_overview, sums, names, renderer, site_changes)
     yield CachedPageGroup(CORRECTIONS, (inputs, site_changes), overview)
     for folder, members in present:
-        make = partial(_township_pages, folder, members, names, as_of, renderer, titles)
+        make = partial(
+            _township_pages,
+            folder=folder,
+            villages=members,
+            names=names,
+            as_of=as_of,
+            renderer=renderer,
+            titles=titles,
+        )
         yield CachedPageGroup(f"{TIMELINESS}{folder}/", (inputs[0], names[folder]), make, members)
     digests = [remember(f"households {folder}", members, households_digest) for folder, members in present]
     yield CachedPageGroup(HOUSEHOLDS, digests, partial(household_pages, villages, renderer))
@@ -167,7 +175,8 @@ def _township_pages(
         urls = [part_url(f"{base}{folder}/", number) for number in range(1, len(chunks) + 1)]
         for chunk, url in zip(chunks, urls, strict=True):
             links = [*_related_links(folder, base)]
-            links += [(str(n), other, other == url) for n, other in enumerate(urls, 1) if len(urls) > 1]
+            if len(urls) > 1:
+                links += [(str(number), other, other == url) for number, other in enumerate(urls, 1)]
             section = "" if base == TIMELINESS else base
             title = _("{township}: ").format(township=names[folder])
             yield chunk, AuditScope(url, section, title, tuple(links), f"{CORRECTIONS}{folder}/")
@@ -288,12 +297,7 @@ def _corrections_overview(
                 if totals["flagged"]
             ],
         )
-        return Page(
-            CORRECTIONS,
-            pgettext("overview", "Corrections"),
-            pgettext("overview", "Corrections"),
-            content,
-            section=CORRECTIONS,
-        )
+        title = pgettext("overview", "Corrections")
+        return Page(CORRECTIONS, title, title, content, section=CORRECTIONS)
 
     yield CORRECTIONS, make

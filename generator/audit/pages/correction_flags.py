@@ -97,13 +97,11 @@ def _accounts(correction: Correction) -> Iterator[str]:
 
 def _unpublished(correction: Correction) -> str:
     """Return a note for a correction that is not in the publication log yet, else ""."""
-    return (
-        _(
-            "Not yet published when this page was built; "
-            "see the publication log for whether it has been published and who made the change"
-        )
-        if correction.is_waiting
-        else ""
+    if not correction.is_waiting:
+        return ""
+    return _(
+        "Not yet published when this page was built; "
+        "see the publication log for whether it has been published and who made the change"
     )
 
 

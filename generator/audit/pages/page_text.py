@@ -1,4 +1,4 @@
-"""Words a red flag's message for a page, where dates are spelt as in the rest of the site."""
+"""Formats a red flag's message for a page, with dates written as on the rest of the site."""
 
 from __future__ import annotations
 

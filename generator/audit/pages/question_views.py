@@ -1,4 +1,4 @@
-"""Puts one flag into words: as a line of the worklist, and in full with its rows."""
+"""Builds the views of one flag: an entry of the worklist, and the full view with its rows."""
 
 from __future__ import annotations
 
@@ -74,7 +74,7 @@ class QuestionViews:
         self._entries: dict[str, EntryView] = {}
 
     def entry(self, question: Question) -> EntryView:
-        """Return a flag's line, which stands in several lists."""
+        """Return a flag's entry, which is cached because it appears in several lists."""
         name = question.flag.id
         if name not in self._entries:
             self._entries[name] = self._entry(question, name)
@@ -100,6 +100,8 @@ class QuestionViews:
             further = next((number for number, row in numbered if row not in first), 1)
             links.append(PageLink(more, f"{url}#{name}-{further}"))
         is_replied = status.state in (FlagState.ANSWERED, FlagState.CLOSED)
+        last_reply = self._step(village.slug, status.steps[-1]) if is_replied else None
+        lead = next((row.lead for row in rows if row.lead), "")
         return EntryView(
             url=f"{url}#{name}",
             village=PageLink(self._worklist.names[village.slug], self._to.village(village.slug)),
@@ -115,14 +117,14 @@ class QuestionViews:
             age=self._age(question),
             is_overdue=_is_overdue(status.state, status.age(self._worklist.as_of)),
             note=page_text(status.note),
-            last=self._step(village.slug, status.steps[-1]) if is_replied else None,
+            last=last_reply,
             button=self._to.button(question),
-            lead=next(filter(None, (row.lead for row in rows)), ""),
+            lead=lead,
             details=tuple(map(page_text, flag.details)),
         )
 
     def gaps(self, slug: str, most: int | None = None) -> GapsView:
-        """Return the line of a village's gaps, with at ``most`` so many of them."""
+        """Return the summary of a village's gaps, listing at most ``most`` of them."""
         gaps = self._worklist.gaps[slug]
         village = PageLink(self._worklist.names[slug], self._to.village(slug))
         entries = [self.entry(gap) for gap in gaps[:most]]
@@ -157,17 +159,18 @@ class QuestionViews:
             return _("Closed on {day}").format(day=day(status.steps[-1].day))
         if days is None:
             since = question.flag.day
+            if since >= today:
+                return ""
             elapsed = (today - since).days
-            text = (
-                ngettext("Happened {days} day ago", "Happened {days} days ago", elapsed)
-                if question.flag.is_dated
-                else ngettext(
+            if question.flag.is_dated:
+                text = ngettext("Happened {days} day ago", "Happened {days} days ago", elapsed)
+            else:
+                text = ngettext(
                     "The records end on {day}, {days} day ago",
                     "The records end on {day}, {days} days ago",
                     elapsed,
                 )
-            )
-            return text.format(days=elapsed, day=day(since)) if since < today else ""
+            return text.format(days=elapsed, day=day(since))
         return _since_asked(status.state, days)
 
     def detail(self, question: Question, *, is_for_village: bool = False) -> DetailView:
@@ -176,29 +179,38 @@ class QuestionViews:
         status = question.status
         rows = self.rows(question)
         entry = self.entry(question)
+        if is_for_village:
+            entry = entry._replace(rule=PageLink(entry.rule.title, ""), note="")
+            look_at = ""
+            steps = [step for step in status.all_steps if step.kind is not StepKind.CLOSE]
+        else:
+            look_at = translate_message(self._worklist.rules[flag.name].look_at)
+            steps = list(status.all_steps)
         name = flag.id
         return DetailView(
             anchor=name,
             reference=_("{id} (digest {digest})").format(id=name, digest=flag.digest),
-            entry=entry._replace(rule=PageLink(entry.rule.title, ""), note="") if is_for_village else entry,
-            look_at="" if is_for_village else translate_message(self._worklist.rules[flag.name].look_at),
+            entry=entry,
+            look_at=look_at,
             rows=[
-                FlaggedRowView(
-                    f"{name}-{number}",
-                    self._row_title(question, row),
-                    [(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
-                    "" if is_for_village else row.file,
-                    [self._receipt(question, sha256) for sha256 in row.receipts],
-                    self._to.row(row) if row.is_in_table and not is_for_village else "",
-                )
+                self._row_view(question, row, f"{name}-{number}", is_for_village=is_for_village)
                 for number, row in _numbered(rows)
             ],
             left_out=len(flag.rows) - len(rows[:MOST_ROWS]),
-            steps=[
-                self._step(flag.village, step, is_old=step in status.old_steps)
-                for step in status.all_steps
-                if not is_for_village or step.kind is not StepKind.CLOSE
-            ],
+            steps=[self._step(flag.village, step, is_old=step in status.old_steps) for step in steps],
+        )
+
+    def _row_view(
+        self, question: Question, row: FlaggedRow, anchor: str, *, is_for_village: bool
+    ) -> FlaggedRowView:
+        has_link = row.is_in_table and not is_for_village
+        return FlaggedRowView(
+            anchor=anchor,
+            title=self._row_title(question, row),
+            cells=[(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
+            place="" if is_for_village else row.file,
+            receipts=[self._receipt(question, sha256) for sha256 in row.receipts],
+            url=self._to.row(row) if has_link else "",
         )
 
     def _cell(self, row: FlaggedRow, column: str, text: str) -> str:
@@ -225,18 +237,20 @@ class QuestionViews:
         matter = in_current_language(translatable_note(gone.matter))
         with lazy_messages():
             sentence = gone.sentence
+        if gone.state is FlagState.OPEN:
+            state_title = _("closed before, reopened")
+        else:
+            state_title = state_label(gone.state)
         return GoneView(
-            gone.id,
-            PageLink(self._worklist.names[slug], self._to.gone(slug, gone)),
-            page_text(sentence),
-            gone.as_asked.replace(gone.matter, matter),
-            [self._step(slug, step) for step in gone.steps],
-            self._to.gone_button(slug, gone),
+            anchor=gone.id,
+            village=PageLink(self._worklist.names[slug], self._to.gone(slug, gone)),
+            sentence=page_text(sentence),
+            matter=gone.as_asked.replace(gone.matter, matter),
+            steps=[self._step(slug, step) for step in gone.steps],
+            button=self._to.gone_button(slug, gone),
             heading=_("Asked earlier but no longer listed"),
             state=gone.state.value,
-            state_title=_("closed before, reopened")
-            if gone.state is FlagState.OPEN
-            else state_label(gone.state),
+            state_title=state_title,
             age="" if days is None else _since_asked(gone.state, days),
             is_overdue=_is_overdue(gone.state, days),
         )
@@ -268,29 +282,26 @@ def _is_overdue(state: FlagState, days: int | None) -> bool:
 def _since_asked(state: FlagState, days: int) -> str:
     if _is_overdue(state, days):
         return _("Asked {days} days ago, over the {limit}-day limit").format(days=days, limit=_ANSWER_DAYS)
-    return (
-        ngettext("Asked {days} day ago", "Asked {days} days ago", days).format(days=days)
-        if days
-        else _("Asked today")
-    )
+    if not days:
+        return _("Asked today")
+    return ngettext("Asked {days} day ago", "Asked {days} days ago", days).format(days=days)
 
 
 def ledger_words(worklist: Worklist, slug: str) -> str:
-    """Return how far the ledger of a village reaches that the red flags have seen."""
+    """Return a sentence about the months of a village's ledger that the red flags examined."""
     if slug not in worklist.examined:
         return _("It could not be checked this time, so no rules were applied to it.")
     end = worklist.examined[slug].ledger_end
-    if end is None and worklist.villages[slug].kind in ("township", "county"):
-        return _("These records belong to a township or to the county itself.")
-    if end and (gaps := worklist.examined[slug].gaps):
+    if end is None:
+        if worklist.villages[slug].kind in ("township", "county"):
+            return _("These records belong to a township or to the county itself.")
+        return _("There is no monthly ledger to check.")
+    month = Period.holding(end, "month").title
+    if gaps := worklist.examined[slug].gaps:
         return _(
             "The ledger was checked up to {month}; the ledger for {months} is missing or withheld for now."
-        ).format(month=Period.holding(end, "month").title, months=months_named(gaps))
-    return (
-        _("The ledger was checked up to {month}.").format(month=Period.holding(end, "month").title)
-        if end
-        else _("There is no monthly ledger to check.")
-    )
+        ).format(month=month, months=months_named(gaps))
+    return _("The ledger was checked up to {month}.").format(month=month)
 
 
 def _numbered(rows: list[FlaggedRow]) -> list[tuple[int, FlaggedRow]]:

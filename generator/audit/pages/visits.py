@@ -1,4 +1,4 @@
-"""Chooses the villages to visit next, each with its reason. The order is no ranking."""
+"""Chooses the villages to visit next, each with its reason. The order is not a ranking."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from typing import NamedTuple
 
+# The most visits that are suggested for each reason.
 from generator.audit.flags.flag_log import FlagState
 from generator.audit.pages.worklist import Question, Worklist
 from generator.check.figures import money
@@ -46,14 +47,22 @@ def next_visits(
         place for place in villages if place.kind in ("village", "community") and place.is_open_on(day)
     ]
     gone = Counter(place.slug for place in villages for _flag in worklist.unclosed_gone(place.slug))
-    unclosed = gone + Counter(q.village.slug for q in questions if q.state is not FlagState.CLOSED)
+    unclosed = gone + Counter(
+        question.village.slug for question in questions if question.state is not FlagState.CLOSED
+    )
+    unanswered = (
+        _unanswered(worklist, question, unclosed[question.village.slug])
+        for question in questions
+        if question.state in _WAITING
+    )
+    vanished = (_vanished(worklist.villages[slug], count) for slug, count in gone.most_common())
+    answered = (
+        _answered(worklist, question) for question in questions if question.state is FlagState.ANSWERED
+    )
     groups = (
-        (
-            _UNANSWERED,
-            (_unanswered(worklist, q, unclosed[q.village.slug]) for q in questions if q.state in _WAITING),
-        ),
-        (_VANISHED, (_vanished(worklist.villages[slug], count) for slug, count in gone.most_common())),
-        (_ANSWERED, (_answered(worklist, q) for q in questions if q.state is FlagState.ANSWERED)),
+        (_UNANSWERED, unanswered),
+        (_VANISHED, vanished),
+        (_ANSWERED, answered),
         (_SILENT, _silent(worklist, present)),
     )
     for most, candidates in groups:
@@ -62,20 +71,17 @@ def next_visits(
             visits.setdefault(visit.village.slug, visit)
             if len(visits) == full:
                 break
-    # The lot does not look at who is listed already, so that it stays the same for the quarter.
+    # The random draw ignores the villages already listed, so that it stays the same for the whole quarter.
     quarter = Period.holding(day, "quarter").text
     drawn = sorted(present, key=lambda place: short_digest(worklist.seed, quarter, place.slug))
     for village in drawn[: min(_MOST_LOTS, 1 + len(present) // _VILLAGES_PER_LOT)]:
-        listed = visits.get(village.slug)
-        visits[village.slug] = (
-            Visit(village, listed.reason + _(" It was also selected at random this quarter."), listed.look_at)
-            if listed
-            else Visit(
-                village,
-                _("Selected at random this quarter; any village may be chosen."),
-                _("passbooks and timesheets; then talk to the people who were paid"),
-            )
-        )
+        if listed := visits.get(village.slug):
+            reason = listed.reason + _(" It was also selected at random this quarter.")
+            look_at = listed.look_at
+        else:
+            reason = _("Selected at random this quarter; any village may be chosen.")
+            look_at = _("passbooks and timesheets; then talk to the people who were paid")
+        visits[village.slug] = Visit(village, reason, look_at)
     return list(visits.values())
 
 
@@ -110,20 +116,16 @@ def _unanswered(worklist: Worklist, question: Question, unclosed: int) -> Visit:
 
 
 def _matter(worklist: Worklist, question: Question, unclosed: int) -> str:
-    """Return the matter to begin with; among several it is named, as others may share its state."""
+    """Return the start of a visit's reason. If the village has several matters, it names the first."""
     amount = money(question.flag.amount) if question.flag.amount else ""
     if unclosed == 1:
-        return (
-            _("There is one matter, involving ¥{amount}").format(amount=amount)
-            if amount
-            else _("There is one matter")
-        )
-    is_unknown = question.state is FlagState.UNKNOWN
-    total = (
-        ngettext("{count} matter is listed. ", "{count} matters are listed. ", unclosed)
-        if is_unknown
-        else ngettext("{count} matter is still open. ", "{count} matters are still open. ", unclosed)
-    )
+        if amount:
+            return _("There is one matter, involving ¥{amount}").format(amount=amount)
+        return _("There is one matter")
+    if question.state is FlagState.UNKNOWN:
+        total = ngettext("{count} matter is listed. ", "{count} matters are listed. ", unclosed)
+    else:
+        total = ngettext("{count} matter is still open. ", "{count} matters are still open. ", unclosed)
     first = _("Start with “{title}”, which involves ¥{amount}") if amount else _("Start with “{title}”")
     title = translate_message(worklist.rules[question.flag.name].title)
     return total.format(count=unclosed) + first.format(title=title, amount=amount)
@@ -149,7 +151,7 @@ def _answered(worklist: Worklist, question: Question) -> Visit:
 
 
 def _silent(worklist: Worklist, villages: Sequence[Village]) -> Iterator[Visit]:
-    """Yield the villages that the rules cannot see, the longest silent first."""
+    """Yield the villages without a recent ledger for the rules to check, the oldest ledger first."""
     ends = {slug: examined.ledger_end for slug, examined in worklist.examined.items()}
     for village in sorted(villages, key=lambda place: ends.get(place.slug) or date.min):
         end = ends.get(village.slug)

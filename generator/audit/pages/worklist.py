@@ -1,4 +1,4 @@
-"""Gathers the villages' flags, and where each stands, into one list."""
+"""Gathers the flags of all villages, each with its status, into one list."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from generator.render.parts.place_names import latin_name
 
 
 class Question(NamedTuple):
-    """A flag, its village, and where it stands."""
+    """A flag with its village and its status."""
 
     flag: Flag
     village: Village
@@ -39,7 +39,7 @@ class Question(NamedTuple):
 
     @property
     def state(self) -> FlagState:
-        """Return whose turn it is."""
+        """Return whether the question is open, asked, answered or closed."""
         return self.status.state
 
     @property
@@ -50,29 +50,26 @@ class Question(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Worklist:
-    """The ``questions`` about ``villages``, most money first. Villages go by slug, townships by folder.
-
-    A village that is not among the ``examined`` could not be read. ``gone`` are flags that have steps and are
-    no longer raised, ``names`` those of all villages of the county, and ``seed`` draws the lots.
-    ``gaps`` count nowhere and rank no village. ``private`` is the private content folder.
-    ``county_notes`` say what was not compared in a village for a reason outside that village.
-    """
+    """The questions about a set of villages. Villages are keyed by slug, and townships by folder."""
 
     as_of: date
-    seed: str
+    seed: str  # decides which villages are selected at random for a visit
     villages: Mapping[str, Village]
     townships: Mapping[str, str]
-    names: Mapping[str, str]
+    names: Mapping[str, str]  # of all villages of the county
     rules: Mapping[str, RedFlag]
     store: ReceiptStore | None
-    examined: Mapping[str, ExaminedVillage]
+    examined: Mapping[str, ExaminedVillage]  # lacks the villages that could not be read
     catalogue: Catalogue
     notices: list[str] = field(default_factory=list)
-    questions: list[Question] = field(default_factory=list)
+    questions: list[Question] = field(default_factory=list)  # the largest amount first
+    # What was not compared in a village for a reason outside that village.
     county_notes: dict[str, Sequence[NotCompared]] = field(default_factory=dict)
+    # Flags that were asked about and are no longer raised.
     gone: dict[str, Sequence[GoneFlag]] = field(default_factory=dict)
+    # Missing links for the clerk to fill in. They are not counted, and do not affect the order of villages.
     gaps: dict[str, Sequence[Question]] = field(default_factory=dict)
-    private: Path | None = None
+    private: Path | None = None  # the private content folder
 
     def incomplete_rules(self, slug: str) -> set[str]:
         """Return the names of the red flags that could not compare everything in an examined village."""
@@ -98,13 +95,13 @@ def gather_worklist(
     together = together or county_flags((village.found for village in examined.values()), config)
     villages = {village.slug: village for village in county.villages if is_shown(village)}
     folders = {village.township for village in villages.values()}
+    township_titles = local_titles(county.townships)
+    townships = {folder: name for folder, name in township_titles.items() if folder in folders}
     worklist = Worklist(
         as_of=as_of,
         seed=seed,
         villages=villages,
-        townships={
-            folder: name for folder, name in local_titles(county.townships).items() if folder in folders
-        },
+        townships=townships,
         names={village.slug: village.name for village in county.villages},
         rules=red_flags_of(config),
         store=store_of(config.settings),
@@ -114,21 +111,17 @@ def gather_worklist(
     )
     flags, notes = by_village(together)
     for slug, examined_village in worklist.examined.items():
-        raised, gaps = examined_village.log.sort_out(
-            [*examined_village.found.flags, *examined_village.found.gaps, *flags.get(slug, ())],
-            examined_village.found.former,
-        )
+        log = examined_village.log
+        village_result = examined_village.found
+        candidates = [*village_result.flags, *village_result.gaps, *flags.get(slug, ())]
+        raised, gaps = log.sort_out(candidates, village_result.former)
         if gaps:
             worklist.gaps[slug] = [
-                Question(gap, villages[slug], examined_village.log.status(gap))
-                for gap in sorted(gaps, key=by_money)
+                Question(gap, villages[slug], log.status(gap)) for gap in sorted(gaps, key=by_money)
             ]
-        worklist.questions.extend(
-            Question(flag, villages[slug], examined_village.log.status(flag)) for flag in raised
-        )
-        village_result = examined_village.found
+        worklist.questions.extend(Question(flag, villages[slug], log.status(flag)) for flag in raised)
         worklist.county_notes[slug] = (*notes.get(slug, ()), *missing_log(slug, village_result, config))
-        if gone := examined_village.log.gone(
+        if gone := log.gone(
             raised,
             is_unsure=bool(village_result.left_out),
             standing=village_result.standing,
@@ -140,7 +133,7 @@ def gather_worklist(
 
 
 def _notices(worklist: Worklist, config: CountyConfig, together: VillageFlags) -> list[str]:
-    """Return what makes the whole list incomplete, or a state in it wrong."""
+    """Return warnings that the worklist is incomplete, or that a question's state may be wrong."""
     examined = worklist.examined.values()
     notices = []
     if config.settings.private_content is None:

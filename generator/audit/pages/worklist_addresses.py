@@ -1,4 +1,4 @@
-"""Where the worklist's pages lie on the audit site; the desk has addresses of its own."""
+"""The addresses of the worklist's pages on the audit site. The desk overrides them."""
 
 from __future__ import annotations
 
@@ -28,15 +28,19 @@ class Addresses:
 
     # Whether a list can select by township and rule at once.
     combines = False
-    # The pages of a list that spans townships; each township's own is complete.
+    # The most pages of a list that spans townships. The list of a single township is always complete.
     most_pages: int | None = 5
 
     def listing(self, selection: Selection) -> str:
         """Return the address of one page of a list."""
         if selection == Selection():
             return "index.html"
-        scope = f"township-{selection.township}" if selection.township else "county"
-        scope = f"rule-{selection.rule}" if selection.rule else scope
+        if selection.rule:
+            scope = f"rule-{selection.rule}"
+        elif selection.township:
+            scope = f"township-{selection.township}"
+        else:
+            scope = "county"
         return f"{FOLDER}{scope}.{selection.state or 'unclosed'}.{selection.page}.html"
 
     def village(self, slug: str) -> str:

@@ -45,7 +45,7 @@ def asset_content(name: str) -> bytes:
 
 
 class WorklistPages:
-    """Makes each page for the address that ``addresses`` give it; ``place`` names all that is listed."""
+    """Renders each page of the worklist; ``place`` is the name of the area that the worklist covers."""
 
     def __init__(self, worklist: Worklist, addresses: Addresses, renderer: Renderer, place: str = "") -> None:
         self._worklist = worklist
@@ -95,19 +95,20 @@ class WorklistPages:
 
     def gaps_in(self, scope: Selection) -> list[GapsView]:
         """Return the lines of the villages with the largest gaps; a township's page has all of its own."""
-        largest = (gaps[0] for gaps in self._worklist.gaps.values() if not scope.rule)
-        township_gaps = sorted(
-            (question.flag for question in largest if scope.township in ("", question.village.township)),
-            key=by_money,
-        )
-        return [
-            self._views.gaps(flag.village, _FLAGS_PER_VISIT)
-            for flag in (township_gaps if scope.township else township_gaps[:_FLAGS_PER_PAGE])
-        ]
+        if scope.rule:
+            return []
+        largest = [gaps[0] for gaps in self._worklist.gaps.values()]
+        flags = [question.flag for question in largest if scope.township in ("", question.village.township)]
+        flags.sort(key=by_money)
+        if not scope.township:
+            flags = flags[:_FLAGS_PER_PAGE]
+        return [self._views.gaps(flag.village, _FLAGS_PER_VISIT) for flag in flags]
 
     def _page_numbers(self, selection: Selection) -> range:
         count = max(1, ceil(len(self._selected(selection)) / _FLAGS_PER_PAGE))
-        return range(1, 1 + (count if selection.township else min(count, self._to.most_pages or count)))
+        if self._to.most_pages and not selection.township:
+            count = min(count, self._to.most_pages)
+        return range(1, count + 1)
 
     def visits(self, township: str) -> list[Visit]:
         """Return the villages to visit in a township, or in all."""
@@ -120,9 +121,9 @@ class WorklistPages:
         return self._visits[township]
 
     def listing(self, selection: Selection) -> Page:
-        """Return one page of the worklist; beyond the last, that one."""
+        """Return one page of the worklist; a page number that is too high gives the last page."""
         worklist = self._worklist
-        to = self._to
+        addresses = self._to
         numbers = self._page_numbers(selection)
         page = min(max(selection.page, 1), numbers[-1])
         first = selection._replace(page=1)
@@ -136,37 +137,44 @@ class WorklistPages:
         closed.sort(key=lambda question: question.status.steps[-1].day, reverse=True)
         rule = translate_message(worklist.rules[selection.rule].title) if selection.rule else ""
         is_front = not first.state and page == 1
+        tabs = []
+        for state, tab_title in titles.items():
+            has_page = not state or counts[state] > 0
+            tabs.append((self._link(tab_title, first._replace(state=state), first, has_page), counts[state]))
+        start = (page - 1) * _FLAGS_PER_PAGE
+        on_page = selected[start : start + _FLAGS_PER_PAGE]
+        left_out = 0
+        if page == numbers[-1]:
+            left_out = max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE)
+        page_links = [
+            PageLink(str(number), addresses.listing(first._replace(page=number)), number == page)
+            for number in numbers
+        ]
         view = WorklistView(
             heading=self._heading(selection.township, rule, counts[""], counts[FlagState.UNKNOWN]),
             as_of=worklist.as_of,
             notices=worklist.notices,
-            tabs=[
-                (self._link(title, first._replace(state=key), first, not key or counts[key] > 0), counts[key])
-                for key, title in titles.items()
-            ],
+            tabs=tabs,
             township=worklist.townships.get(selection.township, _("All townships")),
             townships=self._township_choices(first),
             rule=rule or _("All rules"),
             rules=self._rule_choices(first),
-            entries=[
-                self._views.entry(question)
-                for question in selected[(page - 1) * _FLAGS_PER_PAGE :][:_FLAGS_PER_PAGE]
-            ],
-            left_out=max(0, len(selected) - len(numbers) * _FLAGS_PER_PAGE) if page == numbers[-1] else 0,
-            pages=[PageLink(str(n), to.listing(first._replace(page=n)), n == page) for n in numbers],
+            entries=[self._views.entry(question) for question in on_page],
+            left_out=left_out,
+            pages=page_links,
             closed=[self._views.entry(question) for question in closed[:_LATELY_CLOSED] if is_front],
             gone=[view for slug, flag in gone for view in self._views.gone(slug, [flag])],
             visits=[self._visit(visit) for visit in self.visits(selection.township)],
             villages=self.village_counts[selection.township],
-            visits_url=to.visits(selection.township),
-            coverage_url=to.coverage(1),
-            rules_url=to.rule(),
+            visits_url=addresses.visits(selection.township),
+            coverage_url=addresses.coverage(1),
+            rules_url=addresses.rule(),
             unlisted=len(unlisted),
             gaps=self.gaps_in(selection) if is_front else (),
         )
         words = (worklist.townships.get(first.township), rule, first.state and titles[first.state])
         title = " · ".join(filter(None, (_("Questions"), *words, str(page) if page > 1 else "")))
-        return self._page("worklist.html.j2", to.listing(selection), title, view=view)
+        return self._page("worklist.html.j2", addresses.listing(selection), title, view=view)
 
     def _tab_counts(
         self, selection: Selection, everything: Sequence[Question], unlisted: Sequence[tuple[str, GoneFlag]]
@@ -190,17 +198,14 @@ class WorklistPages:
 
     def _heading(self, township: str, rule: str, count: int, unknown: int) -> str:
         place = self._worklist.townships.get(township, self._place)
-        place = _("{place}, “{rule}”").format(place=place, rule=rule) if rule else place
-        heading = (
-            ngettext("{place}: {count} open question", "{place}: {count} open questions", count)
-            if count
-            else _("{place}: no questions are currently listed")
-        )
-        heading = (
-            ngettext("{place}: {count} matter listed", "{place}: {count} matters listed", count)
-            if unknown
-            else heading
-        )
+        if rule:
+            place = _("{place}, “{rule}”").format(place=place, rule=rule)
+        if unknown:
+            heading = ngettext("{place}: {count} matter listed", "{place}: {count} matters listed", count)
+        elif count:
+            heading = ngettext("{place}: {count} open question", "{place}: {count} open questions", count)
+        else:
+            heading = _("{place}: no questions are currently listed")
         return heading.format(place=place, count=count)
 
     def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> PageLink:
@@ -219,20 +224,14 @@ class WorklistPages:
     def _rule_choices(self, here: Selection) -> list[PageLink]:
         kept = here if self._to.combines else Selection()
         rules = self._worklist.rules
-        # Without townships and rules at once, a rule leads to its list for the whole county.
+        # If a list cannot select by both township and rule, a rule links to its list for the whole county.
         suffix = _(" (whole county)") if here.township and not self._to.combines else ""
         everything = here._replace(rule="") if self._to.combines else Selection(township=here.township)
-        return [
-            PageLink(_("All rules"), self._to.listing(everything), not here.rule),
-            *(
-                PageLink(
-                    translate_message(rules[name].title) + suffix,
-                    self._to.listing(kept._replace(rule=name)),
-                    name == here.rule,
-                )
-                for name in self.raised_rules(kept.township)
-            ),
-        ]
+        links = [PageLink(_("All rules"), self._to.listing(everything), not here.rule)]
+        for name in self.raised_rules(kept.township):
+            title = translate_message(rules[name].title) + suffix
+            links.append(PageLink(title, self._to.listing(kept._replace(rule=name)), name == here.rule))
+        return links
 
     def _visit(self, visit: Visit, *, has_entries: bool = False) -> VisitView:
         village = visit.village
@@ -251,6 +250,16 @@ class WorklistPages:
     def visit_sheet(self, township: str) -> Page:
         """Return the visits to print."""
         title = _("Visit sheets: {place}").format(place=self._worklist.townships.get(township, self._place))
+        if self._worklist.seed:
+            lot = _(
+                "Villages are selected at random each quarter. "
+                "The selection is based on private records, so outsiders cannot predict it."
+            )
+        else:
+            lot = _(
+                "Villages are selected at random each quarter. There are no private records from before this "
+                "quarter to base the selection on, so outsiders can work out which villages will be selected."
+            )
         return self._page(
             "worklist_visits.html.j2",
             self._to.visits(township),
@@ -259,15 +268,7 @@ class WorklistPages:
             notices=self._worklist.notices,
             as_of=self._worklist.as_of,
             visits=[self._visit(visit, has_entries=True) for visit in self.visits(township)],
-            lot=_(
-                "Villages are selected at random each quarter. "
-                "The selection is based on private records, so outsiders cannot predict it."
-            )
-            if self._worklist.seed
-            else _(
-                "Villages are selected at random each quarter. There are no private records from before this "
-                "quarter to base the selection on, so outsiders can work out which villages will be selected."
-            ),
+            lot=lot,
             script=self._to.asset(SCRIPT),
         )
 
@@ -279,24 +280,24 @@ class WorklistPages:
         worklist = self._worklist
         questions = self.by_village.get(village.slug, ())
         examined = in_full or worklist.examined.get(village.slug)
-        notes = (*examined.found.not_compared, *worklist.county_notes[village.slug]) if examined else ()
-        notices = (
-            (*examined.log.problems, *examined.found.left_out, *examined.found.unfit) if examined else ()
-        )
+        notices: Sequence[str] = ()
+        spot_check = None
+        not_compared = []
+        if examined:
+            notices = (*examined.log.problems, *examined.found.left_out, *examined.found.unfit)
+            spot_check = examined.found.spot_check
+            notes = (*examined.found.not_compared, *worklist.county_notes[village.slug])
+            for sentence, names in ordered_notes(notes, page_text).items():
+                rule_titles = _(", ").join(translate_message(worklist.rules[name].title) for name in names)
+                not_compared.append((page_text(sentence), rule_titles))
         view = VillageView(
-            _("Questions about {village}").format(village=worklist.names[village.slug]),
-            [self._views.detail(question) for question in questions],
+            heading=_("Questions about {village}").format(village=worklist.names[village.slug]),
+            details=[self._views.detail(question) for question in questions],
             notices=notices,
             gone=self._views.gone(village.slug, worklist.gone.get(village.slug, ())),
             ledger=ledger_words(worklist, village.slug),
-            spot_check=examined.found.spot_check if examined else None,
-            not_compared=[
-                (
-                    page_text(sentence),
-                    _(", ").join(translate_message(worklist.rules[name].title) for name in names),
-                )
-                for sentence, names in ordered_notes(notes, page_text).items()
-            ],
+            spot_check=spot_check,
+            not_compared=not_compared,
             gaps=self._views.gaps(village.slug) if village.slug in worklist.gaps else None,
         )
         url = self._to.village(village.slug)
@@ -327,10 +328,10 @@ class WorklistPages:
     def gone_by_rule(self) -> dict[str, list[bool]]:
         """Return whether each flag that is gone is closed, by its red flag; under "" if that is unknown."""
         by_rule: dict[str, list[bool]] = {"": []}
-        for gone in (gone_flag for gone_flags in self._worklist.gone.values() for gone_flag in gone_flags):
-            by_rule.setdefault(gone.rule if gone.rule in self._worklist.rules else "", []).append(
-                gone.is_closed
-            )
+        for gone_flags in self._worklist.gone.values():
+            for gone in gone_flags:
+                rule = gone.rule if gone.rule in self._worklist.rules else ""
+                by_rule.setdefault(rule, []).append(gone.is_closed)
         return by_rule
 
     @cached_property
@@ -393,10 +394,13 @@ class WorklistPages:
         return [rows[start:][:_VILLAGES_PER_PAGE] for start in range(0, len(rows) or 1, _VILLAGES_PER_PAGE)]
 
     def coverage(self, page: int) -> Page:
-        """Return one page on what could not be compared; beyond the last, that one."""
+        """Return one page on what could not be compared; too high a page number gives the last page."""
         chunks = self.coverage_rows
         page = min(max(page, 1), len(chunks))
-        pages = [PageLink(str(n), self._to.coverage(n), n == page) for n in range(1, len(chunks) + 1)]
+        pages = [
+            PageLink(str(number), self._to.coverage(number), number == page)
+            for number in range(1, len(chunks) + 1)
+        ]
         url = self._to.coverage(page)
         return self._page(
             "worklist_coverage.html.j2",
@@ -407,7 +411,7 @@ class WorklistPages:
         )
 
     def _page(self, template: str, url: str, title: str, **context: object) -> Page:
-        # The desk's addresses begin at its root, and need no way up.
+        # The desk's addresses are absolute, so they need no "../".
         is_at_desk = url.startswith("/")
         base = "" if is_at_desk else url
         styles = "../" * base.count("/") + self._to.asset(STYLES)
@@ -429,9 +433,8 @@ def _tab_titles(
         "": pgettext("not closed", "Open"),
         **{state.value: state_label(state) for state in FlagState},
     }
-    if any(question.status.reopening for question in everything) or any(
-        gone.state is FlagState.OPEN for _slug, gone in unlisted
-    ):
+    has_reopened = any(question.status.reopening for question in everything)
+    if has_reopened or any(gone.state is FlagState.OPEN for _slug, gone in unlisted):
         titles[FlagState.OPEN] = _("Not yet asked, or reopened")
     if not unknown and selection.state != FlagState.UNKNOWN:
         del titles[FlagState.UNKNOWN]

@@ -88,10 +88,7 @@ class VisitView(NamedTuple):
 
 
 class WorklistView(NamedTuple):
-    """One page of the worklist; ``left_out`` counts the flags beyond its last page.
-
-    ``unlisted`` of those that the heading counts were asked about and are not raised now.
-    """
+    """One page of the worklist."""
 
     heading: str
     as_of: date
@@ -102,7 +99,7 @@ class WorklistView(NamedTuple):
     rule: str
     rules: Sequence[PageLink]
     entries: Sequence[EntryView]
-    left_out: int
+    left_out: int  # the number of flags beyond the last page
     pages: Sequence[PageLink]
     gone: Sequence[GoneView]
     closed: Sequence[EntryView]
@@ -111,7 +108,7 @@ class WorklistView(NamedTuple):
     visits_url: str
     coverage_url: str
     rules_url: str
-    unlisted: int = 0
+    unlisted: int = 0  # how many of the flags that the heading counts are no longer raised
     gaps: Sequence[GapsView] = ()
 
 
@@ -159,21 +156,17 @@ class VillageView(NamedTuple):
 
 
 class RuleView(NamedTuple):
-    """A red flag, with how often it is raised and closed, and in how many villages it lacked something.
-
-    ``closed`` is None while some states are unknown. ``gone`` were asked about and are not raised now;
-    they are in neither ``raised`` nor ``closed``, and ``gone_closed`` of them are closed.
-    """
+    """A red flag with its statistics."""
 
     title: str
     url: str
     question: str
     texts: Sequence[tuple[str, str]]
     raised: int
-    closed: int | None
-    not_compared: int
+    closed: int | None  # None while some states are unknown
+    not_compared: int  # the number of villages in which the rule lacked some records
     list_url: str
-    gone: int = 0
+    gone: int = 0  # flags that were asked about and are no longer raised; not in ``raised`` or ``closed``
     gone_closed: int = 0
 
 

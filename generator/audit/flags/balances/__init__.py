@@ -1,1 +1,1 @@
-"""Red flags on the balances that one table hands on to the next."""
+"""Red flags on the balances that are carried from one table to the next."""

@@ -20,7 +20,7 @@ CARRIED = ("debts", "special_funds", "donations", "relief_funds", "operating_fun
 
 
 class Dropped(NamedTuple):
-    """The ``balance`` in 元 with which ``row`` closed, and the ``table`` that does not go on with it."""
+    """The ``balance`` in yuan with which ``row`` closed, and the later ``table`` that omits it."""
 
     row: Row
     balance: Decimal
@@ -47,23 +47,21 @@ def dropped(books: Books) -> Iterator[Dropped]:
             if (flow.line, money(flow.closing)) == (finding.facts["line"], finding.facts["closing"])
         )
         if continuation := next(meant, None):
-            for row, balance in _in_yuan(
-                books, continuation[0], continuation[1].line, continuation[1].closing
-            ):
+            earlier_table, flow = continuation
+            for row, balance in _in_yuan(books, earlier_table, flow.line, flow.closing):
                 if row not in seen:
                     seen.add(row)
                     yield Dropped(row, balance, table)
     # Receivables have no opening, so ``check`` cannot follow them.
     for before, after in _neighbours(books, "receivables"):
         for row in before:
-            if (owed := row.number("尚欠")) and not any(
-                is_same_balance(row, later_row) for later_row in after
-            ):
+            owed = row.number("尚欠")
+            if owed and not any(is_same_balance(row, later_row) for later_row in after):
                 yield Dropped(row, owed, after[0].resource)
 
 
 def is_same_balance(first: Row, second: Row) -> bool:
-    """Return whether two rows have one matter and, where tables name it, one party."""
+    """Return whether two rows have the same subject and, if the first names a party, the same party."""
     return first.role("lead") == second.role("lead") and (
         not first.text("对方") or _has_party_of(first, second)
     )
@@ -71,29 +69,31 @@ def is_same_balance(first: Row, second: Row) -> bool:
 
 def _has_party_of(first: Row, second: Row) -> bool:
     """Return whether two rows name the same creditor or debtor."""
-    ours = first.text("对方")
-    theirs = second.text("对方")
-    return bool(ours and theirs) and (ours == theirs or same_party(ours, theirs))
+    party = first.text("对方")
+    other_party = second.text("对方")
+    if not party or not other_party:
+        return False
+    return party == other_party or same_party(party, other_party)
 
 
 def goes_on(books: Books, gone: Dropped) -> bool:
-    """Return whether a later table has the balance after all, if only under its party and sum."""
+    """Return whether a later table has the balance, under the same subject or the same party and amount."""
     row = gone.row
     items = ("debts", "receivables") if row.text("对方") else (row.resource.item.name,)
-    return any(
-        is_same_balance(row, other_row)
-        or (
-            _has_party_of(row, other_row)
-            and gone.balance in map(other_row.number, ("期初余额", "应收", "尚欠"))
-        )
-        for item in items
-        for other_row in books.rows(item)
-        if other_row.resource.period.end > row.resource.period.end
-    )
+    for item in items:
+        for later_row in books.rows(item):
+            if later_row.resource.period.end <= row.resource.period.end:
+                continue
+            if is_same_balance(row, later_row):
+                return True
+            amounts = map(later_row.number, ("期初余额", "应收", "尚欠"))
+            if _has_party_of(row, later_row) and gone.balance in amounts:
+                return True
+    return False
 
 
 def _neighbours(books: Books, item: str) -> Iterator[tuple[Sequence[Row], Sequence[Row]]]:
-    """Yield the rows of each two periods that follow each other and of which nothing is held back."""
+    """Yield the rows of each two consecutive periods in which no table is withheld."""
     unusable = {resource.period for resource in books.unusable(item)}
     runs = groupby(books.rows(item), key=lambda row: row.resource.period)
     periods = [(period, list(rows)) for period, rows in runs if period not in unusable]

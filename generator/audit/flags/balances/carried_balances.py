@@ -54,10 +54,10 @@ class BalanceNotCarried(RedFlag):
     least: Decimal = Decimal(100)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield a flag for each such balance, and a gap where it may be a slip."""
+        """Yield a flag for each such balance, or a gap if it may be a clerical mistake."""
         gone = list(breaks.dropped(books))
         for dropped_row in gone:
-            # Rent that an old table shows as owed is asked about as unpaid.
+            # Rent that an old table shows as owed is left to the red flag on unpaid rent.
             if not dropped_row.row.text("合同号") and not breaks.goes_on(books, dropped_row):
                 yield from self._of_dropped(books, dropped_row)
         for row, opening in breaks.appeared(books):
@@ -95,16 +95,12 @@ class BalanceNotCarried(RedFlag):
         links = links_of(books)
         item = row.resource.item.name
         thing = things_of(books).of_row(row) if item in ITEM_OF.values() else None
-        side = (
-            books.ledger.incomes
-            if item == "receivables" or row.text("种类") in OWED_TO_US
-            else books.ledger.payments
-        )
+        is_owed_to_village = item == "receivables" or row.text("种类") in OWED_TO_US
+        side = books.ledger.incomes if is_owed_to_village else books.ledger.payments
         later = [entry for entry in side if entry.day > row.resource.period.end]
         linked_entries = [entry for entry in later if thing in links[entry].things]
-        missing = (
-            balance - total_of(linked_entries) - (meetings_of(books).decided(thing).waived if thing else ZERO)
-        )
+        waived = meetings_of(books).decided(thing).waived if thing else ZERO
+        missing = balance - total_of(linked_entries) - waived
         if missing < self.least:
             return
         # A fund may be spent under any category.

@@ -1,4 +1,4 @@
-"""Words what a correction changed in its rows: each column, with old and new where they are public."""
+"""Describes the cells that a correction changed, quoting the old and new values if they are public."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     columns = pgettext("clauses", ", ").join(
         redact_text(line) for table_diff in kept for line in column_lines(table_diff.columns)
     )
-    sentence = (
-        _("{columns}; a whole column is not listed row by row. ").format(columns=columns) if columns else ""
-    )
+    sentence = ""
+    if columns:
+        sentence = _("{columns}; a whole column is not listed row by row. ").format(columns=columns)
     return _changed_rows(correction, books) + sentence
 
 
@@ -41,11 +41,13 @@ def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
     sentences: list[str] = []
     rest: list[list[CellChange]] = []
     for table in books.masked(correction).tables:
-        for row in sorted(table.entered.changed, key=lambda x: -weight_of(x, table.difference, table.schema)):
+        for row in sorted(
+            table.entered.changed, key=lambda row: -weight_of(row, table.difference, table.schema)
+        ):
             cells = [
-                x
-                for x in changed_cells(row, table)
-                if x.column not in (LIST_DIGEST, translate_message(LIST_DIGEST))
+                cell
+                for cell in changed_cells(row, table)
+                if cell.column not in (LIST_DIGEST, translate_message(LIST_DIGEST))
             ]
             if cells and len(sentences) == _MOST_ROWS:
                 rest.append(cells)
@@ -63,16 +65,19 @@ def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
         )
         columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
         others = _("Columns changed in the others: {columns}.").format(columns=_(", ").join(columns))
-    return _("Changed: {rows}. ").format(rows=listed) + others if sentences else ""
+    if not sentences:
+        return ""
+    return _("Changed: {rows}. ").format(rows=listed) + others
 
 
 def _is_quoted(cell: CellChange, item: DisclosureItem) -> bool:
-    """Return whether a change is given with its texts; what is compared of a list are its public facts."""
+    """Return whether a changed cell may be quoted. A private list is compared only by its public totals."""
     if item.is_private or cell.column in (DECISION, *PARTIES):
         return True
     fields = [field for field in item.all_fields if field.name == cell.column]
-    is_public = bool(fields) and not any(field.privacy or field.role in ("person", ROLE) for field in fields)
-    return is_public and max(len(cell.before), len(cell.after)) <= _LONGEST_QUOTE
+    if not fields or any(field.privacy or field.role in ("person", ROLE) for field in fields):
+        return False
+    return max(len(cell.before), len(cell.after)) <= _LONGEST_QUOTE
 
 
 def _column_of(cell: CellChange) -> str:

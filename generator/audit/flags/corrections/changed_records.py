@@ -1,4 +1,4 @@
-"""The red flags on changes after publication, the weightiest first."""
+"""The red flags on changes after publication, the most serious first."""
 
 from __future__ import annotations
 
@@ -129,7 +129,7 @@ class LateCorrection(CorrectionFlag):
     )
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether the first posting was over; a running register's update is no correction."""
+        """Return whether the first posting had ended. An update of a running register does not count."""
         correction = case.correction
         is_over = case.posted_to is not None and correction.day > case.posted_to
         return is_over and correction.shown is None and not correction.is_update
@@ -167,11 +167,11 @@ class RepeatedCorrection(CorrectionFlag):
         return super().raises(case) or self._small_total(case) >= self.least
 
     def amount_of(self, case: CorrectionCase) -> Decimal:
-        """Return the sum of the small corrections where that is why it is asked about, else its own."""
+        """Return the total of the small corrections if that raised the flag, else this correction's."""
         return super().amount_of(case) if super().raises(case) else self._small_total(case)
 
     def said_beside(self, case: CorrectionCase) -> str:
-        """Return the sum of the small corrections, where that is why it is asked about."""
+        """Return a sentence with the total of the small corrections, if that total raised the flag."""
         if super().raises(case):
             return ""
         return _("Including earlier small changes, ¥{amount} is involved. ").format(
@@ -182,10 +182,8 @@ class RepeatedCorrection(CorrectionFlag):
         if not (self.marks(case) and moved_money(case.correction)):
             return Decimal(0)
         edits = (correction for correction in (case.correction, *case.earlier) if _is_edit(correction))
-        return sum(
-            (amount for correction in edits if (amount := abs(moved_money(correction))) < self.least),
-            Decimal(0),
-        )
+        amounts = (abs(moved_money(correction)) for correction in edits)
+        return sum((amount for amount in amounts if amount < self.least), Decimal(0))
 
 
 class UnexplainedCorrection(CorrectionFlag):
@@ -241,7 +239,7 @@ class LargeCorrection(CorrectionFlag):
     innocent = N_("An extra or missing digit; a misplaced decimal point")
 
     def marks(self, case: CorrectionCase) -> bool:
-        """Return whether a file was changed by what may be much, and no weightier rule asks about it."""
+        """Return whether a file's change may be large, and no more serious rule marks it."""
         others = (*UnexplainedCorrection.yields_to, UnexplainedCorrection)
         return (
             _is_edit(case.correction)

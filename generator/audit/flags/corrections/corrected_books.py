@@ -32,7 +32,7 @@ class CorrectedBooks(Books):
         timeline: Timeline = NO_TIMELINE,
     ) -> None:
         super().__init__(checked_village.package, config, checked_village.as_of)
-        # The county's schema, too, can give the ledger another currency.
+        # Red flags compare amounts in yuan, and the county's schema may give the ledger another currency.
         if any(is_foreign_currency(unit_of(resource)) for resource in self.resources(LEDGER)[-1:]):
             self._unusable.setdefault(LEDGER, []).extend(self._usable.pop(LEDGER))
         self.checked_village = checked_village

@@ -1,4 +1,4 @@
-"""Describes the rows of a correction: the deleted ones as they were, the others where they stand now."""
+"""Describes the rows of a correction: deleted rows as they were, and the others as they are now."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ _MOST_NAMED = 8
 def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[FlaggedRow], str]:
     """Return the deleted rows, then the changed and added ones, and what a flag must say about them.
 
-    The whole table stands in where there is no row to show.
+    If there is no row to show, the flag cites the whole table.
     """
     path, record = case.correction.path, case.correction.subject
     whole = FlaggedRow(
@@ -59,13 +59,16 @@ def corrected_rows(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Fl
 def _standing(case: CorrectionCase, books: CorrectedBooks) -> tuple[list[Row], int]:
     """Return the changed and added rows that the table still has, largest first, and count the others."""
     correction = case.correction
-    resource = next((r for r in books.resources(correction.subject.name) if r.path == correction.path), None)
-    for table in (change for change in correction.changes.tables if change.schema.fields and not change.part):
+    resources = books.resources(correction.subject.name)
+    resource = next((resource for resource in resources if resource.path == correction.path), None)
+    for table in correction.changes.tables:
+        if not table.schema.fields or table.part:
+            continue
         largest = largest_of(replace(table.entered, removed=()), table.difference, table.schema)
         after = [row if isinstance(row, RowAt) else row.after for row in largest]
         if resource is None:
             return [], len(after)
-        rows = [Row(resource, resource.table, at) for at in found_again(after, table, resource.table)]
+        rows = [Row(resource, resource.table, index) for index in found_again(after, table, resource.table)]
         return rows, len(after) - len(rows)
     return [], 0
 
@@ -84,11 +87,11 @@ def _deleted(case: CorrectionCase, books: CorrectedBooks, whole: FlaggedRow) -> 
         )
         gone += ((table, as_shown[row]) for row in deleted_rows)
     rewritten = sum(len(table.entered.removed) for table in correction.changes.tables) - len(gone)
-    rest = (
-        _("Earlier versions of rewritten rows are not listed ({count} in total). ").format(count=rewritten)
-        if rewritten
-        else ""
-    )
+    rest = ""
+    if rewritten:
+        rest = _("Earlier versions of rewritten rows are not listed ({count} in total). ").format(
+            count=rewritten
+        )
     if not gone:
         return [], _(
             "Each missing row matches a new row with the same date and name, "
@@ -110,7 +113,7 @@ def _added(case: CorrectionCase, books: CorrectedBooks) -> str:
     if not any(table.entered.added for table in case.correction.changes.tables):
         return ""
     added = [(table, row) for table in books.masked(case.correction).tables for row in table.entered.added]
-    added.sort(key=lambda deletion: -weight_of(deletion[1], deletion[0].difference, deletion[0].schema))
+    added.sort(key=lambda addition: -weight_of(addition[1], addition[0].difference, addition[0].schema))
     names = []
     for table, row in added[:_MOST_NAMED]:
         place = _place(table, row, _("then line {line}"))
@@ -133,11 +136,9 @@ def _named(place: str, table: TableChange, cells: tuple[tuple[str, str], ...]) -
 
 def _listed(names: list[str], count: int) -> str:
     listed = _("; ").join(names)
-    return (
-        _("{rows} and others, {count} in total").format(rows=listed, count=count)
-        if count > len(names)
-        else listed
-    )
+    if count > len(names):
+        return _("{rows} and others, {count} in total").format(rows=listed, count=count)
+    return listed
 
 
 def _quoted_cells(table: TableChange, row: RowAt, books: CorrectedBooks) -> tuple[tuple[str, str], ...]:

@@ -1,4 +1,4 @@
-"""Sets each correction beside the days on which its record, and the next one, were posted."""
+"""Pairs each correction with the dates on which its record and the next period's record were posted."""
 
 from __future__ import annotations
 
@@ -27,18 +27,19 @@ class CorrectionCase(NamedTuple):
 def correction_cases(
     corrections: Sequence[Correction], obligations: Sequence[Obligation], online: Mapping[str, date]
 ) -> Iterator[CorrectionCase]:
-    """Yield the case of each mistake among a village's ``corrections``, which come newest first.
+    """Yield a case for each of a village's ``corrections``, which are newest first, without repeats.
 
-    ``online`` gives, by path, the day that stands in for a posting which nobody registered.
+    ``online`` maps a path to its date of publication, which is used if no posting was registered.
     """
     if not corrections:
         return
     corrections = without_repeats(corrections)
     owed = {duty.resource.path: duty for duty in obligations if duty.resource is not None}
     first_days = {
-        (o.item.name, o.period, o.resource.slug): o.first_posted_on or online.get(o.resource.path)
-        for o in obligations
-        if o.resource
+        (duty.item.name, duty.period, duty.resource.slug): duty.first_posted_on
+        or online.get(duty.resource.path)
+        for duty in obligations
+        if duty.resource
     }
     waiting: dict[str, list[Correction]] = {}
     for current in reversed(corrections):

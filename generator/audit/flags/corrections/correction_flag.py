@@ -1,4 +1,4 @@
-"""What the red flags on corrections share: one correction raises one flag, under its weightiest rule."""
+"""The base class of the red flags on corrections. A correction raises one flag, for its most serious rule."""
 
 from __future__ import annotations
 
@@ -38,11 +38,11 @@ def is_unexplained_edit(correction: Correction) -> bool:
 
 
 class CorrectionFlag(RedFlag):
-    """A mark that a correction may have; the audit site's page of corrections knows it by ``key``.
+    """A mark that a correction may have. The audit site's page of corrections lists all marks by ``key``.
 
-    That page lists every mark. A flag is raised only where money or a count may have changed: without a
-    reason, by at least ``least`` 元, with an area, a quantity or a rate, or within a list of persons. Its
-    question joins that of a rule which this one ``yields_to``.
+    A flag is raised only if money or a count may have changed, and the change has no reason, is at least
+    ``least`` yuan, affects an area, quantity or rate, or is in a list of persons. If a rule in ``yields_to``
+    flags the same correction, the two flags are merged.
     """
 
     key: ClassVar[str]
@@ -74,7 +74,7 @@ class CorrectionFlag(RedFlag):
     def raises(self, case: CorrectionCase) -> bool:
         """Return whether the correction has this mark, and is worth a question."""
         correction = case.correction
-        # Only a build knows of a page's change that is not published yet.
+        # Only a build sees a page's unpublished change; ignore it, so that all reports agree.
         if not self.marks(case) or (correction.shown and correction.is_waiting) or correction.is_update:
             return False
         if not is_unexplained_edit(correction):
@@ -91,7 +91,7 @@ class CorrectionFlag(RedFlag):
         return abs(moved_money(case.correction))
 
     def said_beside(self, case: CorrectionCase) -> str:
-        """Return what else its flag must say."""
+        """Return an extra sentence for the details of the flag, if any."""
         return ""
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
@@ -119,31 +119,30 @@ class CorrectionFlag(RedFlag):
             record=record.title, day=correction.day, money=_moved(correction)
         )
         shown, sentences = corrected_rows(case, books)
-        reason = (
-            _("The reason given is “{reason}”")
-            if correction.reason
-            else pgettext("red flag", "No reason given")
-        )
-        if correction.is_withheld and not correction.reason:
+        if correction.reason:
+            reason = _("The reason given is “{reason}”")
+        elif correction.is_withheld:
             reason = _("The table has an error and will be shown once it is fixed")
-        elif correction.shown and correction.shown.is_same_file and not correction.reason:
+        elif correction.shown and correction.shown.is_same_file:
             reason = _("The file has not changed, but the program now reads it differently")
+        else:
+            reason = pgettext("red flag", "No reason given")
+        list_caveat = ""
+        if is_list_rewritten(correction):
+            list_caveat = _(
+                "Only the list's household count and totals were compared, "
+                "so amounts moved between households cannot be detected"
+            ) + _(". ")
         details = (
             self.title_for(correction) + _(". "),
             reason.format(reason=correction.reason) + _(". "),
-            _(
-                "Only the list's household count and totals were compared, "
-                "so amounts moved between households cannot be detected"
-            )
-            + _(". ")
-            if is_list_rewritten(correction)
-            else "",
+            list_caveat,
             sentences,
             changed_figures(correction, books),
             *(line + _(". ") for line in meaning_lines(correction.meanings)),
             self.said_beside(case),
         )
-        # A later change of the rows is a correction of its own, and does not open this one again.
+        # Leave the rows out of the digest: a later change is a new correction, and must not reopen this flag.
         first, *others = (row._replace(digest="") for row in shown)
         rows = (first._replace(digest=_digest(case)), *others)
         ranked = self.amount_of(case) or None
@@ -165,32 +164,33 @@ def flag_subject(correction: Correction, kind: CorrectionKind) -> str:
     """Return what identifies the flags on a correction of this ``kind``."""
     record = correction.subject
     before = correction.before
-    # What it replaced is known before the correction is published, and stays the same afterwards.
+    # Use the replaced version, which is known before the correction is published and never changes.
     version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
     return f"{record.name}/{record.stem}/{kind}/{version or correction.day}"
 
 
 def is_restated(correction: Correction) -> bool:
     """Return whether a published correction differs from the comparison of its file alone."""
-    is_by_meaning = correction.file_digest or correction.meanings or correction.is_rearranged
-    rows = (table.entered for table in correction.changes.tables)
-    follows_in_part = any(
-        entered.statement or entered.repeats or any(effect.agrees for effect in entered.effects)
-        for entered in rows
-    )
-    return bool(is_by_meaning or correction.only_follows or follows_in_part) and not correction.is_waiting
+    if correction.is_waiting:
+        return False
+    if correction.file_digest or correction.meanings or correction.is_rearranged or correction.only_follows:
+        return True
+    for table in correction.changes.tables:
+        edits = table.entered
+        if edits.statement or edits.repeats or any(effect.agrees for effect in edits.effects):
+            return True
+    return False
 
 
 def _moved(correction: Correction) -> str:
     if not (amount := abs(moved_money(correction))):
         is_only_count = is_recounted(correction) and not may_hide_money(correction)
         return _("no money involved") if is_only_count else _("amount unknown")
-    is_open = is_list_rewritten(correction) or has_uncounted(correction)
-    return (_("at least ¥{amount} involved") if is_open else _("¥{amount} involved")).format(
-        amount=money(amount)
-    )
+    if is_list_rewritten(correction) or has_uncounted(correction):
+        return _("at least ¥{amount} involved").format(amount=money(amount))
+    return _("¥{amount} involved").format(amount=money(amount))
 
 
 def _digest(case: CorrectionCase) -> str:
-    """Return a digest of what was entered: until it is published, another change can take its place."""
+    """Return a digest of the edits, because they can still be replaced until the correction is published."""
     return case.correction.file_digest or edits_digest(case.correction.changes)

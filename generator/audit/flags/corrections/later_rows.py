@@ -13,9 +13,9 @@ from generator.core.values.table import Table
 
 
 def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Iterator[int]:
-    """Yield the index that each of ``rows`` has ``now``: by all it says, its key, or its day and its lead.
+    """Yield the index of each of ``rows`` in the table ``now``, found by content, key, or date and lead.
 
-    Rows that are alike are told apart by their order. If one of them is gone, none is taken for another.
+    Identical rows are paired in order. If one of them was deleted, none of them is paired.
     """
     columns = change.difference.columns
     fields = {
@@ -28,7 +28,9 @@ def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Itera
 
     def alike(texts: Mapping[str, Sequence[str]], names: Sequence[str]) -> dict[Hashable, list[int]]:
         groups: dict[Hashable, list[int]] = {}
-        cells = (map(normalise_number if fields[n].is_numeric else str.strip, texts[n]) for n in names)
+        cells = (
+            map(normalise_number if fields[name].is_numeric else str.strip, texts[name]) for name in names
+        )
         for index, values in enumerate(zip(*cells, strict=True)):
             groups.setdefault(values, []).append(index)
         return groups
@@ -40,8 +42,9 @@ def found_again(rows: Sequence[RowAt], change: TableChange, now: Table) -> Itera
         later = alike(now.texts, names)
         taken = set(new_lines.values())
         for values, earlier in alike(then, names).items():
-            lines = [line for at in earlier if (line := change.after.lines[at]) not in new_lines]
-            same = [at for at in later.get(values, ()) if at not in taken]
+            earlier_lines = (change.after.lines[index] for index in earlier)
+            lines = [line for line in earlier_lines if line not in new_lines]
+            same = [index for index in later.get(values, ()) if index not in taken]
             if len(same) == len(lines) or (names is text_columns and len(same) > len(lines)):
                 new_lines.update(zip(lines, same, strict=False))
     return (new_lines[row.line] for row in rows if row.line in new_lines)
@@ -57,9 +60,9 @@ def _identifying_columns(
     key = [name for name in change.difference.key if name in fields]
     serial = key if len(key) == 1 and all(map(str.isdecimal, now.texts[key[0]])) else []
     text_columns = [
-        n
-        for n, field in fields.items()
-        if n not in serial and not field.is_derived and field.role != "voucher"
+        name
+        for name, field in fields.items()
+        if name not in serial and not field.is_derived and field.role != "voucher"
     ]
     about = [name for name in map(now.schema.name_of, ("date", "lead")) if name and name in fields]
     return text_columns, [] if serial else key, about
@@ -71,10 +74,11 @@ def not_rewritten(change: TableChange) -> list[RowAt]:
     about = [names.index(name) for name in map(change.schema.name_of, ("date", "lead")) if name in names]
     if change.schema.name_of("lead") not in names:
         return list(change.entered.removed)
-    added = Counter(tuple(row.cells[at] for at in about) for row in change.entered.added)
+    added = Counter(tuple(row.cells[column] for column in about) for row in change.entered.added)
     gone = []
     for row in change.entered.removed:
-        added[name := tuple(row.cells[at] for at in about)] -= 1
+        name = tuple(row.cells[column] for column in about)
+        added[name] -= 1
         if added[name] < 0:
             gone.append(row)
     return gone

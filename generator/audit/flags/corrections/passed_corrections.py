@@ -15,31 +15,33 @@ from generator.compare.corrections.correction_kinds import Correction
 from generator.core.language import _, ngettext
 from generator.core.values.flag import NotCompared
 
-# Other red flags keep silent once one of these is filled in.
+# Filling in one of these columns silences other red flags, so such a change gets a note.
 _DECIDED = (DECISION, "开标日")
 _FAR = timedelta(days=90)
 
 
 def passed_corrections(books: Books) -> Iterator[NotCompared]:
-    """Yield a note for each that changed a file, unless it is a mere update, and one that counts them all."""
+    """Yield a note for each unflagged correction that is not a routine update, and one that counts all."""
     if not isinstance(books, CorrectedBooks) or not books.cases:
         return
     rules = [kind.of(books.config) for kind in CORRECTION_FLAGS]
     rule = LargeCorrection()
-    passed = [
-        case.correction
-        for case in books.cases
-        # Only a build knows of a page's change that is not published yet.
-        if not (case.correction.shown and case.correction.is_waiting)
-        and not any(flag.raises(case) for flag in rules)
-    ]
+    passed = []
+    for case in books.cases:
+        # Only a build sees a page's unpublished change; ignore it, so that all reports agree.
+        if case.correction.shown and case.correction.is_waiting:
+            continue
+        if not any(red_flag.raises(case) for red_flag in rules):
+            passed.append(case.correction)
     for correction in filter(_changes_terms, passed):
         reason = _(
             "{record}: on {day} a date was changed, "
             "or a decision or bid opening day was filled in or rewritten; no flag is raised. "
         ).format(record=correction.subject.title, day=correction.day)
         yield rule.not_compared(books, reason + _changes(correction, books))
-    for correction in (change for change in passed if not (change.is_update or _changes_terms(change))):
+    for correction in passed:
+        if correction.is_update or _changes_terms(correction):
+            continue
         if changes := _changes(correction, books):
             reason = _(
                 "{record} was changed on {day} and raises no flag; the other rules see only the new version. "
@@ -50,9 +52,9 @@ def passed_corrections(books: Books) -> Iterator[NotCompared]:
             "Corrections and updates after publication that raise no flag: {count}. "
             "See each record's corrections, or run cunwu diff --corrections {first} {last} to list them. "
         )
-        # The report begins after its first day.
+        # `cunwu diff --corrections` excludes its first date.
         first = days[0] - timedelta(days=1)
-        # Pages spell a date in words, but a command needs these two as they are typed.
+        # Pass the dates as text: a page would spell out a date object, and the command needs ISO dates.
         reason = reason.format(count=len(days), first=first.isoformat(), last=days[-1].isoformat())
         yield rule.not_compared(books, reason)
 
@@ -62,30 +64,29 @@ def _changes(correction: Correction, books: CorrectedBooks) -> str:
     entered = [table.entered for table in correction.changes.tables]
     removed = sum(len(edits.removed) for edits in entered)
     added = sum(len(edits.added) for edits in entered)
-    rows = (
-        ngettext(
+    rows = ""
+    if removed or added:
+        rows = ngettext(
             "{removed} row was deleted and {added} added (a row whose name or key changed counts as both). ",
             "{removed} rows were deleted and {added} added (a row whose name or key changed counts as "
             "both). ",
             removed,
         )
-        if removed or added
-        else ""
-    )
     return changed_figures(correction, books) + rows.format(removed=removed, added=added)
 
 
 def _changes_terms(correction: Correction) -> bool:
+    """Return whether a correction changed a decision or a bid opening date, or moved any date far."""
     item = correction.subject.item
     if item is None or item.is_private:
         return False
     days = {field.name for field in item.all_fields if field.type == "date"}
-    return any(
-        cell.column in _DECIDED or (cell.column in days and _has_moved_far(cell))
-        for table in correction.changes.tables
-        for row in table.entered.changed
-        for cell in changed_cells(row, table)
-    )
+    for table in correction.changes.tables:
+        for row in table.entered.changed:
+            for cell in changed_cells(row, table):
+                if cell.column in _DECIDED or (cell.column in days and _has_moved_far(cell)):
+                    return True
+    return False
 
 
 def _has_moved_far(cell: CellChange) -> bool:

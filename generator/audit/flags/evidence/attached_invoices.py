@@ -47,36 +47,34 @@ def is_counted(books: Books, digest: str) -> bool:
 
 
 def has_bill(books: Books, receipts: Iterable[Receipt]) -> bool:
-    """Return whether one of ``receipts`` may be an invoice or a receipt, as a picture of the site is not."""
-    return any(
-        receipt.sha256 in books.once(read_invoices)
-        or words_in(receipt.caption, "bill")
-        or not (words_in(receipt.caption, "standing_paper") or words_in(receipt.caption, "other_paper"))
-        for receipt in receipts
-    )
+    """Return whether one of ``receipts`` may be a bill, unlike a contract or a photograph of the site."""
+    for receipt in receipts:
+        if receipt.sha256 in books.once(read_invoices) or words_in(receipt.caption, "bill"):
+            return True
+        if not (words_in(receipt.caption, "standing_paper") or words_in(receipt.caption, "other_paper")):
+            return True
+    return False
 
 
 def with_receipts(books: Books) -> list[Invoiced]:
     """Return the payments that have receipts; ask through ``books.once``."""
     named = {resource.path: receipts_of(resource.table) for resource in books.resources(LEDGER)}
+    if not any(named.values()):
+        return []
     payments = []
-    if any(named.values()):
-        for entry in books.ledger.payments:
-            if receipts := named[entry.row.resource.path].get(entry.row.index):
-                known = books.once(read_invoices)
-                read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
-                # A red invoice goes with the refund that was taken off the payment.
-                back = (
-                    receipt
-                    for reversal in entry.row.reversals
-                    if reversal.amount
-                    for receipt in reversal.row.receipts
-                )
-                read += tuple(
-                    invoice for receipt in back if read for invoice in known.get(receipt.sha256, ())
-                )
-                unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
-                payments.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
+    for entry in books.ledger.payments:
+        receipts = named[entry.row.resource.path].get(entry.row.index)
+        if not receipts:
+            continue
+        known = books.once(read_invoices)
+        read = tuple(invoice for receipt in receipts for invoice in known.get(receipt.sha256, ()))
+        if read:
+            # A credit note (红字发票) is attached to the refund that was deducted from the payment.
+            refunds = (reversal.row for reversal in entry.row.reversals if reversal.amount)
+            refund_receipts = (receipt for refund in refunds for receipt in refund.receipts)
+            read += tuple(invoice for receipt in refund_receipts for invoice in known.get(receipt.sha256, ()))
+        unread = tuple(receipt for receipt in receipts if receipt.sha256 not in known)
+        payments.append(Invoiced(entry, by_number(read) if len(read) > 1 else read, unread))
     return payments
 
 
@@ -93,8 +91,8 @@ def paid_in_parts(books: Books) -> dict[LedgerEntry, int]:
     above = {index for indexes, _covered in overpaid(amounts, limits) for index in indexes}
     groups = (group for group in sharing(limits) if len(group) > 1)
     return {
-        uses[position].entry: at
-        for at, group in enumerate(groups)
+        uses[position].entry: number
+        for number, group in enumerate(groups)
         for position in group
         if position not in above
     }
@@ -104,9 +102,9 @@ def excesses(books: Books) -> dict[LedgerEntry, Decimal]:
     """Return the payments that exceed the invoices they share, each with the excess of its whole set."""
     uses = books.once(invoiced)
     by_entry = dict[LedgerEntry, Decimal]()
-    for indexes, covered in overpaid(
-        [payment.entry.amount for payment in uses], [payment.limits for payment in uses]
-    ):
+    amounts = [payment.entry.amount for payment in uses]
+    limits = [payment.limits for payment in uses]
+    for indexes, covered in overpaid(amounts, limits):
         if covered is not None:
             entries = [uses[index].entry for index in indexes]
             by_entry |= dict.fromkeys(entries, sum((entry.amount for entry in entries), -covered))

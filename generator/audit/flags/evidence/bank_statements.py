@@ -60,7 +60,7 @@ def _is_overdue(books: Books, result: Reconciliation) -> bool:
     return following in books.months or books.as_of > following.end + _USUAL_DELAY
 
 
-def _said(result: Reconciliation, line: MoneyLine) -> str:
+def _unmatched_sentence(result: Reconciliation, line: MoneyLine) -> str:
     return _("The account of {entity} has a transaction of ¥{amount} on {day}: {side}. ").format(
         entity=book_title(result.ledger.name or result.entity),
         day=line.day,
@@ -107,18 +107,22 @@ class OnlyAtBank(_BankFlag):
 
     def look(self, books: Books, result: Reconciliation) -> _Found:
         """Yield a flag for each line, and one for the month's fees and interest."""
-        lines = [x.line for x in result.unmatched if not x.line.row and x.line.day >= result.month.start]
+        unmatched = [item.line for item in result.unmatched]
+        lines = [line for line in unmatched if not line.row and line.day >= result.month.start]
         ahead = books.once(bank_ledger).get(result.entity, {}).get(result.month.following, LedgerMonth())
-        for line in (line for line in lines if line.kind not in CHARGES):
+        for line in lines:
+            if line.kind in CHARGES:
+                continue
             is_early = result.is_under_way(line) and not _is_overdue(books, result)
             may_be_transfer = result.lacking and not (line.outsider or line.is_cash)
             if not may_be_transfer and (not is_early or abs(line.amount) >= self.large_expense):
-                # Citing an open row of the same amount makes one question of the two.
-                equal = [x.line for x in result.unmatched if x.line.row and x.amount == line.amount]
-                flag = self._on(books, result, [line, *equal[-1:]], _said(result, line))
-                may_be_booked = result.is_last and any(x.amount == line.amount for x in ahead.lines)
+                # Cite an unmatched row of the same amount too, so that its flag is merged into this one.
+                equal = [row for row in unmatched if row.row and row.amount == line.amount]
+                flag = self._on(books, result, [line, *equal[-1:]], _unmatched_sentence(result, line))
+                may_be_booked = result.is_last and any(row.amount == line.amount for row in ahead.lines)
                 yield flag._replace(is_likely=is_early or may_be_booked)
-        if (charges := [line for line in lines if line.kind in CHARGES]) and _is_overdue(books, result):
+        charges = [line for line in lines if line.kind in CHARGES]
+        if charges and _is_overdue(books, result):
             sentence = ngettext(
                 "The ledger is missing {count} fee or interest entry for {month}.",
                 "The ledger is missing {count} fee or interest entries for {month}.",
@@ -130,13 +134,16 @@ class OnlyAtBank(_BankFlag):
         yield from self._odd_matches(books, result)
 
     def _other_payees(self, books: Books, result: Reconciliation) -> _Found:
-        for question in (question for question in result.payees if not question.answer):
+        for question in result.payees:
+            if question.answer:
+                continue
             first = question.lines[0]
-            sentence = (
-                _("¥{amount} was drawn in cash, but booked as a payment.")
-                if first.is_cash
-                else _("The amounts match (¥{amount}), but the bank and the ledger name different parties.")
-            )
+            if first.is_cash:
+                sentence = _("¥{amount} was drawn in cash, but booked as a payment.")
+            else:
+                sentence = _(
+                    "The amounts match (¥{amount}), but the bank and the ledger name different parties."
+                )
             flag = self._on(books, result, question.lines, sentence.format(amount=money(question.amount)))
             flag = flag._replace(amount=question.amount, is_likely=True)
             is_grave = question.amount >= self.large_expense or first.is_cash or flag.details
@@ -149,32 +156,21 @@ class OnlyAtBank(_BankFlag):
             if first.row or first.kind in CHARGES or first.day < result.month.start:
                 continue
             if not any(line.row for line in match):
-                flag = self._on(
-                    books,
-                    result,
-                    match,
-                    _(
-                        "The bank statement shows a payment and a receipt that cancel out, "
-                        "and neither is in the ledger."
-                    ),
+                sentence = _(
+                    "The bank statement shows a payment and a receipt that cancel out, "
+                    "and neither is in the ledger."
                 )
+                flag = self._on(books, result, match, sentence)
                 flag = flag._replace(subject=f"{first.day}/{flag.amount:.2f}", is_likely=True)
-                yield (
-                    flag if days and flag.details and size_of(match) >= self.large_expense else _as_gap(flag)
-                )
+                is_grave = days and flag.details and size_of(match) >= self.large_expense
+                yield flag if is_grave else _as_gap(flag)
             elif days >= self.late:
-                yield _as_gap(
-                    self._on(
-                        books,
-                        result,
-                        match,
-                        ngettext(
-                            "It was booked {days} day after the bank transaction.",
-                            "It was booked {days} days after the bank transaction.",
-                            days,
-                        ).format(days=days),
-                    )
-                )
+                sentence = ngettext(
+                    "It was booked {days} day after the bank transaction.",
+                    "It was booked {days} days after the bank transaction.",
+                    days,
+                ).format(days=days)
+                yield _as_gap(self._on(books, result, match, sentence))
 
     def _on(self, books: Books, result: Reconciliation, lines: Sequence[MoneyLine], sentence: str) -> Flag:
         day = lines[0].day
@@ -225,32 +221,34 @@ class OnlyInLedger(_BankFlag):
 
     def look(self, books: Books, result: Reconciliation) -> _Found:
         """Yield a flag for each row."""
-        is_due = not result.lacking and (not result.is_last or _is_overdue(books, result))
-        if is_due:
-            for item in result.unmatched:
-                if (line := item.line).row and line.day >= result.month.start:
-                    flag = self.flag(
-                        [line.row], abs(line.amount), _said(result, line), is_likely=result.is_last
-                    )
-                    yield (
-                        _as_gap(flag)
-                        if result.is_under_way(line) or (result.is_last and item.explanation)
-                        else flag
-                    )
-        for match, line in (
-            (matched_lines, x) for matched_lines in result.matches for x in matched_lines if x.amount > 0
-        ):
-            days = max(((x.day - line.day).days for x in match if not x.row), default=0)
-            if line.row and days >= self.late and line in result.ledger.lines:
-                yield self.gap(
-                    [line.row],
-                    line.amount,
-                    ngettext(
+        yield from self._unmatched_rows(books, result)
+        yield from self._late_deposits(result)
+
+    def _unmatched_rows(self, books: Books, result: Reconciliation) -> _Found:
+        if result.lacking or (result.is_last and not _is_overdue(books, result)):
+            return
+        for item in result.unmatched:
+            line = item.line
+            if not line.row or line.day < result.month.start:
+                continue
+            sentence = _unmatched_sentence(result, line)
+            flag = self.flag([line.row], abs(line.amount), sentence, is_likely=result.is_last)
+            may_clear = result.is_under_way(line) or (result.is_last and item.explanation)
+            yield _as_gap(flag) if may_clear else flag
+
+    def _late_deposits(self, result: Reconciliation) -> _Found:
+        for match in result.matches:
+            for line in match:
+                if line.amount <= 0 or not line.row:
+                    continue
+                days = max(((other.day - line.day).days for other in match if not other.row), default=0)
+                if days >= self.late and line in result.ledger.lines:
+                    sentence = ngettext(
                         "It reached the bank {days} day after it was booked.",
                         "It reached the bank {days} days after it was booked.",
                         days,
-                    ).format(days=days),
-                )
+                    ).format(days=days)
+                    yield self.gap([line.row], line.amount, sentence)
 
 
 class BankBalanceDiffers(_BankFlag):
@@ -280,10 +278,12 @@ class BankBalanceDiffers(_BankFlag):
     def look(self, books: Books, result: Reconciliation) -> _Found:
         """Yield a flag where a difference first appears."""
         entity_results = (
-            x for x in books.once(reconciliations) if x.entity == result.entity and not x.lacking
+            other
+            for other in books.once(reconciliations)
+            if other.entity == result.entity and not other.lacking
         )
-        before = [x for x in entity_results if x.month < result.month][-1:]
-        if result.lacking or result.difference in (0, *(x.difference for x in before)):
+        before = [other for other in entity_results if other.month < result.month][-1:]
+        if result.lacking or result.difference in (0, *(other.difference for other in before)):
             return
         day = result.month.end
         amount = abs(result.difference)
@@ -314,16 +314,18 @@ class BankBalanceDiffers(_BankFlag):
 
 
 def _said_of_officer(books: Books, lines: Sequence[MoneyLine]) -> tuple[str, ...]:
-    """Return the sentence that the bank names somebody like an officer of any time, if it does."""
+    """Return a sentence if the bank names a party with the name of a current or former official."""
     sentence = _(
         "The other party on the statement has the same name as a current or former official, "
         "but may be a different person."
     )
-    return (sentence,) * any(x.party and not x.row and officers_named(books, x.party, None) for x in lines)
+    if any(line.party and not line.row and officers_named(books, line.party, None) for line in lines):
+        return (sentence,)
+    return ()
 
 
 def _row_of(books: Books, line: MoneyLine) -> FlaggedRow:
-    """Return where a line of either side stands."""
+    """Return the flagged row for a line of either side."""
     if line.row:
         return flagged_row(line.row)
     statements = (statement for result in books.once(reconciliations) for statement in result.statements)
@@ -338,9 +340,14 @@ def _row_of(books: Books, line: MoneyLine) -> FlaggedRow:
 def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = None) -> FlaggedRow:
     """Return a line of a statement, or its balance, without the bank's words."""
     cells = [("余额", f"{statement.closing:.2f}")]
+    private_words: tuple[str, ...] = ()
+    lead_column = ""
     if line is not None:
         cells = [("日期", str(line.day)), ("收入" if line.amount > 0 else "支出", f"{abs(line.amount):.2f}")]
-        cells += [("摘要", line.shown_kind.value)] if line.shown_kind else []
+        private_words = (line.text, line.party)
+        if line.shown_kind:
+            lead_column = "摘要"
+            cells.append((lead_column, line.shown_kind.value))
     return FlaggedRow(
         village=books.village.slug,
         item=LEDGER,
@@ -349,7 +356,7 @@ def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = 
         line=line.line if line else 0,
         key="",
         title=_("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
-        digest=short_digest(*(text for _column, text in cells), *((line.text, line.party) if line else ())),
+        digest=short_digest(*(text for _column, text in cells), *private_words),
         cells=tuple(cells),
-        lead_column=cells[-1][0] if line and line.shown_kind else "",
+        lead_column=lead_column,
     )

@@ -46,7 +46,9 @@ def overpaid(
     An invoice covers only the payments that it is attached to. Where an invoice's amount is unknown, all that
     are tied to it are yielded, with None.
     """
-    for group in (group for group in sharing(limits) if len(group) > 1):
+    for group in sharing(limits):
+        if len(group) == 1:
+            continue
         most = lowest_readings(limits[index] for index in group)
         if most is None:
             yield group, None
@@ -61,14 +63,15 @@ def overpaid(
 def _uncovered(
     group: Sequence[int], amounts: Sequence[Decimal], limits: Sequence[Limits], left: dict[str, Decimal]
 ) -> set[int]:
-    """Return the payments that compete for too little, by a maximum flow from payments to invoices."""
+    """Return the payments that their invoices cannot cover, by a maximum flow from payments to invoices."""
     used: defaultdict[str, defaultdict[int, Decimal]] = defaultdict(lambda: defaultdict(Decimal))
     short = set[int]()
     exhausted = set[str]()
     for start in group:
         due = amounts[start]
         while due > 0:
-            # An invoice is reached from a payment that has it, a payment from an invoice that it uses.
+            # Search breadth first for an invoice with an unused amount. A payment leads to its invoices,
+            # and an invoice leads to the payments that already use it.
             takers = dict[str, int]()
             givers = {start: ""}
             queue = [start]

@@ -1,4 +1,4 @@
-"""Red flags from what invoices say: too small, another body's, late, in doubt."""
+"""Red flags on invoices that are too small, made out to someone else, late or contradictory."""
 
 from __future__ import annotations
 
@@ -150,7 +150,9 @@ class InvoiceOtherSeller(RedFlag):
         """Yield a flag for each such payment, without the seller's name: it may be a person's."""
         for payment in books.once(invoiced):
             payee = parties_of(books, payment.entry).payee
-            if is_firm(payee) and (others := [x for x in payment.invoices if is_another(payee, x.seller)]):
+            if not is_firm(payee):
+                continue
+            if others := [invoice for invoice in payment.invoices if is_another(payee, invoice.seller)]:
                 sentence = _(
                     "The seller of the invoice ending in {number} is not the firm that the ledger names."
                 ).format(number=others[0].short_number)
@@ -185,9 +187,9 @@ class InvoiceLate(RedFlag):
         last = {invoice.number: entry for entry, invoice in _attached(books)}
         for payment in books.once(invoiced):
             waits = {
-                x: (x.day - payment.entry.day).days
-                for x in payment.invoices
-                if x.day and last[x.number] is payment.entry
+                invoice: (invoice.day - payment.entry.day).days
+                for invoice in payment.invoices
+                if invoice.day and last[invoice.number] is payment.entry
             }
             if late := [invoice for invoice, days in waits.items() if days > self.invoice_days]:
                 days, number = max((waits[invoice], invoice.short_number) for invoice in late)
@@ -228,7 +230,10 @@ class InvoiceInDoubt(RedFlag):
         doubted = dict[LedgerEntry, Invoice]()
         copies = dict[str, dict[LedgerEntry, Invoice]]()
         for entry, invoice in _attached(books):
-            (doubted if invoice.doubts else copies.setdefault(invoice.number, {})).setdefault(entry, invoice)
+            if invoice.doubts:
+                doubted.setdefault(entry, invoice)
+            else:
+                copies.setdefault(invoice.number, {}).setdefault(entry, invoice)
         for entry, doubtful in doubted.items():
             yield self.flag(
                 [entry.row],

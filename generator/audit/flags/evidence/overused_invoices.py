@@ -47,17 +47,16 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each invoice that one village has overpaid; the last payment comes first."""
         uses = books.once(invoiced)
-        for indexes, covered in overpaid(
-            [payment.entry.amount for payment in uses], [payment.limits for payment in uses]
-        ):
+        amounts = [payment.entry.amount for payment in uses]
+        limits = [payment.limits for payment in uses]
+        for indexes, covered in overpaid(amounts, limits):
             entries = [uses[index].entry for index in reversed(indexes)]
             paid = total_of(entries)
             number = _most_shared(uses[index].limits for index in indexes)
             rows = [entry.row for entry in entries]
-            sentence = _said(number, len(entries), paid, covered)
-            yield (self.gap if covered is None else self.flag)(
-                rows, paid - (covered or 0), sentence, subject=number
-            )
+            sentence = _sentence(number, len(entries), paid, covered)
+            report = self.gap if covered is None else self.flag
+            yield report(rows, paid - (covered or 0), sentence, subject=number)
 
     def facts(self, books: Books) -> Iterator[PackedRows]:
         """Yield the payments with invoices."""
@@ -66,37 +65,29 @@ class InvoiceOverused(CountyRedFlag[PackedRows]):
     def compare(self, facts: Sequence[PackedRows], config: CountyConfig) -> Iterator[Flag]:
         """Yield a flag in each village whose invoice, with another village's payments, is exceeded."""
         uses = list(shared_uses(facts))
-        limits = [{key: Decimal(most) if most else None for key, most in use.papers.items()} for use in uses]
+        limits = []
+        for use in uses:
+            limits.append({number: Decimal(most) if most else None for number, most in use.papers.items()})
         for indexes, covered in overpaid([use.amount for use in uses], limits):
             group = sorted((uses[index] for index in indexes), key=attrgetter("day"), reverse=True)
             paid = sum((use.amount for use in group), ZERO)
             number = _most_shared(use.papers for use in group)
             latest = {use.row.village: use for use in reversed(group)}
-            if len(latest) > 1:
-                for slug, latest_use in latest.items():
-                    rows = tuple(
-                        map(
-                            _cited,
-                            (latest_use, *(use for use in group[:_MOST_ROWS] if use is not latest_use)),
-                        )
-                    )
-                    sentence = _said(
-                        number if number in latest_use.papers else min(latest_use.papers),
-                        len(group),
-                        paid,
-                        covered,
-                    )
-                    amount = latest_use.amount if covered is None else paid - covered
-                    yield Flag(
-                        name=self.name,
-                        village=slug,
-                        subject=number,
-                        day=latest_use.day,
-                        amount=amount,
-                        message=sentence,
-                        rows=rows,
-                        is_likely=covered is None,
-                    )
+            if len(latest) == 1:
+                continue
+            for slug, latest_use in latest.items():
+                others = [use for use in group[:_MOST_ROWS] if use is not latest_use]
+                cited_number = number if number in latest_use.papers else min(latest_use.papers)
+                yield Flag(
+                    name=self.name,
+                    village=slug,
+                    subject=number,
+                    day=latest_use.day,
+                    amount=latest_use.amount if covered is None else paid - covered,
+                    message=_sentence(cited_number, len(group), paid, covered),
+                    rows=tuple(map(_cited, (latest_use, *others))),
+                    is_likely=covered is None,
+                )
 
 
 def _most_shared(numbers: Iterable[Iterable[str]]) -> str:
@@ -108,18 +99,17 @@ def _cited(use: SharedUse) -> FlaggedRow:
     return use.row._replace(digest=short_digest(use.row.digest, *map("=".join, use.papers.items())))
 
 
-def _said(number: str, count: int, paid: Decimal, covered: Decimal | None) -> str:
-    sentence = (
-        ngettext(
+def _sentence(number: str, count: int, paid: Decimal, covered: Decimal | None) -> str:
+    if covered is None:
+        sentence = ngettext(
             "{count} payment totals ¥{paid}; the amount of the invoices, one ending in {number}, is unknown.",
             "{count} payments total ¥{paid}; the amount of the invoices, one ending in {number}, is unknown.",
             count,
         )
-        if covered is None
-        else ngettext(
+    else:
+        sentence = ngettext(
             "{count} payment totals ¥{paid}; the invoices, one ending in {number}, cover at most ¥{covered}.",
             "{count} payments total ¥{paid}; the invoices, one ending in {number}, cover at most ¥{covered}.",
             count,
         )
-    )
     return sentence.format(count=count, paid=money(paid), number=number[-8:], covered=money(covered or ZERO))

@@ -1,4 +1,4 @@
-"""Packs the rows that name receipts or invoices, of which a county has very many, to compare villages."""
+"""Packs the many rows that cite receipts or invoices into text, so that all villages can be compared."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from generator.subjects.finance.rows import LedgerEntry, Row
 
 
 class ReceiptUse(NamedTuple):
-    """A row with the money that it rests on a paper; ``entry`` is None outside the ledger."""
+    """A row with the amount that its receipts support; ``entry`` is None outside the ledger."""
 
     row: Row
     day: date
@@ -25,7 +25,7 @@ class ReceiptUse(NamedTuple):
 
 
 class PackedRows(NamedTuple):
-    """One table's uses, a line each, with tabs between its cells; the last is its papers as key=value."""
+    """One table's uses as tab-separated lines; the last cell lists the receipts or invoices as key=value."""
 
     village: str
     item: str
@@ -36,7 +36,7 @@ class PackedRows(NamedTuple):
 
 
 class SharedUse(NamedTuple):
-    """A use as the county sees it."""
+    """An unpacked use of receipts or invoices, for the comparison between villages."""
 
     row: FlaggedRow
     day: date
@@ -52,12 +52,8 @@ def packed(books: Books, uses: Iterable[tuple[ReceiptUse, Mapping[str, object]]]
         keys = row_keys(resource.table, resource.table.schema)
         lines = []
         for (row, day, amount, entry), papers in file_uses:
-            digests = " ".join(
-                (
-                    digest_with_parties(books, row, entry),
-                    *(receipt.sha256 for receipt in row.receipts if receipt.sha256 not in papers),
-                )
-            )
+            other_receipts = [receipt.sha256 for receipt in row.receipts if receipt.sha256 not in papers]
+            digests = " ".join((digest_with_parties(books, row, entry), *other_receipts))
             known = " ".join(f"{key}={'' if value is None else value}" for key, value in papers.items())
             lines.append(f"{row.line}\t{keys[row.index]}\t{day}\t{amount}\t{digests}\t{known}")
         yield PackedRows(
@@ -73,12 +69,25 @@ def shared_uses(tables: Sequence[PackedRows]) -> Iterator[SharedUse]:
         for key in (hash(key) for text in table.lines.split("\n") for key in _papers(text)):
             if owners.setdefault(key, table.village) != table.village:
                 villages |= {owners[key], table.village}
-    for table in (packed_rows for packed_rows in tables if packed_rows.village in villages):
+    for table in tables:
+        if table.village not in villages:
+            continue
         for text in table.lines.split("\n"):
             line, name, day, paid, digests, _known = text.split("\t")
             digest, *receipts = digests.split()
             cells = payment_cells(day, paid) if table.item == LEDGER else ()
-            row = FlaggedRow(*table[:4], int(line), name, table.title, digest, cells, tuple(receipts))
+            row = FlaggedRow(
+                village=table.village,
+                item=table.item,
+                stem=table.stem,
+                file=table.file,
+                line=int(line),
+                key=name,
+                title=table.title,
+                digest=digest,
+                cells=cells,
+                receipts=tuple(receipts),
+            )
             yield SharedUse(row, date.fromisoformat(day), Decimal(paid), _papers(text))
 
 

@@ -1,4 +1,4 @@
-"""Says whom a payment's invoices and the bank name, whatever the clerk wrote. No message prints them."""
+"""Finds the payees that a payment's invoices and the bank name. No message may print these names."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class ShownPayee(NamedTuple):
 
 
 def shown_payees(books: Books) -> dict[LedgerEntry, list[ShownPayee]]:
-    """Return them by payment, sellers first; ask through ``books.once``."""
+    """Return the payees of each payment, sellers first; ask through ``books.once``."""
     by_entry = {
         payment.entry: [ShownPayee(invoice.seller, True) for invoice in payment.invoices if invoice.seller]
         for payment in books.once(invoiced)

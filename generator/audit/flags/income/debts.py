@@ -1,4 +1,4 @@
-"""The red flag on loans and repayments that the ledger and the table of debts tell differently."""
+"""The red flag on loans and repayments that differ between the ledger and the table of debts."""
 
 from __future__ import annotations
 
@@ -70,7 +70,7 @@ class DebtDiffers(SumFlag):
         counted: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
         for booked_sum in self.sums(books, "debts"):
             stated = booked_sum.stated
-            is_loan = booked_sum.stated.kind in (BORROWED, REPAID)
+            is_loan = stated.kind in (BORROWED, REPAID)
             for shares in (
                 booked_sum.linked,
                 booked_sum.guessed,
@@ -84,28 +84,31 @@ class DebtDiffers(SumFlag):
             if stated.kind is REPAID:
                 yield from paid_to_others(self, books, booked_sum, f"{subject_of_sum(stated)}/payee")
         links = links_of(books)
-        loans = (e for e in books.ledger.net_entries if links[e].nature in (Nature.BORROWED, Nature.REPAID))
+        loans = (
+            entry
+            for entry in books.ledger.net_entries
+            if links[entry].nature in (Nature.BORROWED, Nature.REPAID)
+        )
         left = {entry: rest for entry in loans if (rest := entry.amount - counted[entry]) > 0}
         yield from self._unlisted(books, left)
         yield from self._beyond_debts(books, left)
 
     def _unlisted(self, books: Books, left: dict[LedgerEntry, Decimal]) -> Iterator[Flag | NotCompared]:
-        """Yield the loans and repayments of a period whose table tells all its changes, and lacks them."""
+        """Yield the loans and repayments that are missing from a table that states all its changes."""
         booked_places = {booked_sum.stated.row.place for booked_sum in booked_sums(books, "debts")}
-        untold = {row.resource.period for row in books.rows("debts") if row.place not in booked_places}
-        untold.update(resource.period for resource in books.unusable("debts"))
-        for period in dict.fromkeys(
-            resource.period for resource in books.resources("debts") if resource.period not in untold
-        ):
+        incomplete = {row.resource.period for row in books.rows("debts") if row.place not in booked_places}
+        incomplete.update(resource.period for resource in books.unusable("debts"))
+        for period in dict.fromkeys(resource.period for resource in books.resources("debts")):
+            if period in incomplete:
+                continue
             in_period = {
                 entry: rest for entry, rest in left.items() if period.start <= entry.day <= period.end
             }
-            # What was borrowed and repaid within the period leaves no row.
+            # A loan that was taken and repaid within the period needs no row, so only the net counts.
             net = sum(rest if entry.is_income else -rest for entry, rest in in_period.items())
-            for entry in (
-                e for e in in_period if min(in_period[e], net if e.is_income else -net) >= self.least
-            ):
-                yield self._lacks_row(books, entry, in_period[entry])
+            for entry, rest in in_period.items():
+                if min(rest, net if entry.is_income else -net) >= self.least:
+                    yield self._lacks_row(books, entry, rest)
 
     def _lacks_row(self, books: Books, entry: LedgerEntry, amount: Decimal) -> Flag | NotCompared:
         link = links_of(books)[entry]
@@ -119,25 +122,26 @@ class DebtDiffers(SumFlag):
         sentence = _(
             "¥{amount} looks like a loan or a repayment, and the period's table of debts does not include it."
         ).format(amount=money(amount))
-        # Small sums of such words are mostly advances.
+        # A small amount that is only described as a loan is usually an advance.
         if amount < LARGE_EXPENSE:
             return self.gap([entry.row], amount, sentence)
         return self.flag([entry.row], amount, sentence, is_likely=True)
 
     def _beyond_debts(self, books: Books, left: dict[LedgerEntry, Decimal]) -> Iterator[Flag]:
-        """Yield the repayments since the last table that pass their debts, or if unlinked all debts."""
+        """Yield the repayments since the last table that exceed their debts, or all debts if unlinked."""
         links = links_of(books)
         last = books.resources("debts")[-1].period.end
-        later = [e for e in left if e.day > last and books.covers(last + timedelta(1), e.day)]
+        later = [entry for entry in left if entry.day > last and books.covers(last + timedelta(1), entry.day)]
         debts = [row for row in current_rows(books, "debts") if row.text("种类") not in OWED_TO_US]
         groups: dict[tuple[Row, ...], list[LedgerEntry]] = {}
-        for entry in (e for e in later if not e.is_income and not books.unusable("debts")):
+        for entry in later:
+            if entry.is_income or books.unusable("debts"):
+                continue
             debt_rows = [thing.row for thing in links[entry].stated_things if thing.item == "debts"]
             groups.setdefault(tuple(debt_rows or debts), []).append(entry)
         for rows, entries in groups.items():
-            owed = sum((row.number("期末余额") or ZERO for row in rows), ZERO) + sum(
-                left[e] for e in later if e.is_income
-            )
+            owed = sum((row.number("期末余额") or ZERO for row in rows), ZERO)
+            owed += sum(left[loan] for loan in later if loan.is_income)
             if (excess := sum(left[entry] for entry in entries) - owed) >= self.least:
                 sentence = _("¥{paid} was repaid but only ¥{owed} was owed, an overpayment of ¥{excess}.")
                 sentence = sentence.format(paid=money(owed + excess), owed=money(owed), excess=money(excess))

@@ -46,9 +46,7 @@ class DividendDiffers(SumFlag):
             yield from self.exceeding(books, booked_sum, booked_sum.stated.column, booked_sum.stated.amount)
 
     def excused(self, books: Books, booked_sum: BookedSum) -> Decimal:
-        """Return all that is missing if it is not yet due, or on record as owed."""
-        return (
-            booked_sum.missing
-            if booked_sum.stated.until > books.as_of or is_listed_as_owed(books, booked_sum)
-            else ZERO
-        )
+        """Return the whole missing amount if it is not yet due, or is listed as a debt."""
+        if booked_sum.stated.until > books.as_of or is_listed_as_owed(books, booked_sum):
+            return booked_sum.missing
+        return ZERO

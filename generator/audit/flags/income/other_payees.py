@@ -59,11 +59,15 @@ def paid_to_others(
     party = booked_sum.stated.things[0].party
     if NO_PARTY.fullmatch(party_of(party)) or is_description(party) or party.startswith("本村"):
         return
-    # An entry that is only partly needed may be a cost beside the price.
+    # Skip a guessed entry that was only partly matched, because it may be a separate cost of the project.
     paid = booked_sum.linked | {
         entry: share for entry, share in booked_sum.guessed.items() if share == entry.amount
     }
-    asked = {e: share for e, share in paid.items() if _is_other(books, parties_of(books, e).payee, party)}
+    asked = {
+        entry: share
+        for entry, share in paid.items()
+        if _is_other(books, parties_of(books, entry).payee, party)
+    }
     if total(asked) > 0:
         sentence = ngettext(
             "{count} payment totalling ¥{amount} went to someone other than the party named in the table.",
@@ -72,7 +76,7 @@ def paid_to_others(
         ).format(count=len(asked), amount=money(total(asked)))
         rows = [*(entry.row for entry in asked), booked_sum.stated.row]
         is_likely = not asked.keys() <= booked_sum.linked.keys()
-        # Beside payments to the right party, another payee speaks against the guess.
+        # If other payments went to the right party, a different payee suggests that the guess was wrong.
         if len(asked) < len(paid) and asked.keys().isdisjoint(booked_sum.linked):
             yield red_flag.gap(rows, total(asked), sentence, subject=subject)
         else:

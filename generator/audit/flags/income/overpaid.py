@@ -58,11 +58,12 @@ class ProjectOverpaid(SumFlag):
                 limits.append((booked_sum.stated.amount, "已付"))
             if price := row.number("结算价"):
                 limits.append((price, "结算价"))
-            elif (
-                price := row.number("合同价")
-            ) and booked_sum.booked + booked_sum.stated.elsewhere > price + _added(books, booked_sum):
-                limits.append((price, "合同价"))
-            for limit, column in sorted(limits, key=lambda overpayment: overpayment[0])[:1]:
+            elif price := row.number("合同价"):
+                paid = booked_sum.booked + booked_sum.stated.elsewhere
+                if paid > price + _added(books, booked_sum):
+                    limits.append((price, "合同价"))
+            if limits:
+                limit, column = min(limits, key=lambda limit_and_column: limit_and_column[0])
                 yield from self.exceeding(books, booked_sum, column, limit)
 
 

@@ -55,18 +55,21 @@ class PayAboveTable(RedFlag):
         for resource in books.unusable("cadre_pay"):
             tables.pop(resource.period, None)
         kind = books.resources("cadre_pay")[0].period.kind
-        places = {e: _periods(books, e, kind) for e in books.ledger.payments if _is_pay(books, e)}
+        places = {
+            entry: _periods(books, entry, kind) for entry in books.ledger.payments if _is_pay(books, entry)
+        }
         paid = {
             period: [entry for entry, pay_periods in places.items() if pay_periods[0] == period]
             for period in tables
         }
         over = {period: total_of(paid[period]) - _stated(rows) for period, rows in tables.items()}
         whole = {period for period in tables if books.covers(period.start, period.end)}
+        # Move an excess to another period that the entry may belong to, if that period was underpaid.
         for entry, (home, *others) in places.items():
             left = entry.amount
-            for other in (
-                other_period for other_period in others if other_period in whole and home in tables
-            ):
+            for other in others:
+                if other not in whole or home not in tables:
+                    continue
                 moved = max(ZERO, min(left, over[home], -over[other]))
                 over[home] -= moved
                 over[other] += moved
@@ -74,15 +77,15 @@ class PayAboveTable(RedFlag):
         for period, excess in over.items():
             if excess >= self.least:
                 yield self._flag(tables[period], paid[period], excess)
-        if away := [
-            e
-            for e, pay_periods in places.items()
-            if pay_periods[0] not in tables and Period.holding(e.day, kind) in tables
-        ]:
+        away = [
+            entry
+            for entry, pay_periods in places.items()
+            if pay_periods[0] not in tables and Period.holding(entry.day, kind) in tables
+        ]
+        if away:
             sentence = _("{rows} are pay for another period, which has no usable pay table; not compared.")
-            yield self.not_compared(
-                books, sentence.format(rows=title_of_rows([e.row for e in away])), total_of(away)
-            )
+            title = title_of_rows([entry.row for entry in away])
+            yield self.not_compared(books, sentence.format(rows=title), total_of(away))
 
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
         times = Counter(entry.amount for entry in entries)

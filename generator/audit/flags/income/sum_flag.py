@@ -1,4 +1,4 @@
-"""What the red flags share that hold a table's sums against the ledger."""
+"""The base class of the red flags that compare a table's sums with the ledger."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
-# Guessed money beyond a sum may be a cost beside it, such as a design's fee, unless it is this share of it.
+# An excess from guessed links may be a separate cost, such as a design fee, if it is below this share.
 _TELLING = Decimal("0.1")
 _Rows = list[tuple[Row, Decimal]]
 
@@ -40,7 +40,7 @@ class SumFlag(RedFlag):
     least: Decimal = Decimal(100)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield what the ledger lacks, once however many tables state it, and what was taken on trust."""
+        """Yield the sums that the ledger lacks, each once, and notes on the matches that were assumed."""
         asked: dict[object, str] = {}
         for item in self.tables:
             sums = self.sums(books, item)
@@ -60,46 +60,43 @@ class SumFlag(RedFlag):
                     yield self.lacking(books, booked_sum, missing)
                 else:
                     again.append((booked_sum.stated.row, missing))
-            # Only where the clerk can state a link is its absence worth a note.
-            guessed = [
-                (e.row, share)
-                for booked_sum in sums
-                if booked_sum.stated.things
-                for e, share in booked_sum.guessed.items()
-            ]
-            elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
-            for sentence, rows in (
-                (
-                    _(
-                        "¥{amount} from {rows} was not found in the ledger. The ledgers "
-                        "for the months in which it may have been booked are missing, so it was not compared."
-                    ),
-                    unknown,
-                ),
-                (
-                    _(
-                        "{rows} are also short by ¥{amount}, "
-                        "which is assumed to be the money already flagged in another table."
-                    ),
-                    again,
-                ),
-                (
-                    _(
-                        'The ¥{amount} in {rows} has no link, and was matched to "{table}" by name, '
-                        "party or amount."
-                    ),
-                    guessed,
-                ),
-                (
-                    _(
-                        "{rows} state that ¥{amount} bypassed the village's books; "
-                        "check with the body that paid or holds it."
-                    ),
-                    elsewhere,
-                ),
-            ):
-                if rows:
-                    yield self._note(books, item, sentence, rows)
+            yield from self._notes(books, item, sums, unknown=unknown, again=again)
+
+    def _notes(
+        self, books: Books, item: str, sums: Sequence[BookedSum], *, unknown: _Rows, again: _Rows
+    ) -> Iterator[NotCompared]:
+        """Yield notes on a table's sums that were not compared, or were matched only by assumption."""
+        # A missing link is worth a note only if the clerk could have stated it.
+        guessed = [
+            (entry.row, share)
+            for booked_sum in sums
+            if booked_sum.stated.things
+            for entry, share in booked_sum.guessed.items()
+        ]
+        elsewhere = [(row, off_books(row)) for row in books.rows(item) if off_books(row)]
+        if unknown:
+            sentence = _(
+                "¥{amount} from {rows} was not found in the ledger. The ledgers "
+                "for the months in which it may have been booked are missing, so it was not compared."
+            )
+            yield self._note(books, item, sentence, unknown)
+        if again:
+            sentence = _(
+                "{rows} are also short by ¥{amount}, "
+                "which is assumed to be the money already flagged in another table."
+            )
+            yield self._note(books, item, sentence, again)
+        if guessed:
+            sentence = _(
+                'The ¥{amount} in {rows} has no link, and was matched to "{table}" by name, party or amount.'
+            )
+            yield self._note(books, item, sentence, guessed)
+        if elsewhere:
+            sentence = _(
+                "{rows} state that ¥{amount} bypassed the village's books; "
+                "check with the body that paid or holds it."
+            )
+            yield self._note(books, item, sentence, elsewhere)
 
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return the sums of a table that this red flag asks about."""
@@ -113,21 +110,23 @@ class SumFlag(RedFlag):
     def lacking(self, books: Books, booked_sum: BookedSum, missing: Decimal) -> Flag | NotCompared:
         """Return the flag that the ledger has less than a sum."""
         stated = booked_sum.stated
-        sentence = (
-            _(
+        if booked_sum.pooled:
+            sentence = _(
                 "{stated}; even including unlinked entries in the same category, "
                 "the ledger shows only ¥{booked}, which is ¥{missing} less."
             )
-            if booked_sum.pooled
-            else _("{stated}; the ledger shows ¥{booked}, which is ¥{missing} less.")
-        ).format(
+        else:
+            sentence = _("{stated}; the ledger shows ¥{booked}, which is ¥{missing} less.")
+        sentence = sentence.format(
             stated=_figure(stated.column, stated.amount, stated.elsewhere + booked_sum.missing - missing),
             booked=money(booked_sum.booked + total(booked_sum.pooled)),
             missing=money(missing),
         )
         moved = stated.row.day("收到日") or stated.row.day("接收日")
+        entries = (*booked_sum.entries, *booked_sum.pooled)
+        rows = [stated.row, *(entry.row for entry in entries)]
         return self.flag(
-            [stated.row, *(entry.row for entry in (*booked_sum.entries, *booked_sum.pooled))],
+            rows,
             missing,
             sentence,
             day=moved or min(reporting_day(stated.row.resource, books.as_of), books.last_day),
@@ -139,13 +138,15 @@ class SumFlag(RedFlag):
     def exceeding(
         self, books: Books, booked_sum: BookedSum, column: str, limit: Decimal
     ) -> Iterator[Flag | NotCompared]:
-        """Yield that the ledger has more than ``limit``, on the entry that most likely is too much."""
+        """Yield a flag if the ledger shows more than ``limit``, citing the likeliest extra entry first."""
         excess = booked_sum.booked + booked_sum.stated.elsewhere - limit
         links = links_of(books)
         if excess < self.least or not booked_sum.entries:
             return
         times = Counter(entry.amount for entry in booked_sum.entries)
-        first = max(reversed(booked_sum.entries), key=lambda e: (e.amount == excess, times[e.amount] > 1))
+        first = max(
+            reversed(booked_sum.entries), key=lambda entry: (entry.amount == excess, times[entry.amount] > 1)
+        )
         rows = [
             first.row,
             booked_sum.stated.row,
@@ -186,16 +187,15 @@ class SumFlag(RedFlag):
 
 
 def _figure(column: str, amount: Decimal, less: Decimal) -> str:
-    sentence = (
-        _('"{column}" is ¥{amount} (of which ¥{less} need not be in these ledgers)')
-        if less
-        else _('"{column}" is ¥{amount}')
-    )
+    if less:
+        sentence = _('"{column}" is ¥{amount} (of which ¥{less} need not be in these ledgers)')
+    else:
+        sentence = _('"{column}" is ¥{amount}')
     return sentence.format(column=translate_term(column), amount=money(amount), less=money(less))
 
 
 def subject_of_sum(stated: TableSum) -> str:
-    """Return what tells a flag on this sum from others, whichever entries it rests on."""
+    """Return the subject of a flag on this sum, which does not depend on the entries that it cites."""
     row = stated.row
     if stated.kind is TO_HOUSEHOLDS:
         return f"{row.role('lead')}/{stated.column}"
@@ -204,6 +204,6 @@ def subject_of_sum(stated: TableSum) -> str:
 
 
 def is_listed_as_owed(books: Books, booked_sum: BookedSum) -> bool:
-    """Return whether the newest table of debts has the village owe just what is unpaid of a sum."""
+    """Return whether the newest table of debts lists a payable of exactly the unpaid part of a sum."""
     owed = (row for row in current_rows(books, "debts") if row.text("种类") in ("应付款", "其他债务"))
     return booked_sum.missing + total(booked_sum.pooled) in (row.number("期末余额") for row in owed)

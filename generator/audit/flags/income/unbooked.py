@@ -21,7 +21,7 @@ from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.nature import Nature
 
-# What is passed on this soon after the ledger begins may have come in before it.
+# Money that is passed on this soon after the ledger begins may have been received before it.
 _HELD = timedelta(62)
 
 
@@ -56,7 +56,7 @@ class IncomeNotBooked(SumFlag):
     also_reads = ("meeting", *tables)
 
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
-        """Return of the debts only what the village has collected."""
+        """Return the sums of a table; for debts, only the amounts that the village collected."""
         return [
             booked_sum
             for booked_sum in booked_sums(books, item)
@@ -141,7 +141,7 @@ class FundNotBooked(SumFlag):
         yield from _passed_on_beyond_receipts(self, books, self.least)
 
     def lacking(self, books: Books, booked_sum: BookedSum, missing: Decimal) -> Flag | NotCompared:
-        """Return a gap for relief: its giver commonly pays it out, and its table need not say so."""
+        """Return only a gap for relief, because the provider often pays it out directly."""
         if booked_sum.stated.row.resource.item.name != "relief_funds":
             return super().lacking(books, booked_sum, missing)
         missing += total(booked_sum.pooled)
@@ -185,14 +185,18 @@ def _passed_on_beyond_receipts(
 ) -> Iterator[Flag | NotCompared]:
     """Yield one flag if more money was booked as passed on than came in for that purpose."""
     paid = [
-        e for e in books.ledger.payments if e.row.resource.item.natures.get(e.category) is Nature.PASSED_ON
+        entry
+        for entry in books.ledger.payments
+        if entry.row.resource.item.natures.get(entry.category) is Nature.PASSED_ON
     ]
     if not paid:
         return
     links = links_of(books)
     things = {thing for entry in paid for thing in links[entry].things}
     received = [
-        e for e in books.ledger.incomes if links[e].nature is Nature.PASSED_ON or things & {*links[e].things}
+        entry
+        for entry in books.ledger.incomes
+        if links[entry].nature is Nature.PASSED_ON or things & {*links[entry].things}
     ]
     if (excess := total_of(paid) - total_of(received)) < least:
         return

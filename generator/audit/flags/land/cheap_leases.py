@@ -1,4 +1,4 @@
-"""Contracts for decades and next to nothing."""
+"""The red flag on very long leases for little or no rent."""
 
 from __future__ import annotations
 
@@ -68,14 +68,11 @@ class LongCheapLease(RedFlag):
             if not self._is_cheap_for(lease, years) or is_decided(books, lease):
                 continue
             if names_unseen_meeting(books, lease):
-                yield self.gap(
-                    rows,
-                    None,
-                    _(
-                        "The contract has a long term and a low rent, "
-                        "and the minutes of the meeting that it cites are not available."
-                    ),
+                sentence = _(
+                    "The contract has a long term and a low rent, "
+                    "and the minutes of the meeting that it cites are not available."
                 )
+                yield self.gap(rows, None, sentence)
                 continue
             term = _("is indefinite") if years == ENDLESS else _("is {years} years")
             rent = _("no rent is stated") if lease.rent is None else _("the yearly rent is ¥{rent}")

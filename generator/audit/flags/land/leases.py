@@ -22,7 +22,7 @@ IN_YEAR = {"年": 1, "季": 4}
 _IN_MU = {"亩": Decimal(1), "平方米": Decimal("0.0015")}
 _STAND_IN_PER_MU = 300
 BUILDINGS = ("门面", "厂房仓库", "房屋")
-# The first that fits is a thing's kind; those of land are spelt as in the register of resources.
+# A property has the first kind that its name fits. Kinds of land are spelt as in the register of resources.
 _KINDS = {
     "门面": ("门面", "门市", "商铺", "店铺", "铺面", "店面"),
     "厂房仓库": ("厂房", "仓库", "库房", "车间"),
@@ -39,7 +39,7 @@ _KINDS = {
 
 @dataclass(slots=True, eq=False)
 class Lease:
-    """A contract's row. ``area`` is in 亩 and ``rent`` for a year; None is what it does not say."""
+    """A contract's row. ``area`` is in mu and ``rent`` is per year; a value is None if it is not stated."""
 
     row: Row
     name: str
@@ -53,7 +53,7 @@ class Lease:
         return self.row.day("签订日") or self.row.day("开始日") or self.row.resource.period.start
 
     def runs_on(self, day: date) -> bool:
-        """Return whether it may still run on ``day``; no cell says when one was broken off."""
+        """Return whether it may still run on ``day``. The table gives no date for an early termination."""
         is_broken_off = self.row.text("状态") == "已终止" and self.row.resource.period.end < day
         return (self.row.day("到期日") or day) >= day and not is_broken_off
 
@@ -64,7 +64,7 @@ def leases_of(books: Books) -> Sequence[Lease]:
 
 
 def running_leases(books: Books) -> list[Lease]:
-    """Return the contracts that ran in the last period on file, and were not broken off."""
+    """Return the contracts that ran in the latest period, and were not terminated."""
     leases = books.once(leases_of)
     start = max((lease.row.resource.period.start for lease in leases), default=books.as_of)
     return [lease for lease in leases if lease.runs_on(start) and lease.row.text("状态") != "已终止"]
@@ -80,19 +80,19 @@ def is_decided(books: Books, lease: Lease) -> bool:
 
 
 def names_unseen_meeting(books: Books, lease: Lease) -> bool:
-    """Return whether the contract names a meeting of a time whose minutes are not here."""
+    """Return whether the contract cites a meeting from a time for which there are no minutes."""
     meetings = meetings_of(books)
     is_older = all(lease.day < meeting.day for meeting in meetings.all)
     return bool(lease.row.text("决议")) and (is_older or meetings.lacks_minutes(lease.day))
 
 
 def kind_of(name: str) -> str:
-    """Return the kind of thing that ``name`` tells, if any."""
+    """Return the kind of property that ``name`` suggests, or ""."""
     return next((kind for kind, words in _KINDS.items() if any(word in name for word in words)), "")
 
 
 def ranked_by_area(flag: Flag, area: Decimal | None) -> Flag:
-    """Return a flag on ``area`` 亩 that has no amount, with a stand-in to rank it by."""
+    """Return a flag without an amount, with a notional amount for ``area`` mu by which it is ranked."""
     return flag._replace(stand_in=area * _STAND_IN_PER_MU) if area else flag
 
 

@@ -1,4 +1,4 @@
-"""Shares out a village's contracts among the resources and assets that it has let."""
+"""Assigns a village's contracts to the resources and assets that it has let."""
 
 from __future__ import annotations
 
@@ -20,44 +20,45 @@ _MACHINES = ("台", "辆")
 
 @dataclass(slots=True, eq=False)
 class LetThing:
-    """So many 亩 of a row are let, 0 if it does not say. It ``is_pooled`` with contracts of other names."""
+    """A resource or asset that is let, with the contracts that cover it."""
 
     row: Row
-    area: Decimal = ZERO
+    area: Decimal = ZERO  # in mu; 0 if the row does not state it
     leases: list[Lease] = field(default_factory=list)
-    covered: Decimal = ZERO
-    is_pooled: bool = False
+    covered: Decimal = ZERO  # the part of the area that has contracts
+    is_pooled: bool = False  # whether it was given contracts only because they are of the same kind
 
 
 def let_things(books: Books) -> tuple[list[LetThing], list[LetThing]]:
     """Return the resources and the assets that are let. Machines are hired by the job, without contracts."""
-    land = [
-        LetThing(row, row.number("发包") or ZERO)
-        for row in current_rows(books, "resources")
-        if row.number("发包") or (row.number("发包") is None and row.text("经营方式").startswith(_LET))
-    ]
-    assets = [
-        LetThing(row)
-        for row in current_rows(books, "assets")
-        if row.text("使用状况") == "出租"
-        and not (row.text("数量") + row.text("计量单位")).endswith(_MACHINES)
-    ]
+    land = []
+    for row in current_rows(books, "resources"):
+        area = row.number("发包")
+        if area or (area is None and row.text("经营方式").startswith(_LET)):
+            land.append(LetThing(row, area or ZERO))
+    assets = []
+    for row in current_rows(books, "assets"):
+        if row.text("使用状况") != "出租":
+            continue
+        quantity = row.text("数量") + row.text("计量单位")
+        if not quantity.endswith(_MACHINES):
+            assets.append(LetThing(row))
     return land, assets
 
 
 def cover(things: Sequence[LetThing], leases: Sequence[Lease]) -> None:
-    """Give each thing its contracts: of its name, of a like name, then of its kind. No 亩 counts twice."""
+    """Assign contracts by the same name, then a similar name, then the same kind. No area counts twice."""
     left = {lease: lease.area for lease in leases}
     named: dict[str, list[Lease]] = {}
     for lease in leases:
         named.setdefault(plain(lease.name), []).append(lease)
     for fits in (None, _is_alike, _may_be):
         spent = set()
-        for thing in [
-            let_thing for let_thing in things if not let_thing.leases or let_thing.covered < let_thing.area
-        ]:
-            same = named.get(plain(thing.row.text("名称")), ())
-            for lease in (unmatched for unmatched in left if fits(thing, unmatched)) if fits else same:
+        uncovered = [thing for thing in things if not thing.leases or thing.covered < thing.area]
+        for thing in uncovered:
+            same_name = named.get(plain(thing.row.text("名称")), ())
+            candidates = (lease for lease in left if fits(thing, lease)) if fits else same_name
+            for lease in candidates:
                 if (area := left[lease]) == 0:
                     continue
                 thing.leases.append(lease)

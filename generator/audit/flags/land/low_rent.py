@@ -1,4 +1,4 @@
-"""Contracts far below the price of like things."""
+"""The red flag on rents far below those of similar properties."""
 
 from __future__ import annotations
 
@@ -38,15 +38,15 @@ class _Priced(NamedTuple):
 
 
 class Rents(NamedTuple):
-    """A village's ``prices`` of one kind and unit, ascending, and price, quantity and flag of the lowest."""
+    """A village's rents for one kind of property."""
 
-    kind: tuple[str, str]
-    prices: list[Decimal]
-    drafts: list[tuple[Decimal, Decimal, Flag]]
+    kind: tuple[str, str]  # the kind and its unit
+    prices: list[Decimal]  # in ascending order
+    drafts: list[tuple[Decimal, Decimal, Flag]]  # the price, quantity and unfinished flag of the cheapest
 
 
 class LowRent(CountyRedFlag[Rents]):
-    """Something is let for under half the price of like things, in its village or else in the county."""
+    """A property is let for under half the price of similar ones in its village, or else in the county."""
 
     name = "low-rent"
     kind = N_("Letting below market rent")
@@ -141,7 +141,7 @@ def _worded(draft: Flag, sentence: str, price: Decimal, quantity: Decimal, usual
 
 
 def _unit_prices(books: Books) -> dict[tuple[str, str], list[_Priced]]:
-    """Return the running contracts by kind and unit, cheapest first. A whole thing has no unit."""
+    """Return the running contracts by kind and unit, cheapest first. A property let whole has no unit."""
     resources = (row for row in books.rows("resources") if row.text("种类") != "其他")
     registered = {plain(row.text("名称")): row.text("种类") for row in resources}
     by_kind: dict[tuple[str, str], list[_Priced]] = {}
@@ -167,8 +167,9 @@ def _median_without(prices: Sequence[Decimal], excluded: Sequence[Decimal], *, l
     if count < max(least, 1):
         return ZERO
     middle = [(count - 1) // 2, count // 2]
-    at = -1
+    # Shift the middle indexes past each excluded price, instead of copying the whole county's prices.
+    position = -1
     for price in excluded:
-        at = max(at + 1, bisect_left(prices, price))
-        middle = [index + (at <= index) for index in middle]
+        position = max(position + 1, bisect_left(prices, price))
+        middle = [index + (position <= index) for index in middle]
     return median(prices[index] for index in middle)

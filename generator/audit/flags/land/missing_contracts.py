@@ -1,4 +1,4 @@
-"""Land and buildings that the registers call let, and no contract covers."""
+"""The red flag on land and buildings that are registered as let but have no contract."""
 
 from __future__ import annotations
 
@@ -52,13 +52,11 @@ class LetWithoutContract(RedFlag):
         for things in filter(None, let_things(books)):
             start = things[0].row.resource.period.start
             if not _has_contracts(books, start):
-                yield self.not_compared(
-                    books,
-                    _(
-                        "Resources or assets are let, "
-                        "but the tables of contracts since that year are missing or unusable"
-                    ),
+                reason = _(
+                    "Resources or assets are let, "
+                    "but the tables of contracts since that year are missing or unusable"
                 )
+                yield self.not_compared(books, reason)
                 continue
             cover(things, [lease for lease in books.once(leases_of) if lease.runs_on(start)])
             for thing in things:

@@ -27,7 +27,7 @@ _RENT_WORDS = ("租", "承包", "流转", "占用费")
 
 
 class OwedRent(NamedTuple):
-    """The ``amount`` that ``rows`` show as owed on ``things``. It ``is_dated`` if a cell says when."""
+    """The ``amount`` that ``rows`` show as owed on ``things``; ``is_dated`` if a due date is stated."""
 
     rows: list[Row]
     things: list[CitedThing]
@@ -37,11 +37,11 @@ class OwedRent(NamedTuple):
 
     @property
     def subject(self) -> str:
-        """Return what its flag is known by: a contract owes each year's rent, a receivable is one debt."""
+        """Return the subject of its flag. A contract has one for each year, and a receivable only one."""
         row = self.rows[0]
-        return lasting_name(row) + (
-            f"/{row.resource.period.text}" if self.things[0].item == "contracts" else ""
-        )
+        if self.things[0].item == "contracts":
+            return f"{lasting_name(row)}/{row.resource.period.text}"
+        return lasting_name(row)
 
 
 def owed_rents(books: Books) -> Sequence[OwedRent]:
@@ -50,27 +50,32 @@ def owed_rents(books: Books) -> Sequence[OwedRent]:
     # The last year in which the table of receivables has a debt of a contract, or of a tenant.
     carried: dict[object, date] = {}
     for receivable in sorted(receivables, key=lambda receivable: receivable.end):
-        carried |= dict.fromkeys(
-            receivable.things[1:] or [party_of(receivable.row.text("对方"))], receivable.end
-        )
+        debtors = receivable.things[1:] or [party_of(receivable.row.text("对方"))]
+        carried |= dict.fromkeys(debtors, receivable.end)
     debts: list[OwedRent] = []
     same: dict[object, OwedRent] = {}
     for thing in things_of(books).of_item("contracts"):
         keys = thing, party_of(thing.party)
-        for at, row in enumerate(thing.rows):
-            owed = (row.number("欠收") or ZERO) - sum(map(_beyond_rent, thing.rows[at + 1 :]))
+        for index, row in enumerate(thing.rows):
+            owed = (row.number("欠收") or ZERO) - sum(map(_beyond_rent, thing.rows[index + 1 :]))
             if owed > 0 and all(carried.get(key, date.min) <= row.resource.period.end for key in keys):
                 debts.append(_owed(row, [thing], owed, "约定付款日"))
                 same |= {(key, owed, row.resource.period.end): debts[-1] for key in keys}
     current = {row.place for row in current_rows(books, "receivables")}
-    for receivable in (receivable for receivable in receivables if receivable.row.place in current):
+    for receivable in receivables:
         row = receivable.row
-        owed = receivable.row.number("尚欠") or ZERO
-        if twin := same.get(((*receivable.things, party_of(row.text("对方")))[1], owed, receivable.end)):
+        if row.place not in current:
+            continue
+        owed = row.number("尚欠") or ZERO
+        # The receivable's contract if it cites one, and otherwise its debtor.
+        debtor = (*receivable.things, party_of(row.text("对方")))[1]
+        if twin := same.get((debtor, owed, receivable.end)):
             twin.rows.append(row)
             twin.things.append(receivable.things[0])
-        elif owed > 0 and (row.text("合同号") or any(word in row.role("lead") for word in _RENT_WORDS)):
-            debts.append(_owed(row, list(receivable.things), owed, "约定日"))
+        elif owed > 0:
+            is_rent = row.text("合同号") or any(word in row.role("lead") for word in _RENT_WORDS)
+            if is_rent:
+                debts.append(_owed(row, list(receivable.things), owed, "约定日"))
     return sorted(debts, key=lambda owed_rent: owed_rent.due)
 
 
@@ -80,13 +85,13 @@ def _owed(row: Row, things: list[CitedThing], amount: Decimal, column: str) -> O
 
 
 def _beyond_rent(row: Row) -> Decimal:
-    """Return what a later year asks or got beyond its own rent, which is an earlier year's."""
+    """Return how much a year's amount due or received exceeds its rent; the excess pays off arrears."""
     most = max(row.number("本年应收") or ZERO, row.number("已收") or ZERO)
     return max(ZERO, most - (row.number("年租金") or row.number("本年应收") or most))
 
 
 def paid_since(books: Books, debt: OwedRent) -> Iterator[tuple[LedgerEntry, Decimal]]:
-    """Yield the debt's incomes since its table, each less what a table already counts of it."""
+    """Yield the payments of a debt since its table, each without the part that a table already counts."""
     links = links_of(books)
     since = drawn_up(books, debt.rows[0])
     counted = books.once(_counted)
@@ -111,7 +116,7 @@ def _counted(books: Books) -> defaultdict[LedgerEntry, Decimal]:
 
 
 def unasked_rents(books: Books) -> Iterator[tuple[Row, Decimal]]:
-    """Yield the rows of past years that asked less than the yearly rent, and so show nothing as owed."""
+    """Yield the rows of past years whose amount due is below the yearly rent, with the difference."""
     for thing in things_of(books).of_item("contracts"):
         spare = meetings_of(books).decided(thing).waived + sum(map(_beyond_rent, thing.rows))
         for row in thing.rows:

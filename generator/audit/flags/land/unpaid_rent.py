@@ -54,9 +54,11 @@ class UnpaidRent(RedFlag):
             books.resources("contracts") or books.resources("receivables")
         ):
             yield self.not_compared(books, _("There is no usable table of contracts or receivables"))
-        # What is used of each waiver and each entry, so that none settles two debts.
+        # The part of each waiver and ledger entry that is used up, so that none settles two debts.
         used: defaultdict[object, Decimal] = defaultdict(Decimal)
-        for debt in (owed_rent for owed_rent in books.once(owed_rents) if owed_rent.due < books.as_of):
+        for debt in books.once(owed_rents):
+            if debt.due >= books.as_of:
+                continue
             decided = {thing: meetings_of(books).decided(thing) for thing in debt.things}
             decisions = sorted(
                 {row: None for decision in decided.values() for row in decision.rows}, key=_day
@@ -114,13 +116,15 @@ class UnpaidRent(RedFlag):
                 "The table still shows ¥{amount} owed that was due on {day}; "
                 "the meeting's earlier decision was revoked."
             )
+        cited_decisions = [row for row in decisions if row.role("result") != Result.APPROVED]
+        is_uncertain = not debt.is_dated or shown < debt.due or meetings_of(books).lacks_minutes(books.as_of)
         return self.flag(
-            [*debt.rows, *(row for row in decisions if row.role("result") != Result.APPROVED)],
+            [*debt.rows, *cited_decisions],
             debt.amount,
             sentence.format(day=debt.due, amount=money(debt.amount)),
             day=debt.due if debt.is_dated else shown,
             subject=debt.subject,
-            is_likely=not debt.is_dated or shown < debt.due or meetings_of(books).lacks_minutes(books.as_of),
+            is_likely=is_uncertain,
             is_dated=debt.is_dated,
         )
 

@@ -1,4 +1,4 @@
-"""Follows each household's area from year to year, and says where more land may have come from."""
+"""Follows each household's area from year to year, and finds explanations for an increase."""
 
 from __future__ import annotations
 
@@ -16,14 +16,15 @@ from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
 FEWEST = 5
-# Contracts and lists measure a field differently.
+# The share of an area that must be explained, because contracts and lists measure a field differently.
 _MOST = Decimal("0.8")
 
 
 class AreaYear:
-    """One scheme's areas in one year: each household's largest entry, the median, and the usual top.
+    """One scheme's areas in one year, with each household's largest entry.
 
-    ``scale`` is how much the usual household's area has grown since the first year, as by a new survey.
+    ``usual`` is the median area, and ``high`` is about the 90th percentile. ``scale`` is the factor by which
+    a typical household's area has grown since the first year, for example after a new survey.
     """
 
     def __init__(self, entries: Sequence[ListEntry], before: AreaYear | None) -> None:
@@ -31,16 +32,14 @@ class AreaYear:
         self.before = before
         self.entries: dict[Household, ListEntry] = {entry.household: entry for entry in ordered}
         self.usual = ordered[(len(ordered) - 1) // 2].quantity
-        self.high = max(self.usual, ordered[max(0, min(len(ordered) * 9 // 10, len(ordered) - 4))].quantity)
+        # In a small village the 90th percentile could be the outlier itself, so skip the top three.
+        high_index = max(0, min(len(ordered) * 9 // 10, len(ordered) - 4))
+        self.high = max(self.usual, ordered[high_index].quantity)
         self.groups: dict[str, Decimal] = defaultdict(Decimal)
         for (group, _name), entry in self.entries.items():
             self.groups[group] += entry.quantity
         then = before.entries if before else {}
-        ratios = [
-            list_entry.quantity / then[key].quantity
-            for key, list_entry in self.entries.items()
-            if key in then
-        ]
+        ratios = [entry.quantity / then[key].quantity for key, entry in self.entries.items() if key in then]
         self.scale: Decimal = before.scale if before else Decimal(1)
         if len(ratios) >= FEWEST:
             self.scale *= max(median(ratios), Decimal(1))
@@ -56,7 +55,7 @@ class AreaYear:
         return self.years_of(household)[-1].entries[household].row
 
     def explains(self, books: Books, entry: ListEntry, area: Decimal, since: AreaYear) -> bool:
-        """Return whether it is a farming business, rents ``area``, or got it from its group or village."""
+        """Return whether the household is a business, rents ``area``, or took it over from neighbours."""
         grown = entry.quantity - since.entries[entry.household].quantity
         in_group = self.groups[entry.household[0]] - since.groups[entry.household[0]]
         in_village = sum(self.groups.values(), ZERO) - sum(since.groups.values(), ZERO)
@@ -80,12 +79,12 @@ def newest_years(books: Books) -> list[AreaYear]:
 def rents(books: Books, entry: ListEntry, area: Decimal) -> bool:
     """Return whether the household has contracts with the collective for most of ``area``."""
     start = entry.resource.period.start
-    leased_areas = (
-        row.number("数量") or ZERO
-        for row in newest_rows(books, "contracts")
-        if row.text("计量单位") == "亩"
-        and head_of(row.text("承包方")).endswith(entry.household[1])
-        and (row.day("到期日") or start) >= start
-        and (row.text("状态") != "已终止" or row.resource.period.end >= start)
-    )
-    return sum(leased_areas, ZERO) >= area * _MOST
+    leased = ZERO
+    for row in newest_rows(books, "contracts"):
+        if row.text("计量单位") != "亩" or not head_of(row.text("承包方")).endswith(entry.household[1]):
+            continue
+        has_expired = (row.day("到期日") or start) < start
+        was_terminated = row.text("状态") == "已终止" and row.resource.period.end < start
+        if not has_expired and not was_terminated:
+            leased += row.number("数量") or ZERO
+    return leased >= area * _MOST

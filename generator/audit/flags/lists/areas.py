@@ -103,7 +103,9 @@ class GrowingArea(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such household, with the subsidy for what it added."""
-        for year in (area_year for area_year in books.once(newest_years) if area_year.before):
+        for year in books.once(newest_years):
+            if not year.before:
+                continue
             for household, entry in year.entries.items():
                 years = year.years_of(household)
                 areas = [
@@ -129,7 +131,9 @@ class GrowingArea(RedFlag):
         """Return how many years ago the growth of ``areas``, newest first, began; 0 if it is small."""
         if areas[0] - min(areas) < self.least:
             return 0
-        rising = next((at for at, (now, then) in enumerate(pairwise(areas)) if now <= then), len(areas) - 1)
+        rising = next(
+            (index for index, (now, then) in enumerate(pairwise(areas)) if now <= then), len(areas) - 1
+        )
         spans: list[int] = [rising, *range(1, len(areas))]
         for back in spans:
             percent = self.percent if back == rising > 1 else self.jump_percent
@@ -166,7 +170,9 @@ class LargeArea(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such household."""
-        for year in (area_year for area_year in books.once(newest_years) if len(area_year.entries) >= FEWEST):
+        for year in books.once(newest_years):
+            if len(year.entries) < FEWEST:
+                continue
             line = max(year.usual * self.times, year.high * self.times_high)
             for household, entry in year.entries.items():
                 more = entry.quantity - line

@@ -41,15 +41,15 @@ class RateAboveStandard(RateFlag):
         self, paid: Sequence[Paid], standards: Sequence[Standard], config: CountyConfig
     ) -> Iterator[Flag | NotCompared]:
         """Yield a flag if something was overpaid. A missing standard is reported by rate-below-standard."""
-        at = paid[0].at
-        year, valid = standards_for(standards, at)
+        rate = paid[0].at
+        year, valid = standards_for(standards, rate)
         highest = max((standard.rate for standard in valid if standard.rate), default=ZERO)
         above = [paid_rate for paid_rate in paid if highest and _is_above(paid_rate, highest)]
         if not above:
             return
         certain = [paid_rate for paid_rate in above if not paid_rate.at.is_assumed]
         flag = _flag_on(certain or above, highest)
-        if certain and year == at.year:
+        if certain and year == rate.year:
             yield flag
         else:
             yield NotCompared(

@@ -1,4 +1,4 @@
-"""Reads the rows of private lists, and tells which are of one household and scheme."""
+"""Reads the rows of private lists, and identifies the household and scheme of each."""
 
 from __future__ import annotations
 
@@ -73,12 +73,12 @@ def _entries(resource: Resource) -> Iterator[ListEntry]:
     empty = [None] * len(table)
     usual = "亩" if scheme_of(resource) == "farmland" else ""
     cells = zip(*(table.values.get(column, empty) for column in _COLUMNS), strict=True)
-    for at, (group, name, quantity, unit, rate, amount) in enumerate(cells):
+    for position, (group, name, quantity, unit, rate, amount) in enumerate(cells):
         if name and name not in (ERASED, ENGLISH_ERASED):
             household = group_of(group or ""), head_of(name)
             yield ListEntry(
                 resource=resource,
-                position=at,
+                position=position,
                 household=household,
                 quantity=quantity or ZERO,
                 unit=unit or usual,

@@ -27,7 +27,7 @@ _Pair = tuple[ListEntry, ListEntry]
 
 
 class ListedTwice(RedFlag):
-    """One household stands twice on the lists of one scheme and period."""
+    """A household appears twice on the lists of one scheme and period."""
 
     name = "listed-twice"
     kind = N_("One household paid twice")
@@ -60,14 +60,15 @@ class ListedTwice(RedFlag):
             yield self.not_compared(books, _("There is no usable list of subsidies or welfare"))
         households: dict[object, list[_Pair]] = defaultdict(list)
         for first, again in _repeats(lists):
-            households[again.resource.item.name, scheme_of(again.resource), again.household].append(
-                (first, again)
-            )
+            key = (again.resource.item.name, scheme_of(again.resource), again.household)
+            households[key].append((first, again))
         by_list: dict[str, list[list[_Pair]]] = defaultdict(list)
         for pairs in households.values():
             by_list[pairs[-1][1].resource.path].append(pairs)
         for repeats in by_list.values():
-            for pairs in [list(chain(*reversed(repeats)))] if len(repeats) > self.most else repeats:
+            # Many repeats on one list are a single mistake, and get a single flag.
+            per_flag = [list(chain(*reversed(repeats)))] if len(repeats) > self.most else repeats
+            for pairs in per_flag:
                 total = sum((again.amount for _first, again in pairs), ZERO)
                 sentence = ngettext(
                     "{count} row repeats an earlier head of household, for ¥{total}.",
@@ -106,7 +107,7 @@ def _repeats(lists: Sequence[tuple[Resource, list[ListEntry]]]) -> Iterator[_Pai
         # A back payment for an earlier month is often made together with the current month's.
         span = period.start.year if is_by_area else (period, is_back_payment(resource))
         seen = spans[resource.item.name, scheme_of(resource), span]
-        # A list that has most households of an earlier period again is the next instalment or season.
+        # A list that repeats most households of an earlier period is the next instalment or season.
         earlier = {
             list_entry.household for list_entry in seen.values() if list_entry.resource.period != period
         }
@@ -127,7 +128,7 @@ def _repeats(lists: Sequence[tuple[Resource, list[ListEntry]]]) -> Iterator[_Pai
                 and first.quantity == entry.quantity
                 and first.amount != entry.amount
             ):
-                # It pays the difference, and may itself stand twice.
+                # This row tops up an earlier list, so look for a repeat of it only within its own list.
                 first = seen.setdefault((entry.household, category, resource.path), entry)
             if first is not entry:
                 yield first, entry

@@ -18,26 +18,23 @@ from generator.audit.flags.lists.list_entries import (
 from generator.check.books.village_books import Books
 from generator.core.values.resource import Resource
 
-# Each household gets what it is found to need, which may be less than the standard.
+# These pay each household according to its needs, which may be less than the standard.
 _MEANS_TESTED = ("低保", "临时救助")
 
 
 class Rate(NamedTuple):
-    """What is paid for a ``unit`` of a ``scheme``; one that ``is_derived`` comes from the amounts.
-
-    One that ``is_assumed`` comes from rows that do not say how many months or people they are for.
-    """
+    """The amount that is paid per ``unit`` of a ``scheme``."""
 
     scheme: str
     year: int
     unit: str
     rate: Decimal
-    is_derived: bool
-    is_assumed: bool = False
+    is_derived: bool  # whether it was calculated from the amounts, because the list states no rate
+    is_assumed: bool = False  # whether the rows omit the number of months or people that they are for
 
 
 def paid_rates(books: Books) -> dict[Rate, list[ListEntry]]:
-    """Return the entries by their rate. What another list adds for the same quantity counts for the first."""
+    """Return the entries by rate. A top-up for the same quantity on another list is added to the first."""
     spans: dict[tuple[str, int], list[ListEntry]] = defaultdict(list)
     places: dict[object, int] = {}
     for scheme, resource, entries in sorted(
@@ -46,17 +43,18 @@ def paid_rates(books: Books) -> dict[Rate, list[ListEntry]]:
         start = resource.period.start
         scheme_entries = spans[scheme, start.year]
         is_top_up = is_back_payment(resource)
-        for entry in (list_entry for list_entry in entries if list_entry.quantity):
+        for entry in entries:
+            if not entry.quantity:
+                continue
             is_monthly = entry.unit == "月" or (resource.period.kind == "month" and entry.unit != "亩")
             key = scheme, start if is_monthly else start.year, entry.household, entry.quantity
             if is_top_up and key not in places:
                 # The row may be only the difference from a payment whose list has expired.
                 continue
-            at = places.setdefault(key, len(scheme_entries))
-            if at < len(scheme_entries) and scheme_entries[at].resource is not resource:
-                scheme_entries[at] = replace(
-                    scheme_entries[at], amount=scheme_entries[at].amount + entry.amount, rate=None
-                )
+            index = places.setdefault(key, len(scheme_entries))
+            if index < len(scheme_entries) and scheme_entries[index].resource is not resource:
+                first = scheme_entries[index]
+                scheme_entries[index] = replace(first, amount=first.amount + entry.amount, rate=None)
             else:
                 scheme_entries.append(entry)
     by_rate: dict[tuple[str, int, str, Decimal, bool], list[ListEntry]] = defaultdict(list)
@@ -81,9 +79,8 @@ def rates_of_rows(books: Books) -> dict[Rate, list[ListEntry]]:
                 is_assumed = is_assumed or entry.rate is None
             # An amount per person or household may be for any number of months.
             if entry.quantity and (entry.rate is not None or entry.unit in ("亩", "月")):
-                by_rate[scheme, year, entry.unit, _rate_of(entry), entry.rate is None, is_assumed].append(
-                    entry
-                )
+                key = (scheme, year, entry.unit, _rate_of(entry), entry.rate is None, is_assumed)
+                by_rate[key].append(entry)
     return {Rate(*key): by_rate[key] for key in sorted(by_rate)}
 
 
@@ -92,13 +89,13 @@ def _rate_of(entry: ListEntry) -> Decimal:
 
 
 def _lists(books: Books) -> Iterator[tuple[str, Resource, list[ListEntry]]]:
-    """Yield entries with their scheme; welfare goes by its category, and by the months of all persons."""
+    """Yield entries with their scheme. For welfare, that is the category, and quantities are per person."""
     yield from ((scheme_of(resource), resource, entries) for resource, entries in books.once(subsidy_lists))
     for resource, entries in books.once(welfare_lists):
         for entry in entries:
             if (category := entry.row.text("类别")) not in _MEANS_TESTED:
                 persons = entry.row.number("保障人数") or 1
-                list_entry = (
-                    entry if persons == 1 else replace(entry, quantity=entry.quantity * persons, rate=None)
-                )
-                yield category, resource, [list_entry]
+                if persons == 1:
+                    yield category, resource, [entry]
+                else:
+                    yield category, resource, [replace(entry, quantity=entry.quantity * persons, rate=None)]

@@ -20,7 +20,7 @@ from generator.read.formats.cells.plain_text import plain
 
 
 class Standard(NamedTuple):
-    """What the county pays for a ``unit`` of a ``scheme`` from ``year`` on; None in a table held back."""
+    """The county's rate per ``unit`` of a ``scheme`` from ``year`` on; None if its table is withheld."""
 
     scheme: str
     year: int
@@ -29,7 +29,7 @@ class Standard(NamedTuple):
 
 
 class Paid(NamedTuple):
-    """So many ``rows`` pay ``amount`` for ``quantity`` at one rate; ``draft`` is a flag on one of them."""
+    """A number of ``rows`` pay ``amount`` for ``quantity`` at one rate; ``draft`` is a flag on one row."""
 
     at: Rate
     rows: int
@@ -40,13 +40,12 @@ class Paid(NamedTuple):
     def short_of(self, grades: Sequence[Decimal]) -> Decimal | None:
         """Return the grade that the rate falls short of, if any."""
         if self.at.is_derived:
-            # Amounts may be cut to the 元, and two payments may exceed a grade without meaning the next.
+            # Amounts may be rounded down to a yuan. Compare only with the lowest grade, because two payments
+            # together may exceed it without being meant as the next grade.
             return grades[0] if grades[0] * self.quantity - self.amount >= self.rows else None
-        return (
-            None
-            if self.at.rate in grades
-            else next((grade for grade in grades if grade > self.at.rate), None)
-        )
+        if self.at.rate in grades:
+            return None
+        return next((grade for grade in grades if grade > self.at.rate), None)
 
 
 class RateFlag(CountyRedFlag[Standard | Paid]):
@@ -73,13 +72,15 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
             yield Standard(plain(row.text("项目")).casefold(), year, row.text("单位"), row.number("标准"))
         for resource in books.unusable("subsidy_standard"):
             yield Standard("", resource.period.start.year, "", None)
-        for at, entries in self.rates(books).items():
+        for rate, entries in self.rates(books).items():
             quantity = sum((entry.quantity for entry in entries), ZERO)
-            amount = sum((entry.amount for entry in entries), ZERO) if at.is_derived else at.rate * quantity
-            titled = at._replace(scheme=entries[-1].resource.item.scheme_title(at.scheme))
-            yield Paid(titled, len(entries), quantity, amount, self._draft(at, entries))
+            amount = (
+                sum((entry.amount for entry in entries), ZERO) if rate.is_derived else rate.rate * quantity
+            )
+            titled = rate._replace(scheme=entries[-1].resource.item.scheme_title(rate.scheme))
+            yield Paid(titled, len(entries), quantity, amount, self._draft(rate, entries))
 
-    def _draft(self, at: Rate, entries: Sequence[ListEntry]) -> Flag:
+    def _draft(self, rate: Rate, entries: Sequence[ListEntry]) -> Flag:
         """Return a flag on one row of the newest list, whose digest changes with any of the households."""
         draft = self.flag(
             [next(entry.row for entry in entries if entry.resource is entries[-1].resource)], None, ""
@@ -88,23 +89,24 @@ class RateFlag(CountyRedFlag[Standard | Paid]):
         names = ",".join(chain.from_iterable(entry.household for entry in entries))
         unsealed = row.unsealed and short_digest(row.unsealed, names)
         row = row._replace(digest=short_digest(row.digest, names), unsealed=unsealed)
-        return draft._replace(subject=f"{at.scheme}/{at.year}/{at.unit}", rows=(row,))
+        return draft._replace(subject=f"{rate.scheme}/{rate.year}/{rate.unit}", rows=(row,))
 
     def compare(self, facts: Sequence[Standard | Paid], config: CountyConfig) -> Iterator[Flag | NotCompared]:
         """Yield the flags of each village, scheme and year."""
         standards = [fact for fact in facts if isinstance(fact, Standard)]
         lists: dict[tuple[str, str], list[Paid]] = defaultdict(list)
-        for fact in (paid_rate for paid_rate in facts if isinstance(paid_rate, Paid)):
-            lists[fact.draft.village, fact.draft.subject].append(fact)
+        for fact in facts:
+            if isinstance(fact, Paid):
+                lists[fact.draft.village, fact.draft.subject].append(fact)
         for paid in lists.values():
             yield from self.judge(paid, standards, config)
 
 
-def standards_for(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Standard]]:
+def standards_for(standards: Sequence[Standard], rate: Rate) -> tuple[int, list[Standard]]:
     """Return the year of the standards in force, and those whose name and unit fit the scheme."""
-    year = max((standard.year for standard in standards if standard.year <= at.year), default=0)
-    name = plain(at.scheme).casefold()
-    valid = [standard for standard in standards if standard.year == year and standard.unit == at.unit]
-    return year, [
-        standard for standard in valid if name and (name in standard.scheme or standard.scheme in name)
-    ]
+    year = max((standard.year for standard in standards if standard.year <= rate.year), default=0)
+    name = plain(rate.scheme).casefold()
+    if not name:
+        return year, []
+    valid = [standard for standard in standards if standard.year == year and standard.unit == rate.unit]
+    return year, [standard for standard in valid if name in standard.scheme or standard.scheme in name]

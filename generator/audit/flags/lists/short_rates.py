@@ -45,41 +45,37 @@ class RateBelowStandard(RateFlag):
         self, paid: Sequence[Paid], standards: Sequence[Standard], config: CountyConfig
     ) -> Iterator[Flag | NotCompared]:
         """Yield a flag if something was paid short, or a note if the county has no standard."""
-        at = paid[0].at
-        year, grades = _grades(standards, at)
+        rate = paid[0].at
+        year, grades = _grades(standards, rate)
         if not grades:
             reason = _(
                 "The county has no standard for “{scheme}” that is valid in {year} and has the same unit"
             )
-            scheme = at.scheme or paid[0].draft.rows[0].title
+            scheme = rate.scheme or paid[0].draft.rows[0].title
             if any(scheme in item.schemes.values() for item in config.catalogue.latest()):
                 scheme = translate_term(scheme)
-            yield NotCompared(self.name, paid[0].draft.village, reason.format(year=at.year, scheme=scheme))
-        elif short := [(paid_rate, due) for paid_rate in paid if (due := paid_rate.short_of(grades))]:
-            first, due = short[0]
-            missing = round(
-                sum((grade * paid_rate.quantity - paid_rate.amount for paid_rate, grade in short), ZERO), 2
-            )
-            row_count = sum(paid_rate.rows for paid_rate, _due in short)
-            sentence = ngettext(
-                "{count} row is below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
-                "{count} rows are below the county's standard, "
-                "such as ¥{rate} per {unit} where ¥{due} is due.",
-                row_count,
-            ).format(
-                count=row_count,
-                unit=at.unit,
-                due=money(due),
-                rate=money(first.at.rate),
-            )
-            rows = tuple(paid_rate.draft.rows[0] for paid_rate, _due in short)
-            is_likely = year != at.year or due != grades[0]
-            yield first.draft._replace(amount=missing, message=sentence, rows=rows, is_likely=is_likely)
+            yield NotCompared(self.name, paid[0].draft.village, reason.format(year=rate.year, scheme=scheme))
+            return
+        short = [(paid_rate, due) for paid_rate in paid if (due := paid_rate.short_of(grades))]
+        if not short:
+            return
+        first, due = short[0]
+        shortfalls = (grade * paid_rate.quantity - paid_rate.amount for paid_rate, grade in short)
+        missing = round(sum(shortfalls, ZERO), 2)
+        row_count = sum(paid_rate.rows for paid_rate, _due in short)
+        sentence = ngettext(
+            "{count} row is below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
+            "{count} rows are below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
+            row_count,
+        ).format(count=row_count, unit=rate.unit, due=money(due), rate=money(first.at.rate))
+        rows = tuple(paid_rate.draft.rows[0] for paid_rate, _due in short)
+        is_likely = year != rate.year or due != grades[0]
+        yield first.draft._replace(amount=missing, message=sentence, rows=rows, is_likely=is_likely)
 
 
-def _grades(standards: Sequence[Standard], at: Rate) -> tuple[int, list[Decimal]]:
+def _grades(standards: Sequence[Standard], rate: Rate) -> tuple[int, list[Decimal]]:
     """Return the year of the standards in force, and those of the scheme, lowest first."""
-    year, like = standards_for(standards, at)
-    name = plain(at.scheme).casefold()
+    year, like = standards_for(standards, rate)
+    name = plain(rate.scheme).casefold()
     named = [standard for standard in like if standard.scheme == name] or like
     return year, sorted(standard.rate for standard in named if standard.rate)

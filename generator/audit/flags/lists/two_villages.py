@@ -30,20 +30,15 @@ _HASH_BYTES = 8
 
 
 class AreaList(NamedTuple):
-    """A list that pays by area, packed because a county has 100,000 rows. It is cached only encrypted.
-
-    ``names`` has a hash of every name. ``claims`` has a hash of the name and area of each unusual row, and
-    ``details`` the line, key, area and amount of those rows, as compressed JSON. Those rows come first in
-    ``names``.
-    """
+    """A list that pays by area, packed because a county has 100,000 rows. It is cached only encrypted."""
 
     scheme: str
     end: date
     salt: str
     table: FlaggedRow
-    names: bytes
-    claims: bytes
-    details: bytes
+    names: bytes  # a hash of every name; the rows with an unusual area come first
+    claims: bytes  # a hash of the name and area of each unusual row
+    details: bytes  # the line, key, area and amount of each unusual row, as compressed JSON
 
 
 class _Claim(NamedTuple):

@@ -1,4 +1,4 @@
-"""Elections in which many votes were cast out of sight."""
+"""The red flag on elections in which many votes were cast away from the polling place."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from generator.subjects.finance.rows import Row
 
 
 class VotesOutOfSight(RedFlag):
-    """A high share voted at the carried box or by proxy."""
+    """A high share of the voters used the mobile ballot box or a proxy."""
 
     name = "votes-out-of-sight"
     kind = N_("Vote buying")

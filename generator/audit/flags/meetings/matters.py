@@ -1,4 +1,4 @@
-"""Groups payments into the matters that a meeting has to decide, and says how much a meeting allowed."""
+"""Groups payments into the matters that a meeting must approve, and finds how much it approved."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from generator.check.books.village_books import Books
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import LedgerEntry, Row
 
-# By so much the payments may exceed what was decided.
+# The factor by which payments may exceed the approved amount.
 OVERRUN = Decimal("1.1")
 _GRANTS = (Result.APPROVED, Result.ADDED)
 
 
 @dataclass(slots=True, eq=False)
 class Matter:
-    """The payments on one project, those of a year under one meeting, or a single other one.
+    """The payments on one project, or those of a year under one meeting, or any other single payment.
 
-    ``named`` is the text that names its meeting, on record or not.
+    ``named`` is the text that cites its meeting, whether or not that meeting is on record.
     """
 
     projects: tuple[CitedThing, ...]
@@ -54,8 +54,13 @@ def matters_of(books: Books) -> list[Matter]:
         if not projects and accounted(books, entry):
             continue
         named = link.named_meeting or "".join(thing.row.text("决议") for thing in projects[:1])
-        on_record = (projects or (link.meetings, entry.day.year)) if link.meetings else None
-        key = on_record or ((projects, named) if projects or named else entry)
+        key: object
+        if link.meetings:
+            key = projects or (link.meetings, entry.day.year)
+        elif projects or named:
+            key = (projects, named)
+        else:
+            key = entry
         matter = by_key.setdefault(key, Matter(projects, named))
         matter.entries.append(entry)
         matter.meetings |= dict.fromkeys(link.meetings)
@@ -64,24 +69,22 @@ def matters_of(books: Books) -> list[Matter]:
 
 
 def allowed_by(meeting: Meeting, projects: Sequence[CitedThing] = ()) -> Decimal | None:
-    """Return the most that a meeting allowed, leaving out other projects than these; None if it set no sum.
+    """Return the most that a meeting approved, ignoring other projects; None if it set no amount.
 
-    Lacking decisions, it is all sums of its minutes together.
+    If the minutes list no decisions, this is the total of all amounts in their text.
     """
     if not meeting.passed or meeting.revoked_by:
         return ZERO
     if not meeting.decisions:
         return sum(meeting.sums, ZERO) or None
-    amounts = [
-        decision.amount
-        for decision in meeting.decisions
-        if decision.result in _GRANTS
-        and not (
-            projects
-            and decision.things
-            and all(x.item == "projects" and x not in projects for x in decision.things)
-        )
-    ]
+    amounts = []
+    for decision in meeting.decisions:
+        if decision.result not in _GRANTS:
+            continue
+        is_other_project = (thing.item == "projects" and thing not in projects for thing in decision.things)
+        if projects and decision.things and all(is_other_project):
+            continue
+        amounts.append(decision.amount)
     return None if None in amounts else sum(filter(None, amounts), ZERO)
 
 
@@ -95,7 +98,7 @@ def paid_under(books: Books) -> dict[Meeting, list[Matter]]:
 
 
 def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
-    """Return whether ``meeting`` has room left for a matter that does not name it, or speaks of it."""
+    """Return whether ``meeting`` mentions a matter that does not cite it, or approved enough to cover it."""
     first = matter.entries[0]
     if meeting.decisions:
         return any(
@@ -107,7 +110,7 @@ def may_cover(books: Books, meeting: Meeting, matter: Matter) -> bool:
 
 
 def _has_room(books: Books, decision: MeetingDecision, matter: Matter) -> bool:
-    """Return whether a decision is large enough, and on nothing that such money cannot belong to."""
+    """Return whether a decision's amount is large enough, and its subject could include the matter."""
     link = links_of(books)[matter.entries[0]]
     fits = (
         thing in link.things or thing in link.evidence or thing.item == "special_funds"

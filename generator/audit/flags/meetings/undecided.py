@@ -27,7 +27,7 @@ from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.nature import Nature
 from generator.core.values.table import ZERO
 
-# Minutes need not be out before this.
+# The time that a village has to publish the minutes of a meeting.
 _PUBLISHED_WITHIN = timedelta(15)
 
 
@@ -46,7 +46,7 @@ class _Undecided(RedFlag):
     large_expense: Decimal = LARGE_EXPENSE
 
     def large(self, books: Books) -> Iterator[Matter]:
-        """Yield the matters above the line."""
+        """Yield the matters above the threshold."""
         return (matter for matter in books.once(matters_of) if matter.total > self.large_expense)
 
 
@@ -71,13 +71,11 @@ class NoMeetingNamed(_Undecided):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that no meeting can cover, and a gap for the others that name none."""
         meetings = meetings_of(books)
-        for matter in (
-            large_matter
-            for large_matter in self.large(books)
-            if not large_matter.named and not large_matter.meetings
-        ):
+        for matter in self.large(books):
+            if matter.named or matter.meetings:
+                continue
             first = matter.entries[0]
-            link = links_of(books)[matter.entries[0]]
+            link = links_of(books)[first]
             sentence = _(
                 "¥{amount} was paid, which exceeds the threshold of ¥{line} ({whose}), "
                 "and no meeting is cited."
@@ -87,7 +85,7 @@ class NoMeetingNamed(_Undecided):
                 whose=self.whose("large_expense", books.config),
             )
             is_unknown = books.has_only_ledger or meetings.lacks_minutes(first.day)
-            # What stands behind a repayment or a deposit may be older than the ledger.
+            # The meeting that approved a repayment or a deposit may be older than the ledger.
             may_need_none = link.nature not in (None, Nature.LENT)
             if (
                 is_unknown
@@ -131,11 +129,9 @@ class MeetingNotOnRecord(_Undecided):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter whose meeting should be on record by now."""
         start = books.resources(LEDGER)[0].period.start
-        for matter in (
-            large_matter
-            for large_matter in self.large(books)
-            if large_matter.named and not large_matter.meetings
-        ):
+        for matter in self.large(books):
+            if not matter.named or matter.meetings:
+                continue
             paid = matter.entries[0].day
             days = days_named(matter.named.partition("--")[0], paid + RATIFIED_WITHIN)
             is_due = any(start <= day <= books.as_of - _PUBLISHED_WITHIN for day in days)
@@ -149,7 +145,7 @@ class MeetingNotOnRecord(_Undecided):
 
 
 class MeetingOnOtherMatter(_Undecided):
-    """A large payment names a meeting in whose minutes no approval of it was read."""
+    """A large payment cites a meeting whose minutes do not appear to approve it."""
 
     name = "meeting-on-other-matter"
     title = N_("No approval of a large payment, or of its full amount, was found in the cited minutes")
@@ -168,37 +164,43 @@ class MeetingOnOtherMatter(_Undecided):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each matter that its meetings refused, or for which they allowed less."""
-        for matter in (large_matter for large_matter in self.large(books) if large_matter.meetings):
+        for matter in self.large(books):
+            if not matter.meetings:
+                continue
             allowed, is_read = _allowed(books, matter)
             rows = matter.rows
             total = matter.total
-            # A small sum in the minutes is a rate.
+            # A small amount in the text of the minutes is probably a rate, not a total.
             is_whole = allowed is not None and allowed > self.large_expense
             if allowed is not None and total > allowed * OVERRUN and (is_whole or not is_read):
-                sentence = (
-                    _("¥{amount} was paid; the sums in the minutes total ¥{limit}.")
-                    if is_read
-                    else _("¥{amount} was paid; the meeting approved ¥{limit}.")
-                    if allowed
-                    else _(
+                if is_read:
+                    sentence = _("¥{amount} was paid; the sums in the minutes total ¥{limit}.")
+                elif allowed:
+                    sentence = _("¥{amount} was paid; the meeting approved ¥{limit}.")
+                else:
+                    sentence = _(
                         "¥{amount} was paid; "
                         "the named meeting did not approve it, or its decision was revoked."
                     )
-                ).format(amount=money(total), limit=money(allowed))
+                sentence = sentence.format(amount=money(total), limit=money(allowed))
                 if is_read and not _is_alone(books, matter):  # the sum may be another matter's
                     yield self.gap(rows, total, sentence)
                 else:
                     yield self.flag(rows, total, sentence, is_likely=is_read or matter.is_guessed)
             elif not matter.projects:
-                for entry in (payment for payment in matter.entries if payment.amount > self.large_expense):
-                    if not any(is_about(entry, meeting) for meeting in matter.meetings):
-                        sentence = _(
-                            "¥{amount} was paid, "
-                            "but it is unclear which of the meeting's decisions covers it."
-                        ).format(amount=money(entry.amount))
-                        yield self.gap(
-                            [entry.row, *(meeting.row for meeting in matter.meetings)], entry.amount, sentence
-                        )
+                yield from self._unmentioned(matter)
+
+    def _unmentioned(self, matter: Matter) -> Iterator[NotCompared]:
+        """Yield a gap for each large payment that none of the cited minutes mention."""
+        for entry in matter.entries:
+            if entry.amount <= self.large_expense:
+                continue
+            if not any(is_about(entry, meeting) for meeting in matter.meetings):
+                sentence = _(
+                    "¥{amount} was paid, but it is unclear which of the meeting's decisions covers it."
+                ).format(amount=money(entry.amount))
+                rows = [entry.row, *(meeting.row for meeting in matter.meetings)]
+                yield self.gap(rows, entry.amount, sentence)
 
 
 def _allowed(books: Books, matter: Matter) -> tuple[Decimal | None, bool]:
@@ -216,11 +218,13 @@ def _allowed(books: Books, matter: Matter) -> tuple[Decimal | None, bool]:
         *(meeting for thing in matter.projects for meeting in meetings.of_thing(thing)),
     }
     if any(allowed_by(meeting) and not meeting.decisions for meeting in related_meetings):
-        # A sum that was only read may have been raised in words too.
+        # An amount in the text of the minutes may have been increased by the text of other minutes.
         related_meetings |= {meeting for meeting in meetings.in_time(last.day) if is_about(last, meeting)}
     sums = {meeting: allowed_by(meeting, matter.projects) for meeting in related_meetings}
     is_read = any(allowed and not meeting.decisions for meeting, allowed in sums.items())
-    return None if None in sums.values() else sum(filter(None, sums.values()), ZERO), is_read
+    if None in sums.values():
+        return None, is_read
+    return sum(filter(None, sums.values()), ZERO), is_read
 
 
 def _is_alone(books: Books, matter: Matter) -> bool:

@@ -1,1 +1,1 @@
-"""Red flags about those who hold office. None prints a name, nor points at the roster's row that bears it."""
+"""Red flags about officials. None prints a name, or cites the row of the roster that contains it."""

@@ -1,4 +1,4 @@
-"""The red flag for names beside a row that were replaced, which no public correction shows."""
+"""The red flag for a payee, handler or approver that was replaced. No public correction shows these."""
 
 from __future__ import annotations
 
@@ -72,7 +72,8 @@ def _trace_gone(books: Books, entry: LedgerEntry, former: Parties) -> str:
         return _("This entry's payee had the same name as an official, and was changed.")
     if not entry.is_income and is_caterer(former.payee) and not is_hospitality(books, entry):
         return _("This entry's payee looked like a restaurant or liquor shop, and was changed.")
-    handled, approved, handles, approves = (persons_in(books, x, entry.day) for x in (*former[1:], *now[1:]))
+    cells = (former.handler, former.approver, now.handler, now.approver)
+    handled, approved, handles, approves = (persons_in(books, cell, entry.day) for cell in cells)
     if (handled | handles) & (approved | approves) - (handles & approves):
         return _(
             "The same name was previously recorded as both handler and approver, "

@@ -47,8 +47,9 @@ class ExtraMonthsPaid(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each such row."""
         posts: dict[tuple[str, str], list[Row]] = defaultdict(list)
-        for row in (pay_row for pay_row in books.rows("cadre_pay") if pay_row.text("计算单位") == "月"):
-            posts[row.text("主体"), plain(row.text("岗位"))].append(row)
+        for row in books.rows("cadre_pay"):
+            if row.text("计算单位") == "月":
+                posts[row.text("主体"), plain(row.text("岗位"))].append(row)
         for rows in posts.values():
             following = {row.resource.period.following for row in rows}
             for row, extra in _extra_months(rows):
@@ -70,7 +71,7 @@ def _months(row: Row) -> Decimal:
 
 
 def _extra_months(rows: list[Row]) -> Iterator[tuple[Row, Decimal]]:
-    """Yield the rows of one post with the months beyond their period that no other period lacks."""
+    """Yield the rows of one post with their excess months, less the months unpaid in nearby periods."""
     unpaid = {row.resource.period: Decimal(months_in(row.resource.period)) for row in rows}
     for row in rows:
         unpaid[row.resource.period] -= _months(row)

@@ -20,7 +20,7 @@ from generator.core.values.period import Period
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
-# A handover that begins so shortly before a period may fall into it.
+# A handover that begins this shortly before a period may extend into it.
 _HANDOVER = timedelta(14)
 
 
@@ -85,28 +85,21 @@ def _payrolls(books: Books) -> dict[tuple[Period, tuple[int, ...], object], list
 
 def _in_office(body: Sequence[Officer], period: Period) -> int:
     """Return the most who serve on one day of ``period``; 0 if the lists do not reach back to it."""
-    lists_all = any(officer.row.resource.item.name != ELECTION for officer in body)
-    if not lists_all or {officer.body for officer in body if officer.start <= period.end} != {
-        officer.body for officer in body
-    }:
+    if all(officer.row.resource.item.name == ELECTION for officer in body):
+        # An election shows only the posts that were contested.
         return 0
+    listed_bodies = {officer.body for officer in body if officer.start <= period.end}
+    if listed_bodies != {officer.body for officer in body}:
+        return 0
+    first_days = {officer.start for officer in body if period.start < officer.start <= period.end}
     most = 0
-    for day in {
-        period.start,
-        *(officer.start for officer in body if period.start < officer.start <= period.end),
-    }:
-        # Whoever joins a list later had a predecessor.
+    for day in {period.start, *first_days}:
+        # An official who joins a list later replaced someone, so that post counts from the list's start.
         lists = {officer.row.resource.path for officer in body if officer.serves(day)}
-        most = max(
-            most,
-            len(
-                {
-                    officer.name
-                    for officer in body
-                    if officer.row.resource.path in lists and day <= officer.end
-                }
-            ),
-        )
+        names = {
+            officer.name for officer in body if officer.row.resource.path in lists and day <= officer.end
+        }
+        most = max(most, len(names))
     return most
 
 

@@ -1,4 +1,4 @@
-"""Adds up money of which several tables may tell."""
+"""Adds up amounts that may appear in several tables."""
 
 from __future__ import annotations
 

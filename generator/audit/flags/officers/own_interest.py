@@ -72,7 +72,7 @@ class OfficerBuilder(RedFlag):
     passed_on: Decimal = Decimal(5000)
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
-        """Yield one flag for each officer; a gap if all that he got may be outlays paid back."""
+        """Yield one flag for each official, or a gap if all payments may be reimbursements."""
         asked: dict[str, list[_Job]] = defaultdict(list)
         outlays: dict[str, list[_Job]] = defaultdict(list)
         for job in _awards(books):
@@ -92,14 +92,17 @@ class OfficerBuilder(RedFlag):
                 yield self.gap(rows, total, sentence)
 
     def _payments(self, books: Books) -> Iterator[tuple[_Job, bool]]:
-        """Yield each payment to an officer's name, and whether it is more than an outlay paid back."""
-        for entry in (payment for payment in books.ledger.payments if payment.category not in _OWN_MONEY):
+        """Yield each payment to an official's name, and whether it is more than a reimbursement."""
+        for entry in books.ledger.payments:
+            if entry.category in _OWN_MONEY:
+                continue
             shown = [
-                (x, namesake)
-                for x in books.once(shown_payees).get(entry, ())
-                if (namesake := officer_in(books, x.name, entry.day))
+                (shown_payee, namesake)
+                for shown_payee in books.once(shown_payees).get(entry, ())
+                if (namesake := officer_in(books, shown_payee.name, entry.day))
             ]
-            if not (officer := shown[0][1] if shown else officer_behind(books, entry)):
+            officer = shown[0][1] if shown else officer_behind(books, entry)
+            if not officer:
                 continue
             link = links_of(books)[entry]
             payee = parties_of(books, entry).payee
@@ -107,16 +110,20 @@ class OfficerBuilder(RedFlag):
             is_own = (entry.category or link.category) in _OWN_MONEY
             if link.nature or is_own or items & {"distribution", "land_compensation"}:
                 continue
-            sells = any(x.is_seller for x, _officer in shown) or (officer.name in payee and is_office(payee))
+            is_seller = any(shown_payee.is_seller for shown_payee, _officer in shown)
+            sells = is_seller or (officer.name in payee and is_office(payee))
             is_works = entry.category == "工程建设" or "projects" in items
-            # Without a category, it may as well be his pay.
-            is_large = entry.amount >= self.passed_on and bool(entry.category and (payee or shown))
-            if (is_asked := sells or is_works or is_large) or entry.amount >= self.least:
+            # A payment without a category may be the official's salary.
+            is_described = bool(entry.category and (payee or shown))
+            is_large = entry.amount >= self.passed_on and is_described
+            is_asked = sells or is_works or is_large
+            if is_asked or entry.amount >= self.least:
                 yield _Job(officer, entry.row, entry.day, entry.amount), is_asked
 
 
 def _awards(books: Books) -> Iterator[_Job]:
-    for row in (*newest_rows(books, "projects"), *(x for x in books.rows("tenders") if not is_letting(x))):
+    tenders = (tender for tender in books.rows("tenders") if not is_letting(tender))
+    for row in (*newest_rows(books, "projects"), *tenders):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         if officer := officer_in(books, row.text("施工单位") or row.text("中选单位"), day):
             amounts = map(row.number, ("结算价", "合同价", "中选价", "已付", "预算"))
@@ -162,14 +169,11 @@ class OfficerTenant(RedFlag):
             if relation in ("", "无") or (relation == "村干部近亲属" and party_of(tenant) == officer.name):
                 rent = row.number("年租金") or row.number("合同总额")
                 if officer.start > day:
-                    yield self.gap(
-                        [row],
-                        rent,
-                        _(
-                            "The tenant has the same name as an official; "
-                            "it is not known whether the official was in office when the contract was signed."
-                        ),
+                    sentence = _(
+                        "The tenant has the same name as an official; "
+                        "it is not known whether the official was in office when the contract was signed."
                     )
+                    yield self.gap([row], rent, sentence)
                 else:
                     sentence = _("The tenant has the same name as an official, and is not declared as one.")
                     yield self.flag([row], rent, sentence, day=day, is_likely=True)

@@ -1,11 +1,11 @@
-"""Tells which of the roster's bodies a post in the pay table belongs to."""
+"""Decides which of the roster's bodies a post in the pay table belongs to."""
 
 from __future__ import annotations
 
 from generator.check.books.officers import SUPERVISION
 from generator.read.formats.cells.plain_text import plain
 
-# Their places are part of flags' ids.
+# Do not reorder: the index of a body is part of the ids of stored flags.
 BODIES = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))
 _SEATS = ("主任", "委员")
 _COMMITTEES = ("村干部", "村组干部", "社区干部", "两委", "书记", "支委", "支书", "村长", "正职", "副职")
@@ -30,7 +30,7 @@ _KINDS_OF_PAY = ("绩效", "奖", "考核", "通讯", "交通", "保险", "差",
 
 
 def bodies_paid(post: str) -> tuple[int, ...]:
-    """Return the places in BODIES of those who hold ``post``; none if no roster lists them."""
+    """Return the indexes in BODIES of those who hold ``post``; none if no roster lists them."""
     text = plain(post)
     if any(word in text.partition("兼")[0] for word in _NOT_LISTED):
         return ()
@@ -38,9 +38,9 @@ def bodies_paid(post: str) -> tuple[int, ...]:
         any(word in text for word in words) for words in (_SEATS, _COMMITTEES, _LEADERS, _SUPERVISORS)
     )
     paid_bodies = committees or (seats and not supervisors), leaders, supervisors
-    return tuple(at for at, is_paid in enumerate(paid_bodies) if is_paid)
+    return tuple(index for index, is_paid in enumerate(paid_bodies) if is_paid)
 
 
 def kinds_of_pay(post: str) -> list[str]:
-    """Return what tells a further payment to the same persons from their basic pay."""
+    """Return the words in ``post`` that mark an extra payment, such as a bonus, rather than basic pay."""
     return [word for word in _KINDS_OF_PAY if word in post]

@@ -60,30 +60,27 @@ class OfficerDebtor(RedFlag):
     days: int = 60
 
     def find(self, books: Books) -> Iterator[Flag]:
-        """Yield one flag for each officer; the ledger and the tables of debts may tell of the same money."""
+        """Yield one flag for each official; the ledger and the tables of debts may show the same money."""
         by_officer: dict[str, list[_Debt]] = defaultdict(list)
         for debt in (*self._advances(books), *self._debts(books)):
             by_officer[debt.officer.name].append(debt)
         for debts in by_officer.values():
-            if (
-                total := largest_total((borrowed.rows[0], borrowed.amount) for borrowed in debts)
-            ) >= self.least:
-                rows = [
-                    *(borrowed.rows[0] for borrowed in debts),
-                    *(row for borrowed in debts for row in borrowed.rows[1:]),
-                ]
-                sentence = _(
-                    "A borrower or debtor has the same name as an official; ¥{amount} is involved."
-                ).format(amount=money(total))
-                yield self.flag(list(dict.fromkeys(rows)), total, sentence, is_likely=True)
+            total = largest_total((debt.rows[0], debt.amount) for debt in debts)
+            if total < self.least:
+                continue
+            rows = [debt.rows[0] for debt in debts]
+            rows += [row for debt in debts for row in debt.rows[1:]]
+            sentence = _(
+                "A borrower or debtor has the same name as an official; ¥{amount} is involved."
+            ).format(amount=money(total))
+            yield self.flag(list(dict.fromkeys(rows)), total, sentence, is_likely=True)
 
     def _advances(self, books: Books) -> Iterator[_Debt]:
         for advance in books.once(advances_of):
             entry = advance.entry
-            due = advance.entry.day + timedelta(self.days)
-            days = [repayment.day for repayment in advance.returns] + [
-                repayment.day for repayment in entry.row.reversals
-            ]
+            due = entry.day + timedelta(self.days)
+            days = [repayment.day for repayment in advance.returns]
+            days += [reversal.day for reversal in entry.row.reversals]
             if not advance.left and all(day <= due for day in days):
                 continue
             is_due = entry.booked >= self.large or (due <= books.as_of and books.covers(entry.day, due))
@@ -134,10 +131,7 @@ class HandlerApproves(RedFlag):
                 if len(approvers) == 1 and approvers <= handlers:
                     by_person[entry.day.year, min(approvers)].append(entry)
         for (year, _person), entries in by_person.items():
-            rows = [
-                ledger_entry.row
-                for ledger_entry in sorted(entries, key=lambda ledger_entry: -ledger_entry.amount)
-            ]
+            rows = [payment.row for payment in sorted(entries, key=lambda payment: -payment.amount)]
             sentence = ngettext(
                 "In {year}, one person both handled and approved {count} payment.",
                 "In {year}, one person both handled and approved {count} payments.",

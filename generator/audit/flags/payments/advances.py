@@ -1,4 +1,4 @@
-"""Follows each advance or loan in the ledger through what came back of it."""
+"""Follows each advance or loan in the ledger through its repayments."""
 
 from __future__ import annotations
 
@@ -19,20 +19,17 @@ OWED_TO_US = ("应收款", "其他债权")
 
 @dataclass(slots=True, eq=False)
 class Advance:
-    """What is ``left`` of money that was lent, with the newest row of its ``debt``.
-
-    One that ``is_guessed`` is a loan only by its summary.
-    """
+    """Money that the village advanced or lent."""
 
     entry: LedgerEntry
-    left: Decimal
-    debt: Row | None
-    is_guessed: bool
+    left: Decimal  # the amount still outstanding
+    debt: Row | None  # its newest row in the table of debts
+    is_guessed: bool  # whether only its description suggests that it is a loan
     returns: list[LedgerEntry] = field(default_factory=list)
 
     @property
     def rows(self) -> list[Row]:
-        """Return its own row, that of its debt, and those of what came back."""
+        """Return the rows of the advance, its debt and its repayments."""
         return [self.entry.row, *filter(None, [self.debt]), *(entry.row for entry in self.returns)]
 
 
@@ -72,20 +69,21 @@ def is_lent(books: Books, entry: LedgerEntry) -> bool:
 def _repaid_by(books: Books, entry: LedgerEntry, owing: Sequence[Advance]) -> list[Advance]:
     """Return the advances that ``entry`` may repay, likeliest first."""
     links = links_of(books)
-    link = links_of(books)[entry]
+    link = links[entry]
     is_return = link.nature in (Nature.RECOVERED, Nature.LENT)
     if not is_return and entry.is_income and entry.category not in UNSPECIFIED:
         return []
     vouched = [
         ledger_entry
         for ref in link.refs
-        for ledger_entry in Vouchers([x.entry for x in owing]).named(ref, entry.day)
+        for ledger_entry in Vouchers([advance.entry for advance in owing]).named(ref, entry.day)
     ]
     signs: dict[Advance, tuple[bool, ...]] = {}
     for advance in owing:
         is_named = advance.entry in vouched or not set(link.things).isdisjoint(links[advance.entry].things)
         payee = same_payee(books, advance.entry, entry)
         likeness = is_named, bool(payee), advance.left == abs(entry.amount), same_matter(advance.entry, entry)
-        if is_named or (payee is not False and (is_return or (advance.is_guessed and any(likeness)))):
+        may_repay = is_return or (advance.is_guessed and any(likeness))
+        if is_named or (may_repay and payee is not False):
             signs[advance] = likeness
     return sorted(signs, key=signs.__getitem__, reverse=True)

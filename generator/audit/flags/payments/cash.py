@@ -47,17 +47,19 @@ class CashAboveLimit(RedFlag):
     def find(self, books: Books) -> Iterator[Flag]:
         """Yield a flag for each stretch of days above the limit, on the row with which it begins."""
         for booked in _cash_balances(books).values():
-            # A dip within a day does not start the days anew.
+            # A dip below the limit within a day does not restart the count of days.
             at_night = {day: balance for day, balance, _row in booked}
-            at = 0
             balances = [
-                balance for balance in booked if not balance[1] <= self.cash_limit < at_night[balance[0]]
+                (day, balance, row)
+                for day, balance, row in booked
+                if not balance <= self.cash_limit < at_night[day]
             ]
+            next_index = 0
             for is_above, run in groupby(balances, key=lambda balance: balance[1] > self.cash_limit):
                 stretch = list(run)
-                at += len(stretch)
+                next_index += len(stretch)
                 start, _balance, first = stretch[0]
-                end = balances[at][0] if at < len(balances) else books.as_of
+                end = balances[next_index][0] if next_index < len(balances) else books.as_of
                 allowed = books.config.workdays.after(start, self.days) or start + timedelta(self.days + 2)
                 if is_above and end > allowed and books.covers(start, allowed):
                     _day, peak, highest = max(stretch, key=itemgetter(1))

@@ -59,33 +59,33 @@ class FestivalPayouts(RedFlag):
         rounds = dict[date, list[LedgerEntry]]()
         for entry in books.ledger.payments:
             if entry.amount > 0 and _is_allowance(books, entry):
-                at = bisect_left(holidays, entry.day)
-                is_near = at < len(holidays) and (holidays[at] - entry.day).days <= self.days
+                position = bisect_left(holidays, entry.day)
+                is_near = position < len(holidays) and (holidays[position] - entry.day).days <= self.days
                 if is_near or _festive_words(entry):
-                    rounds.setdefault(holidays[at] if is_near else entry.day.replace(day=1), []).append(entry)
+                    rounds.setdefault(holidays[position] if is_near else entry.day.replace(day=1), []).append(
+                        entry
+                    )
         for entries in rounds.values():
             payouts = equal_amounts(entries)
             taken = {entry for paid in payouts for entry in paid}
-            for paid in (
-                *payouts,
-                *([payment] for payment in entries if payment not in taken and _festive_words(payment)),
-            ):
-                if says(paid[0], "festival_money") or not _is_granted(books, paid):
-                    words = _festive_words(paid[0])
-                    total = total_of(paid)
-                    sentence = (
-                        ngettext(
-                            "{count} payment totalling ¥{amount} has “{word}” in the description.",
-                            "{count} payments totalling ¥{amount} have “{word}” in the description.",
-                            len(paid),
-                        )
-                        if words
-                        else _(
-                            "Before a holiday, officials received {count} equal allowances totalling "
-                            "¥{amount}."
-                        )
-                    ).format(count=len(paid), amount=money(total), word="".join(words[:1]))
-                    yield self.flag([ledger_entry.row for ledger_entry in paid], total, sentence)
+            singles = [[payment] for payment in entries if payment not in taken and _festive_words(payment)]
+            for paid in (*payouts, *singles):
+                if not says(paid[0], "festival_money") and _is_granted(books, paid):
+                    continue
+                words = _festive_words(paid[0])
+                total = total_of(paid)
+                if words:
+                    sentence = ngettext(
+                        "{count} payment totalling ¥{amount} has “{word}” in the description.",
+                        "{count} payments totalling ¥{amount} have “{word}” in the description.",
+                        len(paid),
+                    )
+                else:
+                    sentence = _(
+                        "Before a holiday, officials received {count} equal allowances totalling ¥{amount}."
+                    )
+                sentence = sentence.format(count=len(paid), amount=money(total), word="".join(words[:1]))
+                yield self.flag([payment.row for payment in paid], total, sentence)
 
 
 def _festive_words(entry: LedgerEntry) -> Sequence[str]:
@@ -103,10 +103,10 @@ def _is_allowance(books: Books, entry: LedgerEntry) -> bool:
 def _is_granted(books: Books, paid: Sequence[LedgerEntry]) -> bool:
     """Return whether a meeting passed the sums, or a pay table of about that time lists them."""
     first = paid[0]
-    sums = (total_of(paid), paid[0].amount)
+    if any(meeting.passed for meeting in links_of(books)[first].meetings):
+        return True
+    sums = (total_of(paid), first.amount)
     rows = (
         row for row in books.rows("cadre_pay") if -100 <= (first.day - row.resource.period.end).days <= 200
     )
-    return any(meeting.passed for meeting in links_of(books)[first].meetings) or any(
-        row.number("发放金额") in sums for row in rows
-    )
+    return any(row.number("发放金额") in sums for row in rows)

@@ -23,7 +23,7 @@ from generator.subjects.finance.rows import LedgerEntry
 
 # The days within which a ledger's last receipts may still be scanned.
 _SCANNED_WITHIN = 60
-# Nobody writes a bill for these.
+# Payments in these categories have no invoice.
 _GIVEN = ("福利慰问", "分红")
 
 
@@ -62,21 +62,20 @@ class NoReceipt(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield one flag or gap for a month; its largest payment without a receipt comes first."""
         backed = {payment.entry for payment in books.once(with_receipts)}
+        if not backed:
+            return
         scanned_to = max((entry.day for entry in backed), default=date.min)
         due_to = max(scanned_to, books.as_of - timedelta(_SCANNED_WITHIN))
-        for period, entries in groupby(
-            books.ledger.payments if backed else (), lambda entry: entry.row.resource.period
-        ):
+        for period, entries in groupby(books.ledger.payments, lambda entry: entry.row.resource.period):
             month = [entry for entry in entries if entry.day <= due_to]
             having = [entry for entry in month if entry in backed]
             if not having or has_period_receipts(books, having[0]):
                 continue
             lacking = [entry for entry in month if entry not in backed and self._needs_one(books, entry)]
             if len(having) < 2 * max(len(lacking) - 1, 1):
-                having, lacking = (
-                    [entry for entry in payments if entry.amount > self.large]
-                    for payments in (having, lacking)
-                )
+                # The village may attach receipts only to its large payments.
+                having = [entry for entry in having if entry.amount > self.large]
+                lacking = [entry for entry in lacking if entry.amount > self.large]
             if not having or not lacking or len(having) < 2 * (len(lacking) - 1):
                 continue
             lacking.sort(key=lambda entry: -entry.amount)
@@ -93,9 +92,8 @@ class NoReceipt(RedFlag):
                 entry.amount >= 10 * self.least or is_business(parties_of(books, entry).payee)
                 for entry in lacking
             )
-            yield (self.flag if is_due else self.gap)(
-                [entry.row for entry in lacking], total_of(lacking), sentence, subject=period.text
-            )
+            report = self.flag if is_due else self.gap
+            yield report([entry.row for entry in lacking], total_of(lacking), sentence, subject=period.text)
 
     def _needs_one(self, books: Books, entry: LedgerEntry) -> bool:
         if entry.amount < self.least or entry.category in _GIVEN:
@@ -104,7 +102,7 @@ class NoReceipt(RedFlag):
 
 
 def has_period_receipts(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether receipts are attached to the whole table in which ``entry`` stands."""
+    """Return whether receipts are attached to the whole table that contains ``entry``."""
     stem = entry.row.resource.stem
     return any(
         line.receipts and (line.item, line.stem) == (LEDGER, stem) for line in books.package.publications

@@ -1,4 +1,4 @@
-"""The red flag for an advance or a loan that stays in somebody's hands."""
+"""The red flag for an advance or a loan that is not repaid."""
 
 from __future__ import annotations
 

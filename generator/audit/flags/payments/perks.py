@@ -44,7 +44,9 @@ class Hospitality(RedFlag):
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each such payment; the invoice's seller and the bank's party count as payees."""
         shown = books.once(shown_payees)
-        for entry in (payment for payment in books.ledger.payments if payment.amount >= self.least):
+        for entry in books.ledger.payments:
+            if entry.amount < self.least:
+                continue
             payees = "/".join(
                 (parties_of(books, entry).payee, *(shown_payee.name for shown_payee in shown.get(entry, ())))
             )
@@ -76,11 +78,11 @@ def _booked_as_treat(entry: LedgerEntry) -> Sequence[str]:
 
 def is_hospitality(books: Books, entry: LedgerEntry) -> bool:
     """Return whether an entry has a word for guests, meals, tobacco or drink."""
-    return any(says(entry, word_list) for word_list in ("treat", "meal", "caterer")) or is_caterer(
-        parties_of(books, entry).payee
-    )
+    if any(says(entry, word_list) for word_list in ("treat", "meal", "caterer")):
+        return True
+    return is_caterer(parties_of(books, entry).payee)
 
 
 def is_caterer(payee: str) -> bool:
-    """Return whether a name is that of an eating house, or of a shop for tobacco and drink."""
+    """Return whether a name is that of a restaurant, or of a tobacco or liquor shop."""
     return bool(words_in(payee, "caterer"))

@@ -64,9 +64,8 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
                     by_receipt.setdefault(digest, []).append(use)
         flags = []
         for digest, uses in by_receipt.items():
-            if not (
-                odd := [use for earlier, use in pairwise(uses) if not _is_same_money(books, earlier, use)]
-            ):
+            odd = [use for earlier, use in pairwise(uses) if not _is_same_money(books, earlier, use)]
+            if not odd:
                 continue
             last = odd[-1]
             amount = sum((use.amount for use in odd), ZERO)
@@ -74,7 +73,7 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
                 amount = min(amount, books.once(excesses).get(last.entry, amount))
             rows = [last.row, *(use.row for use in uses if use is not last)]
             sentence = _("One receipt is attached to {count} rows.").format(count=len(uses))
-            if all(_may_be_parts(books, a.entry, b.entry) for a, b in pairwise(uses)):
+            if all(_may_be_parts(books, earlier.entry, later.entry) for earlier, later in pairwise(uses)):
                 yield self.gap(rows, amount or None, sentence, subject=digest)
             else:
                 flags.append(self.flag(rows, amount or None, sentence, subject=digest))
@@ -85,7 +84,7 @@ class ReceiptTwice(CountyRedFlag[PackedRows]):
         return packed(books, books.once(_uses))
 
     def compare(self, facts: Sequence[PackedRows], config: CountyConfig) -> Iterator[Flag]:
-        """Yield a flag in each village that shares a receipt; invoices that were read go by their number."""
+        """Yield a flag in each village that shares a receipt; read invoices are left to invoice-overused."""
         shared: dict[str, list[SharedUse]] = {}
         for use in shared_uses(facts):
             for digest in use.papers:
@@ -126,12 +125,12 @@ def _uses(books: Books) -> list[tuple[ReceiptUse, dict[str, str]]]:
     uses += (payment.use for payment in books.once(with_receipts))
     receipt_uses = []
     for use in uses:
-        digests = (
-            receipt.sha256 for receipt in use.row.receipts if not words_in(receipt.caption, "standing_paper")
-        )
-        receipt_uses.append(
-            (use, {digest: "read" if use.entry and is_counted(books, digest) else "" for digest in digests})
-        )
+        papers = {}
+        for receipt in use.row.receipts:
+            if not words_in(receipt.caption, "standing_paper"):
+                is_read = use.entry and is_counted(books, receipt.sha256)
+                papers[receipt.sha256] = "read" if is_read else ""
+        receipt_uses.append((use, papers))
     return receipt_uses
 
 

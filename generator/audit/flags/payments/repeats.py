@@ -65,26 +65,25 @@ class PaidTwice(RedFlag):
             alike: dict[tuple[date, str], list[list[LedgerEntry]]] = {}
             for entry in equal:
                 sets = alike.setdefault(_as_written(entry), [])
-                if twin_set := next(
-                    (x for x in sets[-NEIGHBOURS:] if not are_distinct(books, x[0], entry)), None
-                ):
+                recent_sets = sets[-NEIGHBOURS:]
+                fitting = (
+                    twin_set for twin_set in recent_sets if not are_distinct(books, twin_set[0], entry)
+                )
+                if twin_set := next(fitting, None):
                     twin_set.append(entry)
                 else:
                     sets.append([entry])
             twins = [twin_set for sets in alike.values() for twin_set in sets if len(twin_set) > 1]
-            months = Counter(matter for matter, _month in {(matter_of(x[0]), x[0].day.month) for x in twins})
-            for twin_set in (
-                twin_set for twin_set in twins if months[matter_of(twin_set[0])] < REGULAR_MONTHS
-            ):
+            occurrences = {(matter_of(twin_set[0]), twin_set[0].day.month) for twin_set in twins}
+            months = Counter(matter for matter, _month in occurrences)
+            for twin_set in twins:
+                first = twin_set[0]
+                if months[matter_of(first)] >= REGULAR_MONTHS:
+                    continue
                 sentence = _("On {day}, {count} payments have the same description; the first is ¥{amount}.")
-                sentence = sentence.format(
-                    day=twin_set[0].day, count=len(twin_set), amount=money(twin_set[0].amount)
-                )
-                yield self.flag(
-                    [ledger_entry.row for ledger_entry in reversed(twin_set)],
-                    total_of(twin_set[1:]),
-                    sentence,
-                )
+                sentence = sentence.format(day=first.day, count=len(twin_set), amount=money(first.amount))
+                rows = [twin.row for twin in reversed(twin_set)]
+                yield self.flag(rows, total_of(twin_set[1:]), sentence)
 
 
 class PaidAgain(RedFlag):
@@ -124,12 +123,12 @@ class PaidAgain(RedFlag):
 
     def find(self, books: Books) -> Iterator[Flag | NotCompared]:
         """Yield a flag for each payment that others repeat, or a gap if small; the last comes first."""
-        for equal in (
-            payments for payments in books.once(_equal_payments) if payments[0].amount >= self.least
-        ):
+        for equal in books.once(_equal_payments):
+            if equal[0].amount < self.least:
+                continue
             chains: dict[LedgerEntry, list[LedgerEntry]] = {}
-            for at, later in enumerate(equal):
-                before = reversed(equal[max(at - NEIGHBOURS, 0) : at])
+            for index, later in enumerate(equal):
+                before = reversed(equal[max(index - NEIGHBOURS, 0) : index])
                 if earlier := next((entry for entry in before if self._repeats(books, entry, later)), None):
                     chains[later] = chains.pop(earlier, [earlier])
                     chains[later].append(later)
@@ -142,27 +141,24 @@ class PaidAgain(RedFlag):
                 )
                 rows = [entry.row for entry in reversed(chain)]
                 amount = total_of(chain[1:])
-                is_striking = last.amount >= _STRIKING or last.amount % 10
-                yield (
-                    self.flag(rows, amount, sentence, is_likely=True)
-                    if is_striking
-                    else self.gap(rows, amount, sentence)
-                )
+                if last.amount >= _STRIKING or last.amount % 10:
+                    yield self.flag(rows, amount, sentence, is_likely=True)
+                else:
+                    yield self.gap(rows, amount, sentence)
 
     def _repeats(self, books: Books, first: LedgerEntry, second: LedgerEntry) -> bool:
         days = (second.day - first.day).days
         amount = second.amount
         links = links_of(books)
-        if days > (self.days if amount >= _STRIKING else self.small_days) or _as_written(
-            first
-        ) == _as_written(second):
+        most_days = self.days if amount >= _STRIKING else self.small_days
+        if days > most_days or _as_written(first) == _as_written(second):
             return False
-        if are_distinct(books, first, second) or words_said(first, "instalment") != words_said(
-            second, "instalment"
-        ):
+        if are_distinct(books, first, second):
+            return False
+        if words_said(first, "instalment") != words_said(second, "instalment"):
             return False
         if accounted(books, second):
-            # Only a month that is paid for again stands out of a series.
+            # A regular payment is a repeat only if both payments name the same month.
             period = links[first].period
             is_month = period is not None and period.start.month == period.end.month
             return (

@@ -1,4 +1,4 @@
-"""The red flag for money that was out for a time, which the rules on net sums do not see."""
+"""The red flag for a payment that was later refunded, which the rules on net amounts do not see."""
 
 from __future__ import annotations
 
@@ -55,23 +55,23 @@ class PaidAndReturned(RedFlag):
                 continue
             allowed = 0 if officers_named(books, parties_of(books, entry).payee, entry.day) else self.days
             back = [reversal for reversal in entry.row.reversals if (reversal.day - entry.day).days > allowed]
-            if not back or (amount := sum((reversal.amount for reversal in back), ZERO)) < self.large_expense:
+            amount = sum((reversal.amount for reversal in back), ZERO)
+            if not back or amount < self.large_expense:
                 continue
             sentence = _("On {day}, ¥{paid} was paid; by {last}, ¥{amount} was reversed or refunded.")
             sentence = sentence.format(
                 day=entry.day, paid=money(entry.booked), last=back[-1].day, amount=money(amount)
             )
-            # Here what came back is what counts.
+            # Drop the row's reversals, so that the flag does not report them as deducted from its amount.
             rows = [replace(entry.row, reversals=()), *(reversal.row for reversal in back)]
-            has_moved = any(_has_moved(books, reversal.row) for reversal in back)
-            yield (
-                self.flag(rows, amount, sentence, is_likely=True)
-                if has_moved
-                else self.gap(rows, amount, sentence)
-            )
+            if any(_has_moved(books, reversal.row) for reversal in back):
+                yield self.flag(rows, amount, sentence, is_likely=True)
+            else:
+                yield self.gap(rows, amount, sentence)
 
 
 def _has_moved(books: Books, row: Row) -> bool:
-    return bool(words_in(row.role("lead"), "refund")) or any(
-        line.amount > 0 for line in bank_lines(books, row)
-    )
+    """Return whether a reversal's description or the bank statement shows that money really came back."""
+    if words_in(row.role("lead"), "refund"):
+        return True
+    return any(line.amount > 0 for line in bank_lines(books, row))

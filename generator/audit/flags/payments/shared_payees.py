@@ -82,9 +82,8 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         areas: dict[tuple[str, int], dict[str, list[UntenderedWork]]] = {}
         for work in facts:
             for township in {"", work.township}:
-                areas.setdefault((township, work.day.year), {}).setdefault(firms[work.builder], []).append(
-                    work
-                )
+                builders = areas.setdefault((township, work.day.year), {})
+                builders.setdefault(firms[work.builder], []).append(work)
         flags: dict[str, Flag] = {}
         for (township, year), builders in sorted(areas.items()):
             whole = sum(map(_price, builders.values()))
@@ -111,9 +110,8 @@ class SharedPayee(CountyRedFlag[UntenderedWork]):
         is_likely = any(sameness(works[0].builder, work.builder) < Sameness.CERTAIN for work in works)
         for slug, grouped in groupby(works, lambda work: work.row.village):
             village_works = list(grouped)
-            rows = tuple(
-                work.row for work in (*village_works, *(work for work in largest if work.row.village != slug))
-            )
+            elsewhere = [work for work in largest if work.row.village != slug]
+            rows = tuple(work.row for work in (*village_works, *elsewhere))
             is_dated = "开工日" in dict(rows[0].cells)
             yield Flag(
                 name=self.name,

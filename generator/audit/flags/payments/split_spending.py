@@ -1,4 +1,4 @@
-"""The red flag on spending that is split to stay under a line."""
+"""The red flag on spending that is split to stay under the threshold for a meeting."""
 
 from __future__ import annotations
 
@@ -92,7 +92,9 @@ class SplitSpending(RedFlag):
         for entry in (payment for payment in books.ledger.payments if least <= payment.amount <= line):
             if accounted(books, entry) or is_decided(books, entry):
                 continue
-            if chain := next((x for x in chains[-NEIGHBOURS:] if self._follows(books, x[-1], entry)), None):
+            if chain := next(
+                (chain for chain in chains[-NEIGHBOURS:] if self._follows(books, chain[-1], entry)), None
+            ):
                 chain.append(entry)
             else:
                 chains.append([entry])
@@ -104,12 +106,10 @@ class SplitSpending(RedFlag):
         return same_payee(books, last, entry) or same_matter(last, entry)
 
     def _is_split(self, chain: Sequence[LedgerEntry], line: Decimal) -> bool:
+        if total_of(chain) <= line:
+            return False
         first, last = chain[0], chain[-1]
-        is_at_once = (
-            line == self.large_expense
-            and (last.day - first.day).days <= _SOON
-            and matter_of(first) == matter_of(last)
-        )
-        return total_of(chain) > line and (
-            is_at_once or sum(entry.amount >= line * _JUST_UNDER for entry in chain) > 1
-        )
+        is_soon = (last.day - first.day).days <= _SOON
+        if line == self.large_expense and is_soon and matter_of(first) == matter_of(last):
+            return True
+        return sum(entry.amount >= line * _JUST_UNDER for entry in chain) > 1

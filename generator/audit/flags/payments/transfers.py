@@ -55,9 +55,8 @@ class TransferUnmatched(RedFlag):
         near = timedelta(self.days)
         years = dict[int, list[Run]]()
         for run in unmatched_runs(books.ledger.transfers, near):
-            if books.covers(*days_of_other_half(run, near)) and not all(
-                _is_deposit(books, entry) for entry in run
-            ):
+            has_ledger = books.covers(*days_of_other_half(run, near))
+            if has_ledger and not all(_is_deposit(books, entry) for entry in run):
                 years.setdefault(run[0].day.year, []).append(run)
             else:
                 yield self.gap(*_unmatched([run]))
@@ -66,19 +65,23 @@ class TransferUnmatched(RedFlag):
 
 
 def _unmatched(runs: Sequence[Run]) -> tuple[list[Row], Decimal, str]:
-    """Return rows, amount and message; a run that adds up to nothing left an account and came back later."""
-    nets = [
-        net for run in runs for net in ([inflow(run)] if inflow(run) else (inflow([entry]) for entry in run))
-    ]
+    """Return the rows, amount and message of a flag on these transfers."""
+    nets = []
+    for run in runs:
+        if net := inflow(run):
+            nets.append(net)
+        else:
+            # The money left an account and came back later, so count each entry by itself.
+            nets += [inflow([entry]) for entry in run]
     left = -sum((net for net in nets if net < 0), ZERO)
     came = sum((net for net in nets if net > 0), ZERO)
     entries = sorted((entry for run in runs for entry in run), key=lambda entry: -abs(entry.amount))
-    sentence = (
-        _("¥{amount} was transferred out with no matching transfer in. ")
-        if left >= came
-        else _("¥{amount} was transferred in with no matching transfer out. ")
-    )
-    return [entry.row for entry in entries], max(left, came), sentence.format(amount=money(max(left, came)))
+    if left >= came:
+        sentence = _("¥{amount} was transferred out with no matching transfer in. ")
+    else:
+        sentence = _("¥{amount} was transferred in with no matching transfer out. ")
+    amount = max(left, came)
+    return [entry.row for entry in entries], amount, sentence.format(amount=money(amount))
 
 
 def _is_deposit(books: Books, entry: LedgerEntry) -> bool:

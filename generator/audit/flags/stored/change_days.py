@@ -1,6 +1,6 @@
-"""Tells whether a flag's records have changed since a reply that an earlier release noted.
+"""Decides whether a flag's records have changed since a reply that an earlier release stored.
 
-That release's rules cited other rows, so its digests cannot be computed again.
+That release's rules cited different rows, so its digests cannot be recomputed.
 """
 
 from __future__ import annotations
@@ -28,15 +28,15 @@ _UNKNOWN = _Days(date.max, date.max)
 
 @dataclass(frozen=True)
 class ChangeDays:
-    """A village's public and private ``folders``; git is asked only when a digest does not fit."""
+    """The dates of the files in a village's ``folders``. Git is run only if a stored digest differs."""
 
     folders: tuple[Path, ...] = ()
 
     def is_unchanged(self, flag: Flag, since: date) -> bool:
-        """Return whether each file that ``flag`` cites, with its payees and invoices, is as it was then."""
+        """Return whether the cited files, with their payees and invoices, are unchanged ``since``."""
         village_rows = [row for row in flag.rows if row.village == flag.village]
         cited = [self._files.get(_record_name(Path(row.file)), [_UNKNOWN]) for row in village_rows]
-        # Whatever day a reply bears, it is no older than the first of its records.
+        # A reply may be backdated, but cannot be older than the first of its records.
         since = max(since, min(file.added for files in cited for file in files))
         cited += (self._files.get(f"{INVOICES}/{row.item}-{row.stem}", []) for row in village_rows)
         # A reply has no time of day, and may have come before a change of the same day.
@@ -58,7 +58,8 @@ def _record_name(path: Path) -> str:
 def _days_of_files(folder: Path) -> dict[Path, _Days]:
     """Return when each file was added and last changed; of one outside git, only its time is known."""
     listing = ("--relative", "--no-renames", "--name-status")
-    log = git_output(folder, "log", "--reverse", "--first-parent", "--format=%cI", *listing, "--", ".") or ""
+    history = ("--reverse", "--first-parent", "--format=%cI")
+    log = git_output(folder, "log", *history, *listing, "--", ".") or ""
     edited = git_output(folder, "diff", *listing, "HEAD", "--", ".") or ""
     known = dict[Path, _Days]()
     day = date.max

@@ -27,7 +27,7 @@ def former_flags(books: Books) -> Iterator[Flag]:
         return
     history = books.corrections
     for correction in filter(is_restated, (*history.entries, *history.rearranged, *history.followers)):
-        rows, _said = corrected_rows(CorrectionCase(correction, None, None, None), books)
+        rows, _description = corrected_rows(CorrectionCase(correction, None, None, None), books)
         message = _(
             "{record} was changed on {day}. An earlier version of the program raised this flag. "
             "The program now follows rows between files and accounts, and would not raise it. "

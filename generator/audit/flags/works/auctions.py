@@ -19,13 +19,13 @@ _YEAR = 365
 
 
 class Auction(NamedTuple):
-    """A tender with the winner's ``leases`` of the following year, and those of ``others`` for its thing."""
+    """A tender by which the village lets or sells, with the contracts of the following year."""
 
     tender: Row
     price: Decimal
     opened: date
-    leases: list[Row]
-    others: list[Row]
+    leases: list[Row]  # the winner's contracts
+    others: list[Row]  # other people's contracts for a property with a similar name
 
 
 def auctions_of(books: Books) -> Sequence[Auction]:
@@ -33,7 +33,8 @@ def auctions_of(books: Books) -> Sequence[Auction]:
     auctions = []
     for tender in filter(is_letting, books.rows("tenders")):
         opened = tender.day("开标日") or tender.resource.period.end
-        auctions.append(auction := Auction(tender, tender.number("中选价") or ZERO, opened, [], []))
+        auction = Auction(tender, tender.number("中选价") or ZERO, opened, [], [])
+        auctions.append(auction)
         for row in newest_rows(books, "contracts"):
             signed = row.day("签订日") or row.day("开始日")
             if signed and not 0 <= (signed - opened).days <= _YEAR:
@@ -42,7 +43,7 @@ def auctions_of(books: Books) -> Sequence[Auction]:
                 auction.leases.append(row)
             elif signed and names_matter(tender.text("项目"), row.role("lead")):
                 auction.others.append(row)
-    # The thing may have been auctioned again, or have a namesake.
+    # Another person's contract is in order if it results from a different auction.
     won = {row for auction in auctions for row in auction.leases}
     return [sale._replace(others=[row for row in sale.others if row not in won]) for sale in auctions]
 

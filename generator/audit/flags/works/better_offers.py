@@ -50,13 +50,17 @@ class BetterOfferLost(RedFlag):
             price = tender.number("中选价") or ZERO
             sign = 1 if is_letting(tender) else -1
             winners = [offer for offer in offers if offer.text("结果") == "中选"]
-            better = {
-                offer: gain
-                for offer in offers
-                if price and (offered := offer.number("报价")) and (gain := (offered - price) * sign) > 0
-                if offer not in winners and offer.text("是否合格") != "不合格"
-                if party_of(offer.text("单位")) != party_of(tender.text("中选单位"))
-            }
+            if not price:
+                continue
+            # The better valid offers, each with what the village would have gained.
+            better = {}
+            for offer in offers:
+                offered = offer.number("报价")
+                if not offered or offer in winners or offer.text("是否合格") == "不合格":
+                    continue
+                gain = (offered - price) * sign
+                if gain > 0 and party_of(offer.text("单位")) != party_of(tender.text("中选单位")):
+                    better[offer] = gain
             if better:
                 rows = [tender, *winners, *better]
                 most = max(better.values())

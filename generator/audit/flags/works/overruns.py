@@ -1,4 +1,4 @@
-"""Prices that rose: from the offer to the contract, and from the contract to the settlement."""
+"""Red flags on prices that rose from the bid to the contract, or from the contract to the settlement."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ class _RiseFlag(RedFlag):
     def unless_decided(
         self, books: Books, project: Project, flag: Flag, *, first: Decimal, last: Decimal
     ) -> Iterator[Flag | NotCompared]:
-        """Yield ``flag``, unless meetings let the price go from ``first`` to ``last``; in doubt a gap."""
+        """Yield ``flag`` unless meetings approved a rise from ``first`` to ``last``, or a gap if unclear."""
         meetings = meetings_of(books)
         since = project.opened or date.min
         thing = things_of(books).of_row(project.row) if project.row.resource.item.name == "projects" else None
         later = [
-            other_meeting
-            for other_meeting in meetings.all
-            if other_meeting.day >= since and other_meeting.passed and not other_meeting.revoked_by
+            meeting
+            for meeting in meetings.all
+            if meeting.day >= since and meeting.passed and not meeting.revoked_by
         ]
         decisions = (
             decision for meeting in later for decision in meeting.decisions if thing in decision.things
@@ -41,16 +41,14 @@ class _RiseFlag(RedFlag):
         if allowed >= last:
             return
         named = meetings.of_thing(thing) if thing else ()
-        for meeting in (
-            later_meeting
-            for later_meeting in later
-            if not (later_meeting.decisions and all(x.things for x in later_meeting.decisions))
-        ):
+        for meeting in later:
+            if meeting.decisions and all(decision.things for decision in meeting.decisions):
+                # Every decision names its subject, so any that concern this project were counted above.
+                continue
             sums = [*meeting.sums, *(decision.amount for decision in meeting.decisions if decision.amount)]
             is_enough = not sums or _highest_price(sums, first, allowed) >= last
-            if flag.amount in sums or (
-                is_enough and (meeting in named or names_matter(meeting.title, project.name))
-            ):
+            may_approve = is_enough and (meeting in named or names_matter(meeting.title, project.name))
+            if flag.amount in sums or may_approve:
                 sentence = _(
                     "The price of “{name}” rose, "
                     "and the increase could not be matched to an amount approved by the meeting of {day}."
@@ -88,17 +86,19 @@ class SettlementAboveContract(_RiseFlag):
         """Yield a flag for each project that is dearer than agreed."""
         for project in books.once(projects_of):
             row = project.row
-            lots = [] if row.number("合同价") else project.lots
-            agreed = row.number("合同价") or sum(
-                (lot.number("合同价") or _offered([lot]) for lot in lots), ZERO
-            )
+            agreed = row.number("合同价") or ZERO
+            lots = [] if agreed else project.lots
+            if not agreed:
+                agreed = sum((lot.number("合同价") or _offered([lot]) for lot in lots), ZERO)
             final = row.number("结算价") or row.number("已付") or ZERO
             if final > agreed > 0:
-                sentence = (
-                    _("“{name}”: the contract price is ¥{agreed}, but the final price is ¥{final}.")
-                    if row.number("结算价")
-                    else _("“{name}”: the contract is for ¥{agreed}, and ¥{final} was paid.")
-                ).format(name=project.name, agreed=money(agreed), final=money(final))
+                if row.number("结算价"):
+                    sentence = _(
+                        "“{name}”: the contract price is ¥{agreed}, but the final price is ¥{final}."
+                    )
+                else:
+                    sentence = _("“{name}”: the contract is for ¥{agreed}, and ¥{final} was paid.")
+                sentence = sentence.format(name=project.name, agreed=money(agreed), final=money(final))
                 is_likely = project.is_likely and bool(lots)
                 flag = self.flag([row, *lots], final - agreed, sentence, is_dated=False, is_likely=is_likely)
                 first = min(_offered(project.lots) or agreed, agreed)

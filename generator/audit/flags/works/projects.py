@@ -59,9 +59,12 @@ class Project:
 def projects_of(books: Books) -> Sequence[Project]:
     """Return the projects, each tender with the only one that fits it best; ask through ``books.once``."""
     projects = [Project(row) for row in newest_rows(books, "projects")]
-    for tender in (row for row in books.rows("tenders") if not is_letting(row)):
+    for tender in books.rows("tenders"):
+        if is_letting(tender):
+            continue
         signs = [_signs(project, tender) for project in projects]
-        if any(best := max(signs, default=())) and signs.count(best) == 1:
+        best = max(signs, default=())
+        if any(best) and signs.count(best) == 1:
             project = projects[signs.index(best)]
             project.tenders.append(tender)
             project.is_likely |= not any(best[:2])
@@ -69,20 +72,20 @@ def projects_of(books: Books) -> Sequence[Project]:
 
 
 def _signs(project: Project, tender: Row) -> tuple[bool, ...]:
-    """Return whether they share their key, their day and a like name, their name, their builder and price."""
+    """Return the signs that a tender belongs to a project, the strongest first."""
     row = project.row
     name = tender.text("项目")
     key = tender.text("项目号")
     day = row.day("开标日") or row.day("开工日") or row.resource.period.end
     is_near = abs(day - tender.resource.period.end) < _YEAR and not are_apart(name, project.name)
-    return (
-        bool(key) and key == row.text("项目号"),
-        is_near and day == tender.day("开标日") and are_alike(name, project.name),
-        is_near and subject_of(name) == subject_of(project.name),
-        is_near
-        and row.number("合同价") == tender.number("中选价")
-        and same_party(project.builder, tender.text("中选单位")),
-    )
+    has_same_key = bool(key) and key == row.text("项目号")
+    if not is_near:
+        return has_same_key, False, False, False
+    has_same_day = day == tender.day("开标日") and are_alike(name, project.name)
+    has_same_name = subject_of(name) == subject_of(project.name)
+    has_same_price = row.number("合同价") == tender.number("中选价")
+    has_same_deal = has_same_price and same_party(project.builder, tender.text("中选单位"))
+    return has_same_key, has_same_day, has_same_name, has_same_deal
 
 
 def firm_name(name: str) -> str:
@@ -91,7 +94,7 @@ def firm_name(name: str) -> str:
 
 
 def firms_of(builders: Iterable[str]) -> dict[str, str]:
-    """Return for each spelling of a builder the firm that it means, as that was first written."""
+    """Map each spelling of a builder to its firm, under the firm's first spelling."""
     parties = {builder: head_of(firm_name(builder)).removesuffix("班组") for builder in builders}
     firms = party_groups(parties.values())
     return {builder: firms[party] for builder, party in parties.items()}
@@ -100,11 +103,11 @@ def firms_of(builders: Iterable[str]) -> dict[str, str]:
 def offers_of(tender: Row) -> list[Row]:
     """Return the offers that a tender lists."""
     table = tender.resource.parts.get("报价")
-    return [Row(tender.resource, table, at, "报价") for at in range(len(table))] if table else []
+    return [Row(tender.resource, table, index, "报价") for index in range(len(table))] if table else []
 
 
 def is_letting(tender: Row) -> bool:
-    """Return whether the village lets or sells by a tender, so that its 控制价 is a floor."""
+    """Return whether the village lets or sells by this tender, so that its 控制价 is a minimum price."""
     if tender.text("项目号"):
         return False
     name = tender.text("项目")

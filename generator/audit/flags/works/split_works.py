@@ -1,4 +1,4 @@
-"""One job entered as several, each too small for a tender."""
+"""The red flag on one job that is split into several projects, each too small to need a tender."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from decimal import Decimal
 from itertools import chain
 from math import ceil
 
+# How many earlier jobs and projects a project is compared with, so that the time stays linear.
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.projects import Project, firms_of, projects_of
 from generator.check.books.village_books import Books
@@ -53,12 +54,14 @@ class SplitWorks(RedFlag):
         """Yield a flag for each set of projects that looks like one job."""
         county_line = books.config.settings.thresholds.get("tender")
         lacks_tenders = not books.resources("tenders") or books.unusable("tenders")
-        small = [
-            project
-            for project in books.once(projects_of)
-            if project.builder and _price(project) and (county_line is None or _price(project) <= county_line)
-            if not (project.tenders or (lacks_tenders and project.row.day("开标日")))
-        ]
+        small = []
+        for project in books.once(projects_of):
+            price = _price(project)
+            if not project.builder or not price:
+                continue
+            may_be_tendered = project.tenders or (lacks_tenders and project.row.day("开标日"))
+            if not may_be_tendered and (county_line is None or price <= county_line):
+                small.append(project)
         for job in self._jobs(small):
             prices = [_price(project) for project in job]
             line = county_line or self.tender * ceil(max(prices) / self.tender)
@@ -87,9 +90,10 @@ class SplitWorks(RedFlag):
 
     def _follows(self, first: Project, second: Project) -> bool:
         is_near = (_start(second) - (first.row.day("完工日") or _start(first))).days <= self.days
-        ours, theirs = first.name, second.name
         is_one_place = (
-            places_of(ours) & places_of(theirs) or names_matter(ours, theirs) or names_matter(theirs, ours)
+            places_of(first.name) & places_of(second.name)
+            or names_matter(first.name, second.name)
+            or names_matter(second.name, first.name)
         )
         return is_near and bool(is_one_place)
 

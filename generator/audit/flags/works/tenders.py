@@ -1,4 +1,4 @@
-"""Tenders that chose nobody: without a rival, after the start, or with another builder."""
+"""Red flags on tenders that decided nothing: there was no rival, work had begun, or another firm built."""
 
 from __future__ import annotations
 
@@ -90,7 +90,7 @@ class StartBeforeTender(RedFlag):
             days = [day for row in (project.row, *project.tenders[:1]) if (day := row.day("开标日"))]
             if days and (deed := next(_early_deeds(books, project, max(days)), None)):
                 price = project.row.number("合同价") or project.row.number("预算")
-                sentence = deed.said.format(name=project.name, start=deed.day, opened=deed.opened)
+                sentence = deed.sentence.format(name=project.name, start=deed.day, opened=deed.opened)
                 is_likely = project.is_likely or deed.is_guessed
                 yield self.flag(
                     [project.row, *deed.rows], price, sentence, day=deed.opened, is_likely=is_likely
@@ -98,7 +98,9 @@ class StartBeforeTender(RedFlag):
 
 
 class _Deed(NamedTuple):
-    said: str
+    """Something that happened on ``day``, before the bids were ``opened``."""
+
+    sentence: str
     day: date
     opened: date
     rows: list[Row]
@@ -111,30 +113,25 @@ def _early_deeds(books: Books, project: Project, opened: date) -> Iterator[_Deed
     links = links_of(books)
     start = row.day("开工日") or row.day("完工日")
     if start and start < opened and row.text("进度") != "未开工":
-        yield _Deed(
-            _("“{name}”: work had begun by {start}, and bids were opened only on {opened}."),
-            start,
-            opened,
-            first,
-        )
+        sentence = _("“{name}”: work had begun by {start}, and bids were opened only on {opened}.")
+        yield _Deed(sentence, start, opened, first)
     for tender in project.tenders:
-        if (signed := tender.day("合同签订日")) and signed < (opened_on := tender.day("开标日") or signed):
-            yield _Deed(
-                _("“{name}”: the contract was signed on {start}, and bids were opened only on {opened}."),
-                signed,
-                opened_on,
-                [tender],
+        signed = tender.day("合同签订日")
+        opened_on = tender.day("开标日")
+        if signed and opened_on and signed < opened_on:
+            sentence = _(
+                "“{name}”: the contract was signed on {start}, and bids were opened only on {opened}."
             )
-    early = (entry for entry in links.entries_of(things_of(books).of_row(row)) if entry.day < opened)
-    paid = [
-        entry
-        for entry in early
-        if not entry.is_income
-        and entry.amount > 0
-        and same_party(project.builder, parties_of(books, entry).payee)
-        # The builder may have done another job before.
-        and ("things" not in links[entry].guessed or names_matter(matter_of(entry), project.name))
-    ]
+            yield _Deed(sentence, signed, opened_on, [tender])
+    paid = []
+    for entry in links.entries_of(things_of(books).of_row(row)):
+        if entry.day >= opened or entry.is_income or entry.amount <= 0:
+            continue
+        if not same_party(project.builder, parties_of(books, entry).payee):
+            continue
+        # A guessed link needs a matching description too, because the builder may have done another job.
+        if "things" not in links[entry].guessed or names_matter(matter_of(entry), project.name):
+            paid.append(entry)
     if paid:
         sentence = _("“{name}”: the builder was paid on {start}, and bids were opened only on {opened}.")
         rows = [*first, *(entry.row for entry in paid)]
@@ -142,7 +139,7 @@ def _early_deeds(books: Books, project: Project, opened: date) -> Iterator[_Deed
 
 
 class BuilderNotWinner(RedFlag):
-    """Somebody builds who did not win."""
+    """A project's builder did not win its tender."""
 
     name = "builder-not-winner"
     kind = N_("Work done by someone other than the winning bidder")
@@ -168,16 +165,16 @@ class BuilderNotWinner(RedFlag):
         """Yield a flag for each project whose builder won no tender, and a gap for each loose tender."""
         projects = books.once(projects_of)
         joined = {tender for project in projects for tender in project.tenders}
-        for tender in (
-            tender_row
-            for tender_row in books.rows("tenders")
-            if tender_row not in joined and not is_letting(tender_row)
-        ):
+        for tender in books.rows("tenders"):
+            if tender in joined or is_letting(tender):
+                continue
             sentence = _("“{name}” is not linked to a row in the projects table.").format(
                 name=tender.text("项目")
             )
             yield self.gap([tender], tender.number("中选价"), sentence)
-        for project in (tendered for tendered in projects if tendered.tenders and tendered.builder):
+        for project in projects:
+            if not project.tenders or not project.builder:
+                continue
             row = project.row
             builder = project.builder
             last = project.tenders[-1]
