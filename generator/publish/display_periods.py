@@ -83,7 +83,7 @@ class PublicationRegisters:
         }
 
     def village(self, slug: str) -> Village | None:
-        """Return the village at ``slug``, None where the county has none there any more."""
+        """Return the village at ``slug``, or None if the county no longer has one."""
         return self._villages.get(slug)
 
     def slug_at(self, folder: str) -> str:

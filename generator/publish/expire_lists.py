@@ -76,9 +76,8 @@ def write_commitment(
     if not resource.salt:
         # The salt is written first: a commitment without its salt proves nothing.
         write_atomic(_private_file(config, village, resource, SALT_SUFFIX), f"{salt}\n".encode("ascii"))
-    path = (
-        config.settings.content / village.folder / resource.item.name / f"{resource.stem}{COMMITMENT_SUFFIX}"
-    )
+    folder = config.settings.content / village.folder / resource.item.name
+    path = folder / f"{resource.stem}{COMMITMENT_SUFFIX}"
     write_atomic(path, commitment_text(commitment, config.settings.language, resource.item.schema).encode())
     return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
@@ -143,7 +142,7 @@ def _last_days(
         elif merged is None or (until and merged.commitment and versions.is_committed(stored)):
             until = last_day_of_unmerged(stored, until, versions, config)
         else:
-            # The deletion would lose an uncommitted edit, or totals that no commitment keeps.
+            # Deleting the list would lose an uncommitted edit, or totals that no commitment records.
             continue
         if until is not None:
             yield stored, until

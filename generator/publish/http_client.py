@@ -72,7 +72,7 @@ def http_request(
         with opener.open(request, timeout=seconds) as response:
             body: bytes = response.read(largest + 1)
     except http.client.HTTPException as error:
-        # The error's own text may quote whatever the host sent.
+        # Report only the error's type, because its message may quote anything that the host sent.
         raise ConnectionResetError(type(error).__name__) from error
     if len(body) > largest:
         raise ResponseTooLargeError(address)

@@ -90,16 +90,14 @@ def _lacks_only_lists(published: bytes, anew: bytes, lists: Collection[str]) -> 
     try:
         rebuilt = json.loads(anew)
         held = {(page["url"], page.get("source")) for page in rebuilt}
-        return bool(
-            rebuilt
-            == [
-                page
-                for page in json.loads(published)
-                if "until" not in page
-                or page["url"].partition("/")[0] not in lists
-                or (page["url"], page["source"]) in held
-            ]
-        )
+        comparable = [
+            page
+            for page in json.loads(published)
+            if "until" not in page
+            or page["url"].partition("/")[0] not in lists
+            or (page["url"], page["source"]) in held
+        ]
+        return bool(rebuilt == comparable)
     except (ValueError, LookupError, TypeError, AttributeError):
         return False
 

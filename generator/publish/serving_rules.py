@@ -77,5 +77,5 @@ def temporary_lists(config: CountyConfig) -> tuple[str, ...]:
 
 
 def languages_below(config: CountyConfig) -> tuple[str, ...]:
-    """Return the folders in which the pages of further languages stand."""
+    """Return the folders of the languages other than the first."""
     return tuple(language.code for language in config.languages[1:])

@@ -17,24 +17,22 @@ from generator.core.values.finding import Finding, Place
 from generator.publish.storage.precompress import is_worth_compressing
 
 MB = 1 << 20
-# What a village of the benchmark adds to each language's pages in a year.
+# The bytes that a village of the benchmark adds to each language's pages in a year.
 _VILLAGE_YEAR = 1.2 * MB
 _YEAR_DAYS = 365
-# A new county attaches the receipts of earlier months at once, so a shorter time shows no pace.
+# A new county attaches the receipts of earlier months all at once, so a shorter period overstates growth.
 _FEWEST_DAYS = 90
 _HORIZON_YEARS = 20
 
 
 class SizeLimit(NamedTuple):
-    """The largest site, and the untranslated ``name`` of that limit.
-
-    A limit that the host's administrator may have raised is not ``is_binding``, and refuses nothing.
-    ``entries`` is the host's default limit on files and folders, or 0. That limit never refuses a site.
-    """
+    """The largest site that a host or the county allows."""
 
     megabytes: int
-    name: str
+    name: str  # untranslated
+    # False if the host's administrator may have raised the limit; then it never refuses a site.
     is_binding: bool = True
+    # The host's default limit on files and folders, or 0. It never refuses a site.
     entries: int = 0
 
 
@@ -155,7 +153,7 @@ class HostUsage(NamedTuple):
 
 
 def size_limit(settings: Settings, host: str) -> SizeLimit | None:
-    """Return the limit of a county whose site is on the Pages of ``host``, or elsewhere for ""."""
+    """Return the size limit for a site on the Pages service of ``host``; "" means any other hosting."""
     of_host = HOST_LIMITS.get(host)
     if not settings.size_limit_mb:
         return of_host
@@ -168,7 +166,7 @@ def size_limit(settings: Settings, host: str) -> SizeLimit | None:
 def host_usage(
     size: SiteSize, limit: SizeLimit, *, settings: Settings, villages: int, day: date
 ) -> HostUsage:
-    """Return the usage of a county whose pages grow as usual, and whose receipts keep their pace so far."""
+    """Return the site's usage, assuming typical growth of pages and the county's past rate of receipts."""
     pages = _VILLAGE_YEAR * villages * max(len(settings.languages), 1)
     days = max((day - settings.disclosure_start).days, _FEWEST_DAYS)
     return HostUsage(size, limit, day, pages + size.receipts * _YEAR_DAYS / days)

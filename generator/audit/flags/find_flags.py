@@ -267,7 +267,7 @@ def county_flags(results: Iterable[VillageFlags], config: CountyConfig) -> Villa
 
 def _of_county(flag: Flag, unseen: Unseen | None) -> Flag:
     # Change the subject, because the same red flag may have flagged this row within its village.
-    flag = replace(flag, subject=f"{flag.subject}/county")
+    flag = flag._replace(subject=f"{flag.subject}/county")
     return unseen.said_on(flag, flag.day) if unseen else flag
 
 

@@ -1,1 +1,1 @@
-"""Carries an erasure from the history to every place that may still hold what it erased."""
+"""Removes erased data from every place outside the git history that may still have it."""

@@ -44,7 +44,7 @@ def host_has_forgotten(root: Path, remote: str, console: Console) -> bool:
 
 
 def _list_published_ids(root: Path) -> None:
-    """Write the missing files for the records that cunwu 0.6.0 or earlier wrote, which have the ids."""
+    """Write the missing lists of commit ids from purge records of cunwu 0.6.0 or earlier, which have them."""
     for record, successors in published_ids(root).items():
         if not list_path(root, record).is_file():
             write_list(root, record, successors)

@@ -1,4 +1,4 @@
-"""Gives a purge of the private repository the signers and the log of the public one.
+"""Connects a purge of the private repository with the signers and the log of the public one.
 
 A purge rewrites the git history to remove personal data. The private repository holds the lists of persons.
 """
@@ -25,13 +25,14 @@ def holds_lists(root: Path) -> bool:
 
 
 def county_beside(root: Path) -> Path | None:
-    """Return the county, around or beside ``root``, whose lists lie in that repository."""
+    """Return the county, around or beside ``root``, whose lists are in that repository."""
     beside = sorted(path.parents[1] for path in root.parent.glob(f"*/{_SETTINGS}"))
-    if holds_lists(root):
-        for county in (root.parent, *beside):
-            private = lists_folder(county)
-            if private is not None and private.resolve().is_relative_to(root):
-                return county
+    if not holds_lists(root):
+        return None
+    for county in (root.parent, *beside):
+        private = lists_folder(county)
+        if private is not None and private.resolve().is_relative_to(root):
+            return county
     return None
 
 
@@ -48,7 +49,7 @@ def with_former_names(root: Path, paths: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def purge_signer(root: Path, key: Path | None) -> Signer:
-    """Return who signs a purge at ``root``; one of lists is signed by a key that their county lists."""
+    """Return the signer of a purge at ``root``. A purge of lists needs a key that their county allows."""
     county = county_beside(root)
     if county is not None and (county / ALLOWED).is_file():
         signs_from = root if git_output(root, "config", "user.signingkey") else county

@@ -42,15 +42,11 @@ _TAG = re.compile(r"<[^<>]*>")
 
 @dataclass(frozen=True, slots=True)
 class Inspection:
-    """The places that show a value, and the errors that keep something off the site; neither repeats a value.
+    """What a search for a purged value found. None of these texts repeats the value."""
 
-    ``errors`` maps a file, a column and a code to the error's wording. ``unseen`` are the lists of persons
-    that are on display and that this machine lacks.
-    """
-
-    places: tuple[str, ...]
-    errors: dict[tuple[str, str, str], str]
-    unseen: tuple[str, ...]
+    places: tuple[str, ...]  # the cells and pages that show the value
+    errors: dict[tuple[str, str, str], str]  # the description of each error, by file, column and code
+    unseen: tuple[str, ...]  # the lists of persons that are on display, but are not on this machine
 
 
 def inspect_records(
@@ -80,20 +76,21 @@ def inspect_records(
                 unseen += lists
     except SetupError as problem:
         errors["", "", ""] = redact(str(problem))
-    for finding in (finding for finding in findings if finding.is_error):
+    for finding in findings:
+        if not finding.is_error:
+            continue
         place = finding.place
         where = _format_location(place.file, place.line, place.column)
-        # A message may quote a cell in a spelling that is not recognised.
-        errors[redact(place.file), redact(place.column or ""), finding.code] = (
-            f"{redact(where)} [{finding.code}]"
-        )
+        key = (redact(place.file), redact(place.column or ""), finding.code)
+        # Give only the code, because the message may quote the value in a spelling that is not recognised.
+        errors[key] = f"{redact(where)} [{finding.code}]"
     return Inspection(tuple(map(redact, locations)), errors, tuple(map(redact, unseen)))
 
 
 def confirm_purge(
     root: Path, patterns: ValuePatterns, today: date, console: Console, before: Inspection | None = None
 ) -> bool:
-    """Say where a value is still shown, and the errors that are new since ``before``; return if none is."""
+    """Report where a value is still shown, and errors that are new since ``before``; True if neither."""
     after = inspect_records(root, patterns, today)
     broken = [text for key, text in after.errors.items() if before and key not in before.errors]
     reasons = (erasure.record.reason for erasure in read_erasures(root))
@@ -171,7 +168,8 @@ def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> 
             if patterns.are_shown_in(",".join(row)):
                 yield _format_location(display_path, line)
     except csv.Error:
-        yield from [display_path] if patterns.are_shown_in(text) else ()
+        if patterns.are_shown_in(text):
+            yield display_path
 
 
 def _load_reader(root: Path) -> tuple[CountyConfig, PackageReader]:

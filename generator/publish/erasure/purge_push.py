@@ -38,22 +38,19 @@ _HOST_REF_PREFIXES = (
     "refs/environments/",
     "refs/keep-around/",
 )
-# Pictures, each without a history; they are erased one by one.
+# Each of these refs holds one receipt image and has no history. Receipts are erased separately.
 _RECEIPTS = "refs/receipts/"
 
 
 @dataclass(frozen=True, slots=True)
 class PurgedRemote:
-    """A remote before the purge: the ids of its ``refs``, its ``main`` branch, and its built ``sites``.
-
-    ``of_host`` are the refs that only the code host can change.
-    """
+    """The state of a remote before the purge."""
 
     name: str
-    main: str
-    refs: Mapping[str, str]
-    sites: tuple[str, ...] = ()
-    of_host: Mapping[str, str] = field(default_factory=dict)
+    main: str  # the ref of the main branch
+    refs: Mapping[str, str]  # the commit id of each ref
+    sites: tuple[str, ...] = ()  # the refs that hold built sites
+    of_host: Mapping[str, str] = field(default_factory=dict)  # the refs that only the code host can change
 
     @property
     def tracking(self) -> str:
@@ -62,7 +59,7 @@ class PurgedRemote:
 
 
 def open_remote(root: Path, key: Path | None) -> PurgedRemote:
-    """Fetch all that the remote holds; raises PurgeRefusedError where it would not take the purge."""
+    """Fetch all refs of the remote; raises PurgeRefusedError if it would not accept the purge."""
     branch = git_text(root, "symbolic-ref", "HEAD")
     name = remote_of(root, branch)
     if name is None:
@@ -99,7 +96,7 @@ def _require_known_key(root: Path, key: Path | None, commit: str) -> None:
 
 
 def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) -> bool:
-    """Push the rewritten refs and print what the remote says; return whether all is clean and served."""
+    """Push the rewritten refs; return whether the remote is clean and the site was published again."""
     if not reaches(root, "HEAD", remote.tracking):
         console.warn(
             _(
@@ -124,7 +121,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
             )
         )
         return False
-    # After the main branch: a server checks the other refs from where they leave it.
+    # Push the other refs after the main branch, because the server checks them from their merge base with it.
     answers = {
         ref: _push(root, "--force", remote.name, f"{name}:{ref}")
         for ref, name in others.items()
@@ -148,7 +145,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
             "replace a site's branch with cunwu publish --branch, and delete any other"
         )
         console.warn(message.format(ref=ref))
-    # What is still stored here after the purge has been searched; of the rest nothing is known.
+    # Commits that this clone still has were searched by the purge. The others may contain the value.
     unchecked = [
         ref for ref, old in remote.of_host.items() if try_git(root, "cat-file", "-e", old).returncode
     ]
@@ -165,7 +162,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
 
 
 def has_no_old_site(root: Path, console: Console) -> bool:
-    """Return False, and say so, where a folder that this clone published to is from before a purge."""
+    """Return False, with a warning, if a folder that this clone published to predates a purge."""
     problems = list(sweep_other_folders(county_beside(root) or root, None, [], console))
     for problem in problems:
         console.warn(_("Not fully purged: {problem}").format(problem=problem))
@@ -173,7 +170,7 @@ def has_no_old_site(root: Path, console: Console) -> bool:
 
 
 def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
-    """Delete this clone's pages and caches; return False, and say so, where a private list has the value."""
+    """Delete this clone's pages and caches; return False, with a warning, if a private list has the value."""
     try:
         private = load_settings(root).private_content
     except SetupError:
@@ -197,9 +194,10 @@ def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
 
 
 def is_published(root: Path, remote: PurgedRemote, record: str, console: Console) -> bool:
-    """Take over the log that the server committed; return whether it names the record, or there is none."""
+    """Pull the log that the server committed; return whether it records the purge, or there is no log."""
     fetch(root, remote.name, [f"+{remote.main}:{remote.tracking}"], is_trusted=False)
-    try_git(root, "-c", "core.hooksPath=/dev/null", "merge", "--quiet", "--ff-only", remote.tracking)
+    without_hooks = ("-c", "core.hooksPath=/dev/null")
+    try_git(root, *without_hooks, "merge", "--quiet", "--ff-only", remote.tracking)
     county = county_beside(root) if holds_lists(root) else root
     if county is None:
         console.say(
@@ -237,7 +235,7 @@ def _remote_log(county: Path) -> bytes:
 
 
 def _push(root: Path, force: str, remote: str, refspec: str) -> tuple[bool, str]:
-    """Return whether the remote takes a push, and what it says."""
+    """Return whether the remote accepts a push, and its output."""
     process = try_git(root, "push", "--quiet", force, "--", remote, refspec)
     return not process.returncode, process.stderr.decode("utf-8", "replace")
 

@@ -68,7 +68,7 @@ def sweep_county(root: Path, target: Path, console: Console) -> bool:
         state = [*erasures, *branches] if branches else list(record_digests(root))
         store = _bare_repository(root)
         if state:
-            for top_folder in (root, *filter(None, [store])):
+            for top_folder in (root, store) if store else (root,):
                 problems += _sweep_repository(top_folder, state, console, is_server=store is not None)
     lists = purged_lists(root, lists_folder(root))
     if lists is not None and find_top(lists) == lists:
@@ -103,9 +103,11 @@ def sweep_other_folders(
     if not purges:
         return
     for folder in known_targets(root):
-        if folder != target and is_before(folder, purges):
+        if folder == target:
+            continue
+        if is_before(folder, purges):
             yield _old_folder_message(root, folder)
-        elif folder != target:
+        else:
             yield from _sweep_sites(root, folder, purges, branches, console)
 
 
@@ -125,9 +127,9 @@ def _keep_only(target: Path, served: Path) -> None:
 def _sweep_sites(
     root: Path, target: Path, purges: Sequence[str], branches: list[str], console: Console
 ) -> Iterator[str]:
-    """Remove the releases from before the purges and renew the mirrors; yield what is left.
+    """Remove the releases from before the purges and update the mirrors; yield a message for each failure.
 
-    ``branches`` receives the branches that hold no site from before.
+    The names of the mirror branches that are now up to date are appended to ``branches``.
     """
     served = current_release(target)
     if served is None:
@@ -146,7 +148,7 @@ def _sweep_sites(
 def _renew_mirrors(
     root: Path, target: Path, last: int, branches: list[str], console: Console
 ) -> Iterator[str]:
-    """Update each mirror that shows a log line before ``last``; yield those out of reach."""
+    """Update each mirror that shows a log entry before ``last``; yield a message for each failure."""
     for mirror, line in known_mirrors(target).items():
         try:
             if line < last:
@@ -159,7 +161,8 @@ def _renew_mirrors(
                 "If you have removed that copy, run {command}"
             ).format(name=mirror.name, problem=without_credentials(str(problem)), command=command)
         else:
-            branches += [mirror.name] if mirror.branch else []
+            if mirror.branch:
+                branches.append(mirror.name)
 
 
 def _bare_repository(root: Path) -> Path | None:
@@ -196,7 +199,8 @@ def _sweep_repository(
 ) -> Iterator[str]:
     """Delete the erased objects of one repository, once for each state of ``purges``; yield what is left.
 
-    On a server, the branches and tags that lead to them are deleted too. Elsewhere they are somebody's work.
+    On a server, the branches and tags that lead to them are deleted too. In a clone they are kept, because
+    they may be someone's work.
     The purge records are ``trusted``, or else those in the repository that have a valid signature.
     """
     folder = git_folder(top_folder)
@@ -218,7 +222,7 @@ def _sweep_repository(
                 )
     prune(top_folder)
     if "CUNWU_NIGHT" not in os.environ:
-        # The last night's findings quote cells.
+        # Delete the last nightly report, because its findings quote cells.
         (folder / "cunwu-night.txt").unlink(missing_ok=True)
     if any(record.removed for record in records):
         from generator.read.formats.ocr.reader import ocr_cache_folder

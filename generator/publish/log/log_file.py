@@ -87,9 +87,10 @@ class LogFile(NamedTuple):
         """Return the SHA-256 of log entry ``number``, taking it from the next entry if there is one."""
         if number < len(self.entries):
             return self.entries[number].before
-        return (
-            hashlib.sha256(self.log[self.log.rfind(b"\n", 0, -1) + 1 : -1]).hexdigest() if number else START
-        )
+        if not number:
+            return START
+        last_line = self.log[self.log.rfind(b"\n", 0, -1) + 1 : -1]
+        return hashlib.sha256(last_line).hexdigest()
 
     def entry_for(self, manifest: Manifest, records: Mapping[str, str], moment: datetime) -> LogEntry:
         """Return the next log entry, which publishes the site of ``manifest`` with these record digests."""
@@ -305,7 +306,7 @@ def commit_log(root: Path, number: int, tell: Callable[[str], None] = lambda _to
     if branch is None or remote is None:
         commit_lines(root, number)
         return True
-    # While the remote does not answer, the commit waits, and may later be pushed together with records.
+    # If the remote is unreachable, the commit may later be pushed with records, and must not skip CI then.
     is_reached = try_git(root, "fetch", "--quiet", "--", remote, extra=with_prompts()).returncode == 0
     commit_lines(root, number, mark=skip_mark(root) if is_reached else "")
     upstream = upstream_branch(root, branch)
@@ -349,16 +350,9 @@ def commit_lines(
         with county_language(root):
             subject = _("Register publication {number}").format(number=number)
         message = f"{subject}{mark}\n\n{ENTRY_TRAILER}{number}{body}{seal and _SEAL + seal}"
-        git_text(
-            root,
-            *author_options(root, _("Publishing")),
-            "commit",
-            "--quiet",
-            "--message",
-            message,
-            "--",
-            _FILES,
-        )
+        author = author_options(root, _("Publishing"))
+        commit = ("commit", "--quiet", "--message", message, "--", _FILES)
+        git_text(root, *author, *commit)
 
 
 def is_main_checkout(root: Path, remote: str, upstream: str) -> bool:
@@ -372,7 +366,8 @@ def is_main_checkout(root: Path, remote: str, upstream: str) -> bool:
     # A CI pipeline has a detached HEAD. Its commits beyond the branch may change only the log.
     remote_ref = f"refs/remotes/{remote}/{upstream.removeprefix('refs/heads/')}"
     tips = [f"^{tip}" for tip in (upstream, remote_ref) if resolve_commit(root, tip)]
-    return not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", ":/", f":!{_FILES}")
+    all_but_log = (":/", f":!{_FILES}")
+    return not git_text(root, "rev-list", "--full-history", "HEAD", *tips, "--", *all_but_log)
 
 
 def require_own_commits(root: Path, remote: str, upstream: str) -> None:

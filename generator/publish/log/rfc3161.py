@@ -89,11 +89,10 @@ def verify_timestamp(token: bytes, content: bytes, authority: Path) -> Timestamp
         stamped = Path(folder) / "content"
         path.write_bytes(token)
         stamped.write_bytes(content)
-        at = str(int(timestamp.moment.timestamp()))
-        result = _openssl(
-            *("-verify", "-in", str(path), "-data", str(stamped)),
-            *("-CAfile", str(authority), "-attime", at),
-        )
+        unix_time = str(int(timestamp.moment.timestamp()))
+        files = ("-in", str(path), "-data", str(stamped))
+        trust = ("-CAfile", str(authority), "-attime", unix_time)
+        result = _openssl("-verify", *files, *trust)
     if result.returncode == 0:
         return TimestampVerdict(True)
     output = _output(result)

@@ -196,22 +196,28 @@ def forbidden_evidence(repo_root: Path, user: str, paths: Sequence[str]) -> list
     if permissions is None or not permissions.people.is_listed:
         return []
     scopes = [scope for person in permissions.people.named(user) for scope in person.places]
-    return [p for p in paths if (owner := evidence_owner(p)) and folders_without_permission(scopes, (owner,))]
+    forbidden = []
+    for path in paths:
+        owner = evidence_owner(path)
+        if owner and folders_without_permission(scopes, (owner,)):
+            forbidden.append(path)
+    return forbidden
 
 
 def _keeps_to_desk_settings(
     repository: Repository, commits: Sequence[Commit], span: tuple[str, str], path: str
 ) -> bool:
     """Return whether each commit, and all together, change only those settings that the desk's form has."""
-    steps = [
-        (c.parents[0], c.id)
-        for c in commits
-        if len(c.parents) == 1 and any(path in (change.path, change.former) for change in c.changes)
-    ]
+    steps = []
+    for commit in commits:
+        if len(commit.parents) == 1 and any(
+            path in (change.path, change.former) for change in commit.changes
+        ):
+            steps.append((commit.parents[0], commit.id))
     if not steps:
         return False
     for step in (*steps, span):
-        before, after = repository.read([f"{commit}:{path}" for commit in step])
+        before, after = repository.read([f"{commit_id}:{path}" for commit_id in step])
         blob = repository.changes(*step).get(path)
         if (blob and not blob.is_plain) or not differs_only_in(before, after, DESK_KEYS):
             return False
@@ -232,7 +238,7 @@ def has_rules(repo_root: Path, commit: str, prefix: str = "") -> bool:
 
 
 def unenforced_rules(root: Path, *, is_proposed: bool) -> Iterator[Finding]:
-    """Yield the county's rules that a code host, which runs no hook, does not hold a change to."""
+    """Yield a finding for each of the county's rules that a code host cannot enforce without hooks."""
     rules = load_rules(root)
     if rules.needs_sign_off:
         yield Finding.of("sign-off-unenforced", Place(_COUNTY, column="sign_off"))

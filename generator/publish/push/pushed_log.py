@@ -11,11 +11,11 @@ from generator.core.values.publication_log import NAME as LOG
 
 
 def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str) -> list[Finding]:
-    """Return a finding where ``tip`` has lines beyond the served log that the server does not know.
+    """Return a finding if ``tip`` appends log entries that the server did not write.
 
-    It knows those of the commit ``before`` and of its working copy. Damage to the served lines is no
-    finding: the next publication repairs it. This is checked only on a server that has published, and
-    that was installed as the only writer of its log.
+    The server's entries are those of the served log, the commit ``before`` and its working copy. Damage to
+    the served entries is not reported, because the next publication repairs it. This is checked only on a
+    server that has published, and that was installed as the only writer of its log.
     """
     names = [f"{commit}:{prefix}{LOG}" for commit in (before, tip)]
     if len(set(repository.blobs(names))) == 1:

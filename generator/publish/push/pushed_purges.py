@@ -18,8 +18,8 @@ from generator.publish.push.review_signatures import SIGNERS
 
 def new_purges(repository: Repository, before: str, tip: str, prefix: str) -> list[str]:
     """Return the paths of the purge records that ``tip`` holds and ``before`` does not."""
-    options = ("-r", "--name-only", "--no-renames", "--diff-filter=A")
-    added = git_lines(repository.repo_root, "diff-tree", *options, before, tip, "--", f"{prefix}{PURGES}/")
+    command = ("diff-tree", "-r", "--name-only", "--no-renames", "--diff-filter=A")
+    added = git_lines(repository.repo_root, *command, before, tip, "--", f"{prefix}{PURGES}/")
     return sorted(path for path in added if path.endswith(".json"))
 
 
@@ -59,13 +59,11 @@ def _read_purge(
         record_path.parent.mkdir()
         signers = Path(folder) / "allowed_signers"
         signers.write_bytes(allowed or b"")
-        for name, content in zip(
-            (record_path, record_path.with_name(f"{record_path.name}.sig")),
-            repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"]),
-            strict=True,
-        ):
+        files = (record_path, record_path.with_name(f"{record_path.name}.sig"))
+        contents = repository.read([f"{tip}:{path}", f"{tip}:{path}.sig"])
+        for file, content in zip(files, contents, strict=True):
             if content is not None:
-                name.write_bytes(content)
+                file.write_bytes(content)
         return read_purge_record(record_path), verify_record(record_path, signers)
 
 

@@ -35,7 +35,8 @@ def require_sound_setup(repo_root: Path, old: str, new: str, *, prefix: str = ""
         error = _setup_error(repository, tip, prefix)
     elif any(map(_is_place_file, changed)):
         error = _setup_error(repository, tip, prefix)
-        error = None if error and _setup_error(repository, before, prefix) else error
+        if error and _setup_error(repository, before, prefix):
+            return
     else:
         return
     if error:
@@ -78,6 +79,7 @@ def _setup_error(repository: Repository, commit: str, prefix: str) -> SetupError
 
 def _blobs(repository: Repository, commit: str, names: list[str]) -> dict[str, str]:
     """Return the blob id of every plain file below ``names`` at ``commit``, by path."""
-    listed = run_git(repository.repo_root, "ls-tree", "-r", "-z", commit, "--", *names)
+    command = ("ls-tree", "-r", "-z", commit)
+    listed = run_git(repository.repo_root, *command, "--", *names)
     entries = (line.partition("\t") for line in listed.decode("utf-8", "surrogateescape").split("\0"))
     return {path: metadata.split()[2] for metadata, _tab, path in entries if metadata.startswith("100")}

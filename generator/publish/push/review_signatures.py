@@ -30,7 +30,7 @@ def unsigned_changes(
     A commit is valid if its signer is a listed reviewer who covers all its records and is not its author. The
     commits that it merges need no signature of their own. An unsigned merge may add nothing, and a revert may
     only restore earlier content. People and keys are read from each commit's parent. If the sender
-    ``reorganises``, adding or changing a village is no change of records.
+    ``reorganises``, adding or changing a village does not count as a change of records.
     """
     reviewed_ids: set[str] = set()
     commits_by_id = {commit.id: commit for commit in commits}
@@ -82,10 +82,10 @@ def _changed_records(
 
 
 def _is_record(path: str, permissions: Permissions) -> bool:
-    # The village's reviewers do not sign what is held against the village.
-    return not evidence_owner(path) and any(
-        path.startswith(f"{content_root}/") for content_root in permissions.roots
-    )
+    # Evidence such as bank statements is used to audit the village, so its reviewers do not sign it.
+    if evidence_owner(path):
+        return False
+    return any(path.startswith(f"{content_root}/") for content_root in permissions.roots)
 
 
 def _check_reviewed_merge(

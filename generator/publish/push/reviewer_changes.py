@@ -73,10 +73,10 @@ def permitted_lists(
     trusted: str = "",
     is_desk: bool = False,
 ) -> set[str]:
-    """Return the paths of both lists if ``commits``, newest first, change them as they may; else none.
+    """Return the paths of both lists if all changes to them in ``commits`` are permitted; otherwise none.
 
-    ``span`` is the commit at which they begin, and their tip. What the commit ``trusted`` lists, by default
-    the former, needs no proof, and only its reviewers and those whom they admit can admit.
+    ``commits`` are newest first, and ``span`` is their base and their tip. The entries in the commit
+    ``trusted`` (by default the base) need no proof. Only its reviewers, and those whom they admit, can admit.
     """
     files = (f"{prefix}{PEOPLE}", f"{prefix}{SIGNERS}")
     touching = [
@@ -116,8 +116,10 @@ class _ListChanges:
         new = after - before[0] - self._proved
         if after == before[0] or not self._may_remove(before[0] - after):
             return False
-        if new and not (self._are_new_reviewers(new) and (self._is_desk or self._is_signed(commit, new))):
-            return False
+        if new:
+            is_admitted = self._are_new_reviewers(new) and (self._is_desk or self._is_signed(commit, new))
+            if not is_admitted:
+                return False
         self._proved |= new
         return True
 
@@ -135,24 +137,26 @@ class _ListChanges:
 
     def _are_new_reviewers(self, new: Entries) -> bool:
         """Return whether these are reviewers with a key each, none with another's name, account or key."""
-        people = {e.person.name: e.person for e in new if e.person and e.kind == _REVIEWER}
-        keys = {e.principals: match[0] for e in new if (match := _KEY.search(e.line))}
+        people = {
+            entry.person.name: entry.person for entry in new if entry.person and entry.kind == _REVIEWER
+        }
+        keys = {entry.principals: match[0] for entry in new if (match := _KEY.search(entry.line))}
         expected = {ListedReviewer(_REVIEWER, person) for person in people.values()}
         expected |= {ListedReviewer(_SIGNER, line=signer_line(name, key)) for name, key in keys.items()}
-        return (
-            new == expected
-            and people.keys() == keys.keys()
-            and all(is_key_name(name) and not person.accounts for name, person in people.items())
-            and names_in(frozenset(self._proved)).isdisjoint(people)
-            and not any(key.split()[1] in entry.line for key in keys.values() for entry in self._proved)
-        )
+        if new != expected or people.keys() != keys.keys():
+            return False
+        if not all(is_key_name(name) and not person.accounts for name, person in people.items()):
+            return False
+        if not names_in(frozenset(self._proved)).isdisjoint(people):
+            return False
+        return not any(key.split()[1] in entry.line for key in keys.values() for entry in self._proved)
 
     def _is_signed(self, commit: Commit, new: Entries) -> bool:
         allowed = "".join(sorted(f"{entry.line}\n" for entry in self._proved if entry.line))
         name = self._repository.signer_of(commit.id, allowed.encode())
         places = [place for entry in new if entry.person for place in entry.person.places]
+        reviewers = (entry.person for entry in self._proved if entry.person and entry.kind == _REVIEWER)
         return any(
-            entry.person.name == name and not folders_without_permission(entry.person.places, places)
-            for entry in self._proved
-            if entry.person and entry.kind == _REVIEWER
+            reviewer.name == name and not folders_without_permission(reviewer.places, places)
+            for reviewer in reviewers
         )

@@ -1,4 +1,4 @@
-"""Tells changes to the villages and townships themselves from changes to their records."""
+"""Distinguishes changes to the villages and townships themselves from changes to their records."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ _REGISTER = (2, "publications.csv")
 
 
 def may_reorganise(people: People, user: str) -> bool:
-    """Return whether ``user`` may add and change villages without a reviewer; "" is not judged.
+    """Return whether ``user`` may add and change villages without a reviewer; an empty ``user`` always may.
 
-    That is whoever may change the settings, and so could switch the review off. Where editors are listed
-    but no keeper, nobody may change those, and an editor of the whole county stands in.
+    Anyone who may change the settings qualifies, because they could switch the review off. If the county
+    lists editors but no keeper, nobody may change the settings, so an editor of the whole county qualifies.
     """
     if not user or not people.is_listed or people.keeps(user):
         return True
-    return not people.keepers and any(
-        person in people.editors and EVERYWHERE in person.places for person in people.named(user)
-    )
+    if people.keepers:
+        return False
+    return any(person in people.editors and EVERYWHERE in person.places for person in people.named(user))
 
 
 def is_reorganisation(repository: Repository, span: tuple[str, str], path: str, rules: Permissions) -> bool:
     """Return whether ``span`` writes a village's or township's own file at ``path``, or a new empty register.
 
-    Deleting one is none: that takes records off the site.
+    Deleting such a file does not count, because that removes records from the site.
     """
     root = next((root for root in rules.roots if path.startswith(f"{root}/")), None)
     *folders, name = path.removeprefix(f"{root}/").split("/")

@@ -1,6 +1,6 @@
 """Recognises a change that only repeats the balances and sums of other tables, as ``cunwu carry`` writes.
 
-The comparison cannot see this if the correction that is carried was published earlier, or is in another item.
+The comparison alone cannot tell this if the original correction was published earlier or is in another item.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Words what a merge request changes in one village, as the lines of its comment."""
+"""Describes what a merge request changes in one village, as the lines of its comment."""
 
 from __future__ import annotations
 
@@ -77,7 +77,7 @@ def row_lines(
 ) -> Iterator[str]:
     """Yield the lines for up to ``most`` rows of each table."""
     if changes.refusal:
-        # The reason may quote the file.
+        # Do not print the reason for the refusal, which may quote the file.
         if changes.unread == "before":
             yield _("The earlier version cannot be read, so the rows and amounts were not compared")
         else:

@@ -1,4 +1,4 @@
-"""Words changes of meaning and the titles of records without any free text."""
+"""Describes changes of meaning, and gives records titles, without quoting any free text."""
 
 from __future__ import annotations
 

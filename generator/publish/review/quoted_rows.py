@@ -137,11 +137,12 @@ class QuotedRows:
 
     def _whole_row(self, row: RowAt) -> str:
         omitted = (*self._naming_columns(), *SERIAL)
-        cells = [
-            self._heading(column) + " " + value
-            for column, text in self._cells(row).items()
-            if column not in omitted and (value := self._value(column, text) or self._amounts(column, text))
-        ]
+        cells = []
+        for column, text in self._cells(row).items():
+            if column in omitted:
+                continue
+            if value := self._value(column, text) or self._amounts(column, text):
+                cells.append(self._heading(column) + " " + value)
         if self._is_head and not cells:
             return self._heading(row.cells[0])
         return self._sentence(row, cells)
@@ -172,7 +173,9 @@ class QuotedRows:
     def _sentence(self, row: RowAt, cells: list[str]) -> str:
         name = join_texts(" ", filter(None, self._name_parts(row)))
         text = join_texts(NP_("clauses", ", "), cells)
-        return _("{row}: {cells}").format(row=name, cells=text) if name and text else name or text
+        if name and text:
+            return _("{row}: {cells}").format(row=name, cells=text)
+        return name or text
 
     def _naming_columns(self) -> list[str]:
         schema = self._table.schema

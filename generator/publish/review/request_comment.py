@@ -38,9 +38,9 @@ class Review:
     changed: Sequence[CommentedFile] = ()
     new: Sequence[CommentedFile] = ()
     unread: int = 0
-    # A reason for removing a name may well repeat the name.
+    # If the request removes text, reasons are not quoted: a reason for removing a name may repeat the name.
     removes_text: bool = False
-    # Says what could not be shown.
+    # Explains what could not be shown.
     note: str = ""
     has_leaks: bool = False
 
@@ -101,11 +101,9 @@ def _entry_lines(entry: CommentedFile, review: Review) -> Iterator[str]:
     for line in entry.lines:
         yield f"- {quoted(line)}"
     if entry.reason:
-        reason = (
-            _("given, but not quoted, because this request changes or removes text")
-            if review.removes_text
-            else entry.reason
-        )
+        reason = entry.reason
+        if review.removes_text:
+            reason = _("given, but not quoted, because this request changes or removes text")
         if entry.is_unexplained:
             reason = _("{reason}; no reason was given for another change").format(reason=reason)
         yield f"- {quoted(_('Reason: {reason}').format(reason=reason))}"

@@ -128,13 +128,14 @@ class RequestReview:
     def _note(self, requested: RecordChange, listed: RecordChange) -> str:
         if requested.before is not None and requested.before.path in self._snapshots.lacking:
             return _("This clone lacks the published version, so the comparison is with the main branch")
-        own_base, listed_base = (change.before and change.before.content for change in (requested, listed))
+        requested_base = requested.before and requested.before.content
+        listed_base = listed.before and listed.before.content
         is_redefined = (
             requested.before
             and listed.before
             and has_other_schema(requested.before.subject, listed.before.subject)
         )
-        if own_base == listed_base and not is_redefined:
+        if requested_base == listed_base and not is_redefined:
             return ""
         return _(
             "The comparison is with the published version, "
@@ -159,7 +160,8 @@ class RequestReview:
                 lacks_reason = (
                     is_unexplained and change.needs_reason and not (carried and carried.explain(change))
                 )
-                lines += filter(None, [note])
+                if note:
+                    lines.append(note)
                 yield CommentedFile(
                     self._title(change.subject), lines, _masked(reason), lacks_reason, change.amount
                 )
@@ -169,13 +171,15 @@ class RequestReview:
         name = change.key.rpartition("/")[2]
         title = f"{self._village_name(change.subject)} {name}"
         if name == REGISTER and change.before:
-            # New rows come with every publication.
+            # Ignore added rows, because every publication adds some.
             differences = (table.difference for table in change.rows.tables)
-            if change.rows.refusal or any(
-                difference.changed or difference.removed for difference in differences
-            ):
+            has_edits = any(difference.changed or difference.removed for difference in differences)
+            if change.rows.refusal or has_edits:
                 yield CommentedFile(title, list(row_lines(change.rows, None, self._most_rows)))
-        elif (name in (WORDS, MAPPING_FILE) and change.rows) or (name == "village.yaml" and change.before):
+            return
+        changes_reading = name in (WORDS, MAPPING_FILE) and change.rows
+        changes_village = name == "village.yaml" and change.before
+        if changes_reading or changes_village:
             yield CommentedFile(title, (_("Changed; see the file's diff"),))
 
     def _village_name(self, subject: RecordPath) -> str:

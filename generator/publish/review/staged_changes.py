@@ -59,13 +59,12 @@ class StagedChanges:
         # The deleted file may have had other names when it was published.
         subject = change.subject
         withdrawn = [
-            published_change
-            for published_change in self._published_changes.values()
-            if published_change.after is None
-            and (published_change.subject.village, published_change.subject.name)
-            == (subject.village, subject.name)
-            and published_change.key not in self._snapshots.base.content_ids
-            and published_change.subject.period.overlaps(subject.period)
+            other
+            for other in self._published_changes.values()
+            if other.after is None
+            and (other.subject.village, other.subject.name) == (subject.village, subject.name)
+            and other.key not in self._snapshots.base.content_ids
+            and other.subject.period.overlaps(subject.period)
         ]
         return withdrawn or None
 

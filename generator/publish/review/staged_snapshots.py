@@ -24,7 +24,7 @@ from generator.read.folders.stored_files import possible_paths, record_stem
 from generator.read.record_path import definition_of
 
 _RAW = ("--raw", "--no-abbrev", "--relative", "-z")
-# The mode of a regular file begins so. Any other is that of a link, or of a file that does not exist.
+# The start of a regular file's mode in git. Other modes are of links, or of files that do not exist.
 _FILE_MODE = "100"
 
 
@@ -112,7 +112,8 @@ class StagedSnapshots:
     def _former_blobs(self) -> Iterator[tuple[str, str]]:
         """Yield each file that differs, with its blob in the base; "" if it is new."""
         folders = (f":(literal){self._content}", SCHEMA_FOLDERS[0])
-        fields = self._git("diff", "--cached", "-M", *_RAW, self._commit, "--", *folders)
+        options = ("--cached", "-M", *_RAW)
+        fields = self._git("diff", *options, self._commit, "--", *folders)
         for head, path in zip(fields, fields, strict=True):
             mode, _new_mode, blob, _new_blob, status = head.removeprefix(":").split()
             if is_compared(path):

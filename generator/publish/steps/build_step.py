@@ -65,7 +65,7 @@ def build_and_report(
     )
     clear_expired_posters(root, clock, console)
     print_report(report, time.monotonic() - started, root, console)
-    # By this file a county's own ci/publish.sh of an earlier version tells a crash from bad records.
+    # A county's ci/publish.sh from an earlier version uses this file to tell a crash from invalid records.
     crash_marker = BuildPaths.below(root).states / "crashed"
     if report.failures:
         crash_marker.touch()

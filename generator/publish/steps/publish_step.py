@@ -1,4 +1,4 @@
-"""Serves the built site as a new release, and prints what came of it."""
+"""Serves the built site as a new release, and prints the result."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ def publish_and_report(
     console: Console,
     is_staged: bool = False,
 ) -> PublishResult | UnchangedSite | ReleaseProblems:
-    """Publish the built site, and print and return what came of it."""
+    """Publish the built site, and print and return the result."""
     started = time.monotonic()
     root = config.root
     options = options._replace(outdated=partial(outdated_folders, BuildPaths.below(root)))
@@ -64,7 +64,7 @@ def publish_and_report(
     if isinstance(result, UnchangedSite):
         _print_unchanged(result, target, console)
     elif is_staged:
-        # The target began empty, so it tells nothing of what changes on the code host.
+        # Do not list the changed villages: the target began empty, so every village appears to have changed.
         console.say(
             _("The site is ready (log entry {number}); the pipeline deploys it next").format(
                 number=result.number
@@ -85,24 +85,25 @@ def publish_and_report(
     if isinstance(result, PublishResult) and options.county and not is_staged:
         pages = list(islice(_changed_pages(config, options.county, result), _MOST_PAGES + 1))
         url = config.settings.site_url
-        for page in pages if 0 < len(pages) <= _MOST_PAGES else [""]:
+        if not 0 < len(pages) <= _MOST_PAGES:
+            pages = [""]  # the home page
+        for page in pages:
             address = f"{url.rstrip('/')}/{page}" if url else target / "current" / page / "index.html"
             console.say(_("See {address}").format(address=address))
     return result
 
 
-def print_publication(done: PublishResult, console: Console, tsa_url: str = "") -> None:
+def print_publication(result: PublishResult, console: Console, tsa_url: str = "") -> None:
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
-    names = done.change.villages
+    names = result.change.villages
     if names:
         listed = _(", ").join(names[:_MAX_VILLAGES_LISTED])
-        message = (
-            ngettext("{count} site changed: {names}", "{count} sites changed: {names}", len(names))
-            if len(names) <= _MAX_VILLAGES_LISTED
-            else _("{count} sites changed: {names} and others")
-        )
+        if len(names) <= _MAX_VILLAGES_LISTED:
+            message = ngettext("{count} site changed: {names}", "{count} sites changed: {names}", len(names))
+        else:
+            message = _("{count} sites changed: {names} and others")
         console.say(message.format(count=len(names), names=listed))
-    if done.is_early:
+    if result.is_early:
         console.warn(
             _(
                 "Note: this computer's clock is behind the last log entry, so check it. "
@@ -110,11 +111,11 @@ def print_publication(done: PublishResult, console: Console, tsa_url: str = "") 
             )
         )
     if is_verbose():
-        console.say(_("Log checksum {head}").format(head=done.entry.digest))
-    if done.signer:
-        console.detail(_("Signed: {signer}").format(signer=done.signer))
-    if done.timestamp_error:
-        console.warn(_("No timestamp: {problem}").format(problem=done.timestamp_error))
+        console.say(_("Log checksum {head}").format(head=result.entry.digest))
+    if result.signer:
+        console.detail(_("Signed: {signer}").format(signer=result.signer))
+    if result.timestamp_error:
+        console.warn(_("No timestamp: {problem}").format(problem=result.timestamp_error))
     elif tsa_url:
         console.detail(_("Timestamped"))
 

@@ -29,7 +29,7 @@ def print_readings(config: CountyConfig, county: County, entry: LogEntry, consol
     for village in county.villages:
         if village.folder in folders:
             readings += scan_and_check(worker, village).readings
-    # The commit has already said how to map its words, and every later publication would repeat that.
+    # Omit the unmapped words: the commit hook has reported them, and every publication would repeat them.
     readings = [reading._replace(unmapped_words=()) for reading in readings]
     for line in readings_report(readings, unread=sum(1 for _record in records)):
         console.say(line)

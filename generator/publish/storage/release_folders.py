@@ -31,7 +31,7 @@ _NAME = re.compile(r"(?P<number>[0-9]{6,})-[0-9a-f]{12}")
 def require_links(target: Path) -> None:
     """Raise HaltError if the folder ``target`` has no site yet, and cannot hold symbolic links.
 
-    Copying is no alternative, because the web server closes expired lists through links.
+    Copies cannot replace the links, because the web server uses links to close expired lists.
     """
     if (target / CURRENT).is_symlink():
         return

@@ -57,19 +57,14 @@ class DisplayedList:
 
 @dataclass(frozen=True, slots=True)
 class TreeMetadata:
-    """A tree's manifest path (``part``), the folders that releases link to (``tops``), and its lists.
+    """What about.json records about a tree."""
 
-    ``rules_digest`` is the digest of the privacy rules that the tree passed, "" if it was not
-    scanned. ``register`` is the SHA-256 of the register that gave the lists' last days. ``file_count`` is the
-    number of files in the manifest, 0 if unknown.
-    """
-
-    part: str
-    tops: tuple[str, ...]
+    part: str  # the path of its manifest
+    tops: tuple[str, ...]  # the folders that releases link to
     lists: tuple[DisplayedList, ...] = ()
-    rules_digest: str = ""
-    register: str = ""
-    file_count: int = 0
+    rules_digest: str = ""  # of the privacy rules that the tree passed; "" if it was not scanned
+    register: str = ""  # the SHA-256 of the register that gave the lists' last days
+    file_count: int = 0  # the number of files in the manifest; 0 if unknown
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,13 +123,8 @@ def begin_tree(
     (folder / _FILES).mkdir(parents=True)
     slug = manifest_name.rpartition("/")[0]
     files = list(paths)
-    tops = sorted(
-        {
-            top_folder
-            for path in (manifest_name, *files)
-            if (top_folder := _village_folder(path, slug)) is not None
-        }
-    )
+    folders = {_village_folder(path, slug) for path in (manifest_name, *files)}
+    tops = sorted(top_folder for top_folder in folders if top_folder is not None)
     return VillageTree(folder, TreeMetadata(manifest_name, tuple(tops), file_count=len(files)))
 
 
@@ -185,12 +175,12 @@ def read_tree(folder: Path) -> VillageTree | None:
             for entry in stored["lists"]
         )
         metadata = TreeMetadata(
-            stored["part"],
-            tuple(stored["tops"]),
-            lists,
-            stored["mark"],
-            stored["register"],
-            int(stored.get("file_count", 0)),
+            part=stored["part"],
+            tops=tuple(stored["tops"]),
+            lists=lists,
+            rules_digest=stored["mark"],
+            register=stored["register"],
+            file_count=int(stored.get("file_count", 0)),
         )
     except (OSError, ValueError, KeyError, TypeError):
         return None

@@ -130,7 +130,7 @@ class CarryAlong:
             )
             self.notes.append(_("The lists were not synchronised: {why}").format(why=why.format(folder=top)))
             return ""
-        # A push of the records to a second remote moves nothing.
+        # If the records are being pushed to a second remote, the lists keep their remote.
         if not public or lists_address(self._root, public) != self._address:
             return ""
         sides = (("get-url",), ("get-url", "--push", "--all"))
@@ -169,7 +169,8 @@ class CarryAlong:
         if not upstream:
             return
         tracked = f"refs/remotes/{carrier.remote}/{upstream.removeprefix(_HEADS)}"
-        fetch = partial(carrier.git, "fetch", "--quiet", "--prune", "--no-tags", "--", carrier.remote)
+        fetch_options = ("--quiet", "--prune", "--no-tags")
+        fetch = partial(carrier.git, "fetch", *fetch_options, "--", carrier.remote)
         follow = partial(self._catch_up, repo_root, tracked)
         if fetch().returncode == 0:
             follow()
@@ -198,9 +199,9 @@ class CarryAlong:
         """Pull the lists, and add a note about those deleted because the server's backup lacked them."""
         former = commit_of(repo_root, "HEAD")
         catch_up(repo_root, tracked)
-        if former not in (None, commit_of(repo_root, "HEAD")) and (
-            gone := left_out_by_restore(repo_root, str(former))
-        ):
+        if former in (None, commit_of(repo_root, "HEAD")):
+            return
+        if gone := left_out_by_restore(repo_root, str(former)):
             message = _(
                 "The server was restored from a backup "
                 "and lacks these lists (expired ones are not backed up), so they were also removed from this "
@@ -227,11 +228,10 @@ class CarryAlong:
         if not referenced and not erased:
             return
         lists_carrier = self._lists_carrier()
-        # A server may follow a remote from before it had a lists' repository of its own.
-        carriers = [
-            *filter(None, [lists_carrier]),
-            *([self._pass_through_repository()] if is_publisher or lists_carrier is None else []),
-        ]
+        carriers = [lists_carrier] if lists_carrier else []
+        # A server may still pull from a remote that it used before it had its own private repository.
+        if is_publisher or lists_carrier is None:
+            carriers.append(self._pass_through_repository())
         for carrier in carriers:
             on_remote = carrier.receipts()
             if on_remote is not None:
@@ -300,17 +300,17 @@ class CarryAlong:
         private = self._settings.private_content
         if private is None:
             return None
-        # Git keeps no empty folder, so that of the lists may be gone.
+        # The folder of the lists may be missing, because git does not keep empty folders.
         folder = private if private.is_dir() else private.resolve().parent
         repo_root = repository_root(folder) if folder.is_dir() else None
         return None if repo_root is None or self._root.resolve().is_relative_to(repo_root) else repo_root
 
     def _lists_carrier(self) -> Carrier | None:
         repo_root = self._private_repo_root()
-        remote = (
-            remote_of(repo_root, git_output(repo_root, "symbolic-ref", "HEAD") or "") if repo_root else None
-        )
-        return Carrier(repo_root, remote, extra=self._extra) if repo_root and remote else None
+        if repo_root is None:
+            return None
+        remote = remote_of(repo_root, git_output(repo_root, "symbolic-ref", "HEAD") or "")
+        return Carrier(repo_root, remote, extra=self._extra) if remote else None
 
     def _pass_through_repository(self) -> Carrier:
         """Return the lists' repository as reached from the public clone, which keeps nothing of it."""
@@ -345,7 +345,7 @@ def _normalised_address(top: Path, address: str) -> str:
 
 
 def _is_by_product(table: Path) -> bool:
-    """Return whether ``table`` was noted beside a ledger or a receipt, which are published without it."""
+    """Return whether ``table`` only has private details of a ledger or receipt, which no page needs."""
     return table.name.endswith(PARTIES_SUFFIX) or table.parent.name == INVOICES
 
 
@@ -354,12 +354,12 @@ def _with_digest_in(names: Iterable[str], digests: set[str]) -> list[str]:
 
 
 def _fetch(carrier: Carrier, store: ReceiptFolder, blobs: Mapping[str, str], *, repairs: bool) -> None:
-    """Store the receipts of ``blobs`` that are missing; one that is not what its name says is left out."""
-    wanted = {
-        name: blob
-        for name, blob in blobs.items()
-        if not store.stat_text(name) or (repairs and not look_up(store, digest_of(name)).is_sound)
-    }
+    """Store the missing receipts of ``blobs``, except those whose content does not match their name."""
+    wanted = {}
+    for name, blob in blobs.items():
+        is_missing = not store.stat_text(name)
+        if is_missing or (repairs and not look_up(store, digest_of(name)).is_sound):
+            wanted[name] = blob
     for name, content in carrier.fetch(wanted):
         if stored_of(digest_of(name), name.rpartition(".")[2], content).is_sound:
             store.put(name, content)

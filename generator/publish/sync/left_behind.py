@@ -63,11 +63,12 @@ def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
     entries = run_git(folder, *status, "--untracked-files=no", "--", ".")
     if inside:
         entries += run_git(folder, *status, "--untracked-files=all", "--ignored", "--", *inside)
-    unsaved = (
-        entry[3:]
-        for entry in entries.decode("utf-8", "replace").split("\0")
-        if entry and (not entry.startswith("!!") or _is_record(Path(entry[3:])))
-    )
+    unsaved = []
+    for entry in filter(None, entries.decode("utf-8", "replace").split("\0")):
+        name = entry[3:]
+        is_ignored = entry.startswith("!!")
+        if not is_ignored or _is_record(Path(name)):
+            unsaved.append(name)
     return list(dict.fromkeys(unsaved))
 
 

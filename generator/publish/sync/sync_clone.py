@@ -103,10 +103,11 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
             console.warn(line)
         if not result.is_taken:
             return False
-    # The server has committed the log meanwhile.
+    # Pull again, to get the log entry that the server committed during the push.
     _pull(repo_root, remote, tracked, prompts)
     unsynced = list(left_behind(root, settings, remote))
-    main = main_branch(_run_remote_git(repo_root, prompts, "ls-remote", "--symref", "--", remote, "HEAD"))
+    remote_head = _run_remote_git(repo_root, prompts, ("ls-remote", "--symref", "--", remote, "HEAD"))
+    main = main_branch(remote_head)
     is_request = upstream != main and not is_own_server(root, address)
     if upstream != main and not is_request:
         unsynced.append(off_main(repo_root, main))
@@ -134,13 +135,15 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
         has_sent = has_new_commits or private_sync.has_sent
         proof = publication_proof(root, settings, address, outcome, has_sent=has_sent)
     if unsynced or private_sync.notes or outcome is Outcome.NOT_PUBLISHED:
-        console.say(
-            proof.message
-            if is_request
-            else _("The committed public records were sent; see above for what is left to do")
-        )
+        if is_request:
+            console.say(proof.message)
+        else:
+            console.say(_("The committed public records were sent; see above for what is left to do"))
         return False
-    (console.warn if proof.has_failed else console.say)(proof.message)
+    if proof.has_failed:
+        console.warn(proof.message)
+    else:
+        console.say(proof.message)
     return not proof.has_failed
 
 
@@ -186,12 +189,12 @@ def _push(
         if not scan(outgoing):
             return PushResult(False)
         variables[_SCANNED] = outgoing.span
-    done = push_with_options(
+    process = push_with_options(
         partial(try_git, repo_root, extra=variables),
         ("--quiet", "--set-upstream", "--", remote, refspec),
     )
     return PushResult(
-        not done.returncode, output_lines=tuple(done.stderr.decode("utf-8", "replace").splitlines())
+        not process.returncode, output_lines=tuple(process.stderr.decode("utf-8", "replace").splitlines())
     )
 
 
@@ -205,7 +208,7 @@ def _connect(repo_root: Path, branch: str, address: str, prompts: Mapping[str, s
         options = [word for key, value in settings.items() for word in ("-c", f"{key}={value}")]
         # A mistyped address must not replace the one that works.
         probe = [option.replace(f"remote.{remote}.", "remote.cunwu-new.", 1) for option in options]
-        _run_remote_git(repo_root, prompts, *probe, "ls-remote", "--", "cunwu-new", "HEAD")
+        _run_remote_git(repo_root, prompts, (*probe, "ls-remote", "--", "cunwu-new", "HEAD"))
         set_remote(repo_root, remote, location)
     if remote is None:
         raise SetupError(
@@ -217,11 +220,11 @@ def _connect(repo_root: Path, branch: str, address: str, prompts: Mapping[str, s
 
 
 def _pull(repo_root: Path, remote: str, tracked: str, prompts: Mapping[str, str]) -> None:
-    _run_remote_git(repo_root, prompts, "fetch", "--quiet", "--prune", "--", remote)
+    _run_remote_git(repo_root, prompts, ("fetch", "--quiet", "--prune", "--", remote))
     catch_up(repo_root, tracked)
 
 
-def _run_remote_git(repo_root: Path, prompts: Mapping[str, str], *arguments: str) -> bytes:
+def _run_remote_git(repo_root: Path, prompts: Mapping[str, str], arguments: tuple[str, ...]) -> bytes:
     process = try_git(repo_root, *arguments, extra=prompts)
     if process.returncode:
         raise HaltError(

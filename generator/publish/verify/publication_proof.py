@@ -29,14 +29,11 @@ from generator.publish.releases.record_hashes import hashes_below
 from generator.publish.storage.release_folders import CURRENT
 from generator.read.folders.standing_files import path_on_disk, spellings_of
 
-# Keys in the clone's git configuration. _SERVER is a remote that has published during a push, and _CONFIRMED
-# the last commit that it confirmed. _WAITING is the length of the log at the last push that was not
-# confirmed.
-_SERVER = "cunwu.server"
-_CONFIRMED = "cunwu.confirmed"
-_WAITING = "cunwu.waiting"
-# The git configuration key for the length of the log when the server last reported keeping old pages.
-_KEPT = "cunwu.kept"
+# Keys in the clone's git configuration:
+_SERVER = "cunwu.server"  # a remote that has published during a push
+_CONFIRMED = "cunwu.confirmed"  # the last commit that this server confirmed
+_WAITING = "cunwu.waiting"  # the length of the log at the last push that was not confirmed
+_KEPT = "cunwu.kept"  # the length of the log when the server last reported keeping old pages
 _MAX_PATHS_LISTED = 3
 _HIDDEN = (ShownState.HELD, ShownState.MISSING)
 
@@ -61,14 +58,13 @@ def publication_proof(
     entries = read_log((root / LOG).read_bytes() if (root / LOG).is_file() else b"")[0]
     _remember_outcome(root, address, outcome, len(entries), has_sent=has_sent)
     is_server = is_own_server(root, address)
-    advice = (
-        _("Ask the administrator to run cunwu doctor on the server")
-        if is_server
-        else _(
+    if is_server:
+        advice = _("Ask the administrator to run cunwu doctor on the server")
+    else:
+        advice = _(
             "On a code host, wait for the pipeline and run cunwu sync again; "
             "on your own server, run cunwu doctor"
         )
-    )
     if outcome is Outcome.UNLOGGED:
         message = _("Pushed and published, but the server has not committed the publication log. {advice}")
         return PublicationProof(message.format(advice=advice), has_failed=True)
@@ -177,11 +173,10 @@ def _unlogged(root: Path, settings: Settings, entries: Sequence[LogEntry]) -> li
     content = settings.content.resolve()
     display_path = content.relative_to(root).as_posix() if content.is_relative_to(root) else content.name
     logged = state_after(entries)
+    on_disk = hashes_below(content, display_path) if content.is_dir() else {}
     unlogged = []
     with BlobReader(root, most=None) as reader:
-        for path in sorted(
-            record_changes(logged, hashes_below(content, display_path) if content.is_dir() else {})
-        ):
+        for path in sorted(record_changes(logged, on_disk)):
             # Compare the committed bytes too, because the checkout may have different line endings.
             blobs = (reader.read(f"HEAD:./{name}") for name in spellings_of(root, path) or [path])
             digests = (None if blob is None else hashlib.sha256(blob).hexdigest() for blob in blobs)

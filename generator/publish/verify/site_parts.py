@@ -35,7 +35,8 @@ class SiteParts:
     def __init__(
         self, read: Callable[[str], bytes | None], site_manifest: Manifest, names: Iterable[str]
     ) -> None:
-        self._read, self._top = read, site_manifest
+        self._read = read
+        self._top = site_manifest
         self.changed: list[str] = []
         self.extra: list[str] = []
         self._names: dict[str, PackedPaths] = defaultdict(PackedPaths)

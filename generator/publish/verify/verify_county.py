@@ -107,11 +107,9 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
         if is_county:
             # A demonstration has a fixed date.
             today = load_settings(root).as_of or today
-        folder_check = (
-            None
-            if folder is None
-            else FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
-        )
+        folder_check = None
+        if folder is not None:
+            folder_check = FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
         findings += _check_files(ExpiryWatcher(read, withheld), names, folder_check, today)
         if folder_check is not None:
             unread += folder_check.unread
@@ -213,11 +211,12 @@ def _check_files(
 
 
 def _log_note(entries: list[LogEntry], options: VerifyOptions) -> str:
-    note = (
-        ngettext("{count} log entry, checksum {head}", "{count} log entries, checksum {head}", len(entries))
-        if options.notes_head
-        else ngettext("The log has {count} entry", "The log has {count} entries", len(entries))
-    )
+    if options.notes_head:
+        note = ngettext(
+            "{count} log entry, checksum {head}", "{count} log entries, checksum {head}", len(entries)
+        )
+    else:
+        note = ngettext("The log has {count} entry", "The log has {count} entries", len(entries))
     return note.format(count=len(entries), head=entries[-1].digest if entries else "-")
 
 

@@ -51,7 +51,8 @@ class ExpiryWatcher:
     """
 
     def __init__(self, read: Callable[[str], bytes | None], withheld: set[str]) -> None:
-        self._read, self._withheld = read, withheld
+        self._read = read
+        self._withheld = withheld
         self.days: dict[str, date] = {}
 
     def __call__(self, path: str) -> bytes | None:

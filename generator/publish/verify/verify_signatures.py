@@ -49,9 +49,10 @@ def verify_signatures(
     for signature in signatures:
         entry = by_number.get(signature.number)
         if entry is None:
-            is_later = signature.number > len(entries)
-            code = "log-signature-early" if is_later else "log-signature-line"
-            yield Finding.of(code, Place(SIGNATURES), **({"number": signature.number} if is_later else {}))
+            if signature.number > len(entries):
+                yield Finding.of("log-signature-early", Place(SIGNATURES), number=signature.number)
+            else:
+                yield Finding.of("log-signature-line", Place(SIGNATURES))
             continue
         finding = _signature_finding(entry, signature, allowed)
         if finding is None:

@@ -73,10 +73,12 @@ def verify_site(
     while batch := list(islice(waiting, _VILLAGES_PER_BATCH)):
         if verify_parts is None:
             batch = [chunk for part in batch for chunk in _batches(part)]
-        for part, findings in zip(
-            batch, (verify_parts or partial(_verify_in_threads, read))(batch), strict=True
-        ):
-            (top_findings if part.name == MANIFEST else village_findings).extend(findings)
+        verify = verify_parts or partial(_verify_in_threads, read)
+        for part, findings in zip(batch, verify(batch), strict=True):
+            if part.name == MANIFEST:
+                top_findings.extend(findings)
+            else:
+                village_findings.extend(findings)
     yield from (Finding.of("site-part-changed", Place(part)) for part in parts.changed)
     yield from (*top_findings, *village_findings)
     yield from (Finding.of("site-file-extra", Place(path)) for path in parts.extra)
@@ -139,11 +141,9 @@ def paths_of_site(read: Read) -> list[str]:
 def closed_afterwards(read: Read) -> dict[str, str]:
     """Return the pages of lists that were replaced after the build because they expired, with ISO dates."""
     site_manifest = sound_manifest(read(MANIFEST))
-    parts = (
-        (sound_manifest(read(part)) for part in sorted(site_manifest.parts))
-        if site_manifest is not None
-        else ()
-    )
+    if site_manifest is None:
+        return {}
+    parts = (sound_manifest(read(part)) for part in sorted(site_manifest.parts))
     return {page: day for part in parts if part is not None for page, day in part.facts.items()}
 
 
@@ -172,8 +172,9 @@ def verify_log(
         yield Finding.of("site-not-logged", Place(display_path, len(entries) or None))
     elif entries and facts:
         logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
-        for name in (name for name, value in logged.items() if facts.get(name, value) != value):
-            yield Finding.of("log-facts", Place(display_path, entries[-1].number, name))
+        for name, value in logged.items():
+            if facts.get(name, value) != value:
+                yield Finding.of("log-facts", Place(display_path, entries[-1].number, name))
 
 
 def verify_growth(older: bytes, newer: bytes, display_path: str = LOG) -> Iterator[Finding]:
@@ -181,7 +182,8 @@ def verify_growth(older: bytes, newer: bytes, display_path: str = LOG) -> Iterat
     if is_append_only(older, newer):
         return
     pairs = zip(older.split(b"\n"), newer.split(b"\n"), strict=False)
-    line = next((n for n, (old, new) in enumerate(pairs, start=1) if old != new), newer.count(b"\n") + 1)
+    differing = (number for number, (old, new) in enumerate(pairs, start=1) if old != new)
+    line = next(differing, newer.count(b"\n") + 1)
     yield Finding.of("log-not-grown", Place(display_path, line))
 
 
@@ -214,9 +216,7 @@ def with_lag_told_once(findings: Sequence[Finding], entries: Sequence[LogEntry])
     """Return ``findings`` with those about publications that a clone has not pulled merged into one error.
 
     The result is still an error, because a repository whose history was reset looks like one that has not
-    pulled.
-
-    If there are no such findings, the warning that the log is behind stays a warning.
+    pulled. If there are no such findings, the warning that the log is behind stays a warning.
     """
     behind = next((finding for finding in findings if finding.code == "log-behind"), None)
     if behind is None:
@@ -253,8 +253,8 @@ def verify_versions(
     ``is_committed(path, digest)`` says whether the file ever had that SHA-256. ``purged`` maps the SHA-256 of
     each purge record to the paths that it names, or to None if its signature is invalid.
 
-    A version that a later, verified purge explains is not reported. A logged purge that cannot be verified
-    is.
+    A version that a later, verified purge explains is not reported, but a logged purge that cannot be
+    verified is.
     """
     lines = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for record, number in lines.items():
@@ -302,7 +302,10 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
         if path in current
     }
     for (path, digest), number in sorted(replaced.items()):
-        if (path, digest) not in disclosed and not (rolled_back.get(path) and any(f in path for f in held)):
+        if (path, digest) in disclosed:
+            continue
+        is_held = rolled_back.get(path) and any(folder in path for folder in held)
+        if not is_held:
             yield Finding.of("correction-missing", Place(path), number=number, digest=digest[:8])
 
 
