@@ -1,1 +1,1 @@
-"""Decides what changed between two states of a village. Reports only word the result."""
+"""Decides what changed between two states of a village. Reports only format the result."""

@@ -36,7 +36,7 @@ def amount_of(
     *,
     counts_balances: bool = True,
 ) -> Decimal:
-    """Return the amount in yuan that a change moved. ``opened`` is that of its own opening balances.
+    """Return the amount in yuan that a change moved. ``opened`` is the edit of its opening balances.
 
     Each row counts once, with its largest change. Balances count only if no entry explains them. Rates never
     count, and neither does an increase of the actual figures in a budget.
@@ -119,13 +119,15 @@ def _count_columns(item: DisclosureItem) -> set[str]:
     """Return the columns of whole numbers that are not money."""
     # A number without a unit may be money, unless the schema has other columns for that.
     has_money = has_money_columns(item)
-    return {
-        field.name
-        for field in item.all_fields
-        if field.type == "integer"
-        and (field.unit or field.role == "count" or has_money)
-        and not (money_factor(field.unit) or field.role in MONEY_ROLES or field.name in SERIAL)
-    }
+    columns = set()
+    for field in item.all_fields:
+        if field.type != "integer" or field.name in SERIAL:
+            continue
+        if money_factor(field.unit) or field.role in MONEY_ROLES:
+            continue
+        if field.unit or field.role == "count" or has_money:
+            columns.add(field.name)
+    return columns
 
 
 def _figures(text: str) -> tuple[list[str], list[str]]:
@@ -155,8 +157,8 @@ def _largest(cells: Iterable[CellChange], money: Mapping[str, Decimal]) -> Decim
 def rows_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
     """Return the amount in yuan of the rows that were edited by hand, without growth in ``progress``."""
     removed = table.entered.own(table.difference).removed
-    own_money = _entry_sums(table.schema.fields)
-    amounts = [_largest(table.difference.cells_of(row), own_money) for row in removed]
+    entry_factors = _entry_sums(table.schema.fields)
+    amounts = [_largest(table.difference.cells_of(row), entry_factors) for row in removed]
     amounts += (amount for _line, amount in amounts_at_lines(table, progress))
     return sum(amounts, ZERO)
 
@@ -164,19 +166,18 @@ def rows_amount(table: TableChange, progress: Container[str] = ()) -> Decimal:
 def amounts_at_lines(table: TableChange, progress: Container[str] = ()) -> Iterator[tuple[int, Decimal]]:
     """Yield the line in the later file and the amount in yuan of each row that was added or edited."""
     manual = table.entered.own(table.difference)
-    own_money = _entry_sums(table.schema.fields)
+    entry_factors = _entry_sums(table.schema.fields)
     for added in manual.added:
-        yield added.line, _largest(table.difference.cells_of(added), own_money)
+        yield added.line, _largest(table.difference.cells_of(added), entry_factors)
     money = _sums(table.schema.fields)
     # Skip opening balances that were edited by hand: ``explain_openings`` counts them.
     typed = {balance.cell for balance in manual.effects if balance.is_typed}
     for row in manual.changed:
-        cells = [
-            cell
-            for cell in row.cells
-            if (cell.column, row.after.line) not in typed
-            and not (cell.column in progress and has_grown(cell))
-        ]
+        cells = []
+        for cell in row.cells:
+            is_progress = cell.column in progress and has_grown(cell)
+            if not is_progress and (cell.column, row.after.line) not in typed:
+                cells.append(cell)
         yield row.after.line, max(_largest(cells, money), _rebooked_amount(row, table))
 
 
@@ -216,14 +217,14 @@ def _balance_amount(table: TableChange) -> Decimal:
     """Return the largest change of a balance in yuan, for example after a row moved to another account."""
     money = _sums(table.schema.fields)
     manual = table.entered.own(table.difference)
-    whole = (_largest(table.difference.cells_of(row), money) for row in (*manual.added, *manual.removed))
-    closings = (
-        (money_factor(balance.unit) or ZERO) * abs(balance.closing - balance.opening)
-        for balance in manual.effects
-        # The closing balance of a statement also changes with the figures that it only repeats.
-        if not (manual.statement and manual.repeats)
-    )
-    return max((*whole, *closings), default=ZERO)
+    whole_rows = (*manual.added, *manual.removed)
+    amounts = [_largest(table.difference.cells_of(row), money) for row in whole_rows]
+    # The closing balance of a statement also changes with the figures that it only repeats.
+    if not (manual.statement and manual.repeats):
+        for balance in manual.effects:
+            factor = money_factor(balance.unit) or ZERO
+            amounts.append(factor * abs(balance.closing - balance.opening))
+    return max(amounts, default=ZERO)
 
 
 def _head_cells(table: TableChange) -> Iterator[CellChange]:
@@ -251,7 +252,7 @@ def _head_amount(item: DisclosureItem | None, table: TableChange) -> Decimal:
 
 
 def _edited_cells(table: TableChange) -> list[CellChange]:
-    """Return the cells that were edited by hand. Those of whole rows come without their years and months."""
+    """Return the cells that were edited by hand. Years and months are cut from added and removed rows."""
     manual = table.entered.own(table.difference) if table.entered.repeats else table.entered
     whole = (cell for row in (*manual.added, *manual.removed) for cell in table.difference.cells_of(row))
     undated = (CellChange(cell.column, "", _WHEN.sub("", cell.after)) for cell in whole)

@@ -43,7 +43,7 @@ def _moved_clauses(*versions: tuple[RecordVersion, VillageState]) -> Iterator[Cl
         arrived = []
         # A clause such as "Other" may appear several times, so first pair those that kept their parent.
         for place in places:
-            stayed = next((article for article in left if _has_stayed(article, place, reworded)), None)
+            stayed = next((earlier for earlier in left if _has_stayed(earlier, place, reworded)), None)
             if stayed is None:
                 arrived.append(place)
             else:
@@ -77,13 +77,11 @@ def _places(edition: Edition) -> _Places:
 
 def _reworded_parents(former: _Places, later: _Places) -> set[tuple[str, str]]:
     """Return the pairs of an old and a new parent that may be one clause in other words."""
-    old, new = (
-        dict.fromkeys(_key(place.parent) for article_places in places.values() for place in article_places)
-        for places in (former, later)
-    )
+    old = dict.fromkeys(_key(place.parent) for places in former.values() for place in places)
+    new = dict.fromkeys(_key(place.parent) for places in later.values() for place in places)
     gone = [key for key in old if key not in new and key not in later]
-    come = [key for key in new if key not in old and key not in former]
-    return set(zip(gone, come, strict=True) if len(gone) == len(come) else product(gone, come))
+    arrived = [key for key in new if key not in old and key not in former]
+    return set(zip(gone, arrived, strict=True) if len(gone) == len(arrived) else product(gone, arrived))
 
 
 def _has_stayed(was: _Place, now: _Place, reworded: Container[tuple[str, str]]) -> bool:
@@ -118,13 +116,15 @@ def with_rules_in_force(
         return
     (old,) = was
     if len(now) > 1:
-        # No date may decide between a renamed text and the new one that took its place.
+        # A renamed text and its replacement may have the same date. The replacement is then in force.
         renamed = [edit.after for edit in edits if edit.before is old and Cause.FILE_NAME in edit.causes]
         renamed += (change.after for change in changes if _has_text_of(change, old, edits))
         now = [version for version in now if version not in renamed]
-    if len(now) != 1 or any(edit.before is old and edit.after is now[0] for edit in edits):
+    if len(now) != 1:
         return
     (new,) = now
+    if any(edit.before is old and edit.after is new for edit in edits):
+        return
     added = [
         change.after
         for change in changes

@@ -74,7 +74,7 @@ def adds_or_drops_column(old: RecordVersion, new: RecordVersion) -> bool:
 
 
 def _columns(old: RecordVersion, new: RecordVersion, part: str) -> Iterator[_Column]:
-    """Pair the columns by name, and then a column that left with one that came for the same role."""
+    """Pair the columns by name. Then pair each removed column with an added one that has the same role."""
     earlier = _schema(old, part).fields
     later = {field.name: field for field in _schema(new, part).fields}
     names = {field.name for field in earlier}
@@ -119,20 +119,18 @@ def _converted(table: TextTable, old: Field, new: Field, *, has_fields: bool) ->
     old_factor = money_factor(old.unit)
     new_factor = money_factor(new.unit)
 
-    def value(cell: str) -> str:
+    def convert(cell: str) -> str:
         if not (old_factor and new_factor and is_number(cell)):
             return cell
         return normalise_number(f"{Decimal(cell) * old_factor / new_factor:f}")
 
     rows: list[tuple[str, ...]]
     if has_fields:
-        rows = [(new.name, value(cell)) if key == old.name else (key, cell) for key, cell in table.rows()]
+        rows = [(new.name, convert(cell)) if key == old.name else (key, cell) for key, cell in table.rows()]
         return replace(table, atoms=rows)
-    rows = [
-        tuple(
-            value(cell) if name == old.name else cell for name, cell in zip(table.columns, row, strict=False)
-        )
-        for row in table.rows()
-    ]
+    rows = []
+    for row in table.rows():
+        cells = zip(table.columns, row, strict=False)
+        rows.append(tuple(convert(cell) if name == old.name else cell for name, cell in cells))
     columns = tuple(new.name if name == old.name else name for name in table.columns)
     return replace(table, columns=columns, atoms=rows)

@@ -1,4 +1,4 @@
-"""Says what changed between two states of a village.
+"""Finds what changed between two states of a village.
 
 It compares each file (``rows``), pairs rows and books across files (``books``), compares the schemas, asks
 the subjects' models what the changes mean, counts the amount, and masks what no report may quote
@@ -166,7 +166,7 @@ def _with_schema_meanings(change: RecordChange, before: VillageState, after: Vil
 def _paired_by_subject(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterable[RecordChange]:
-    """Return the changes of one item whose rows or payments its subject follows from file to file."""
+    """Return one item's changes after pairing its ledger entries or subsidy payments across files."""
     item = changes[0].subject.item
     assert item is not None
     if item.is_ledger and item.schema.book_fields and not item.is_private:
@@ -183,7 +183,7 @@ def _paired_by_subject(
 def _with_meanings(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[RecordChange]:
-    """Yield the changes of one item with what its subject's model finds."""
+    """Yield one item's changes with their meanings, such as a new office holder or a moved clause."""
     item = changes[0].subject.item
     assert item is not None
     if item.layout == "election":
@@ -280,9 +280,10 @@ def _with_unshown(change: RecordChange) -> RecordChange:
         return change
     from generator.compare.changes.unshown_values import has_unshown_edits, unshown_numbers
 
-    is_formatting = change.kind is ChangeKind.FORMATTING
     if item.layout == "election":
         change = replace(change, unshown=unshown_numbers(old, new, change.rows))
-    if is_formatting and (change.unshown or (not item.is_document and has_unshown_edits(old, new))):
+    if change.kind is not ChangeKind.FORMATTING:
+        return change
+    if change.unshown or (not item.is_document and has_unshown_edits(old, new)):
         return replace(change, kind=ChangeKind.UNSHOWN)
     return change

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 def computed_periods(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[LaterChange]:
-    """Yield the periods that none of a village's ``changes`` lists, and whose figures differ all the same."""
+    """Yield the periods whose figures differ although none of a village's ``changes`` lists them."""
     if before.reader is None or after.reader is None:
         return
     causes = [change for change in changes if _moves_balance(change)]

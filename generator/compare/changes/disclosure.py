@@ -1,8 +1,8 @@
 """Decides which former texts a report may quote.
 
-A text that leaves through a withdrawal, a mapping or a schema may be a name that no detector recognises.
-Auditors may see such a text, and public pages may not. The same holds for every former text with a private
-person's name that an edit removed. Nobody sees a text that was masked or that the privacy scan refuses.
+A text that a withdrawal, a mapping or a schema removes may be a name that no detector recognises. Auditors
+may see such a text, and public pages may not. The same applies to a text from which an edit removed a private
+person's name. Nobody sees a text that was masked or that the privacy scan refuses.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Finds and words what a correction changes in a village's other tables.
+"""Finds and describes what a correction changes in a village's other tables.
 
 ``cunwu carry``, an import, the desk and a revert all report this result.
 """
@@ -71,7 +71,9 @@ class LaterChange(NamedTuple):
 
 
 def later_changes(before: Package, after: Package, causes: Container[str] = ()) -> list[LaterChange]:
-    """Return the tables whose figures differ, except those at the paths ``causes``. Both are unchecked.
+    """Return the tables whose figures differ, except those at the paths ``causes``.
+
+    Pass both packages as they were read, before any check has run.
 
     A table is listed even if its file stays as it is, because its page shows the computed balances.
     """

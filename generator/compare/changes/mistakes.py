@@ -1,6 +1,6 @@
-"""Decides which changes are mistakes of their own, and which only follow or repeat another change.
+"""Decides which changes are independent mistakes, and which only result from another change.
 
-Every count and amount rests on this decision, both for one comparison and for a village's whole history.
+Every count and amount depends on this decision, both for one comparison and for a village's whole history.
 """
 
 from __future__ import annotations

@@ -21,20 +21,19 @@ _MOST_COMBINED = 10
 
 
 class MoneyStep(NamedTuple):
-    """The changed ``rows`` of a record, and the rows that are ``gone`` with a withdrawn one.
-
-    ``may_follow`` is false if the step is a change even when no row was edited. ``when`` orders the steps of
-    several comparisons, and is None if there is only one comparison. ``since_line`` is the log entry that
-    published the earlier version, if that is known.
-    """
+    """One change of one record, reduced to what it did to money."""
 
     subject: RecordPath
     rows: FileChanges
+    # False if the step counts as a change even when no row was edited.
     may_follow: bool
     is_by_book: bool = False
     meanings: tuple[Meaning, ...] = ()
+    # The rows of a withdrawn record.
     gone: FileChanges = FileChanges()
+    # Orders the steps of several comparisons. None if there is only one comparison.
     when: When | None = None
+    # The log entry that published the earlier version, if that is known.
     since_line: float = -1
 
     @property
@@ -45,16 +44,17 @@ class MoneyStep(NamedTuple):
 
 @dataclass(slots=True)
 class Explained:
-    """A step's ``rows`` with the edited opening balances and the repeated figures marked.
+    """What ``explain_changes`` found out about one step."""
 
-    ``opened`` is the amount in yuan by which opening balances were edited. ``followers`` are the indexes of
-    the steps that carried this step's balance forward, and ``causes`` those of the steps that it follows.
-    """
-
+    # The step's rows, with the edited opening balances and the repeated figures marked.
     rows: FileChanges
+    # The amount in yuan by which opening balances were edited.
     opened: Decimal = ZERO
+    # Whether the step only results from other steps.
     only_follows: bool = False
+    # The indexes of the steps that carried this step's balance forward.
     followers: list[int] = field(default_factory=list)
+    # The indexes of the steps from which this step results.
     causes: list[int] = field(default_factory=list)
 
 

@@ -52,14 +52,14 @@ def _explain_item(steps: Sequence[MoneyStep], indexes: Iterable[int], results: l
     def period_of(index: int) -> str:
         return steps[index].subject.stem.partition("--")[0]
 
-    def place(index: int) -> tuple[str, When, bool, str]:
-        # A later part of a period follows the parts before it.
+    def step_order(index: int) -> tuple[str, When, bool, str]:
+        # A later part of a period carries the balance of the parts before it, so it must come after them.
         step = steps[index]
         agrees = any(effect.agrees for effect in effects_in(step.rows))
         return period_of(index), step.order, agrees, step.subject.slug if agrees else ""
 
     moves = _Moves()
-    for _period, of_period in groupby(sorted(indexes, key=place), period_of):
+    for _period, of_period in groupby(sorted(indexes, key=step_order), period_of):
         moves.start_period()
         edited = _EditedOpenings()
         for index in of_period:
@@ -110,7 +110,7 @@ class _Moves:
             self._of_any_book.append((step.subject.path, _Move(step.order, index, amount)))
 
     def take(self, step: MoneyStep, effect: BalanceChange) -> list[_Move]:
-        """Return the moves that add up to the change of an opening balance; none if there are no such."""
+        """Return the moves that add up to the change of an opening balance; empty if none do."""
         run = self._of_same_series(step, effect)
         path = step.subject.path
         if effect.agrees and not run:
@@ -193,6 +193,7 @@ class _EditedOpenings:
         return Explained(rows, unexplained - min(into_new_series, out_of_old_series), only_follows)
 
     def _is_other_half(self, step: MoneyStep, balance: BalanceChange, moved: Decimal) -> bool:
+        """Return whether another book's opening balance changed by the opposite amount in the same step."""
         series = (step.subject.path, balance.series)
         if self._unmatched.get((step.order, -moved), series) != series:
             del self._unmatched[step.order, -moved]

@@ -115,7 +115,7 @@ class RecordChange:
 
     @property
     def needs_reason(self) -> bool:
-        """Return whether this would be a correction if the earlier version was published."""
+        """Return whether this would be a correction if the earlier version had been published."""
         if self.subject.item is None or self.only_follows:
             return False
         if self.kind is ChangeKind.CHANGED and self.is_redefined:

@@ -17,16 +17,21 @@ from generator.compare.changes.rows.refiled_rows import (
     without_refiled,
 )
 from generator.core.values.item import DisclosureItem
+from generator.read.record_path import RecordPath
 
 _Key = TypeVar("_Key")
 
 
 class FollowedRows(NamedTuple, Generic[_Key]):
-    """The records that resemble a withdrawn one. They have ``refiled`` of its rows, and lack the ``rest``."""
+    """What became of the rows of a withdrawn record."""
 
+    # The records that resemble the withdrawn one.
     successors: list[_Key]
+    # The rows that no successor has.
     rest: FileChanges
+    # The number of rows that the successors have.
     refiled: int
+    # The words that the successors replaced by a mask.
     masked: frozenset[str]
 
 
@@ -43,7 +48,7 @@ def follow_rows(
 
 
 def between_files_of_a_period(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
-    """Yield the changes of the tables between which rows moved within a period, without those rows."""
+    """Yield the change of each table that exchanged rows with another of its period, without those rows."""
     periods: dict[tuple[str, str], list[RecordChange]] = {}
     for change in changes:
         item = change.subject.item
@@ -63,15 +68,16 @@ def between_files_of_a_period(changes: Sequence[RecordChange]) -> Iterator[Recor
             moved = row_count(change.rows) - row_count(rest)
             if not moved:
                 continue
-            others = tuple(file.subject for file in files if file is not change and file.after)
+            others = [file for file in files if file is not change]
+            successors: tuple[RecordPath, ...] = ()
+            if not change.after:
+                successors = tuple(file.subject for file in others if file.after)
             yield replace(
                 change,
                 kind=change.kind if rest else ChangeKind.REARRANGED,
                 rows=rest,
-                kept_rows=kept_rows(
-                    change.rows, rest, (file.rows for file in files if file is not change), item
-                ),
-                successors=() if change.after else others,
+                kept_rows=kept_rows(change.rows, rest, [file.rows for file in others], item),
+                successors=successors,
                 refiled=0 if change.after else moved,
                 masked=words_masked_between(removed[change.key].values, _values(arrived)),
                 file_digest=edits_digest(change.rows),
@@ -90,18 +96,18 @@ def _is_divisible(item: DisclosureItem) -> bool:
 def with_successors(changes: Sequence[RecordChange]) -> Iterator[RecordChange]:
     """Yield each withdrawal with the records that took its place, and without the rows that they have."""
     withdrawals = [change for change in changes if change.kind is ChangeKind.REMOVED and not change.refiled]
+    if not withdrawals:
+        return
     # Withdrawals share the pools, so that one new row cannot account for two withdrawn rows.
     pools = {
         change.key: RowPool.of_new_rows(change.rows, change.subject.item)
-        for change in (changes if withdrawals else ())
+        for change in changes
         if change.subject.item and change.after
     }
     for change in withdrawals:
         item = change.subject.item
         candidates = [
-            sharing
-            for sharing in changes
-            if sharing.key in pools and may_share_rows(item, sharing.subject.item)
+            other for other in changes if other.key in pools and may_share_rows(item, other.subject.item)
         ]
         if item is None or not candidates:
             continue

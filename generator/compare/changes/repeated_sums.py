@@ -104,7 +104,9 @@ def _sources(
 
 
 def _opening_shifts(ledger: Explained) -> Iterator[Shift]:
-    for effect in effects_in(ledger.rows) if ledger.opened else ():
+    if not ledger.opened:
+        return
+    for effect in effects_in(ledger.rows):
         if effect.opening:
             yield Shift("opening", (money_factor(effect.unit) or ZERO) * effect.opening)
 
@@ -149,27 +151,27 @@ class _Statement:
         return [self._sources[index] for index in self._matched]
 
     def _matches(self, figure: _Figure) -> bool:
-        candidates = [
-            index
-            for index, source in enumerate(self._sources)
-            if _may_change(source, figure) and not (figure.is_entry and index in self._spent)
-        ]
+        candidates = [index for index, source in enumerate(self._sources) if _may_change(source, figure)]
+        if figure.is_entry:
+            candidates = [index for index in candidates if index not in self._spent]
         for group in self._groups(candidates):
             amounts = [self._sources[index].shift.amount for index in group]
             taken = adding_up_to(figure.amount, amounts)
             if not (taken or figure.side):
                 taken = adding_up_to(-figure.amount, amounts)
             if taken:
-                self._matched.update(group[at] for at in taken)
+                self._matched.update(group[position] for position in taken)
                 if figure.is_entry:
-                    self._spent.update(group[at] for at in taken)
+                    self._spent.update(group[position] for position in taken)
                 return True
         return False
 
     def _groups(self, candidates: list[int]) -> list[list[int]]:
         """Return the ``candidates`` together and, if they are many, by category, by book and by both."""
+        if len(candidates) <= _MOST_APART:
+            return [candidates]
         groups: dict[object, list[int]] = {(): candidates}
-        for index in candidates if len(candidates) > _MOST_APART else ():
+        for index in candidates:
             shift = self._sources[index].shift
             owner = shift.book[:1]
             for key in ((shift.category,), (shift.book,), (owner,), (owner, shift.category)):

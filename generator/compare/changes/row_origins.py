@@ -1,4 +1,4 @@
-"""Lists, for every row after a change, the row that it was before. The comparison lists only edited rows."""
+"""Pairs every row of a changed record with its earlier version, including the rows that were not edited."""
 
 from __future__ import annotations
 
@@ -63,7 +63,7 @@ class RowOrigins:
         self._old_lines = {change.key: _Lines(self._earlier_rows(change)) for change in changes}
         for change in changes:
             self._pair_in_file(change)
-        # The comparison reports a row that moved between files as a part of neither, or of both.
+        # The comparison does not pair a row that moved between files, so pair such rows by their content.
         for change in changes:
             others = (row for key in origins_of(change, changes) for row in self.old[key])
             self._pair_equal([*self.old[change.key], *others], self.new[change.key], _content)

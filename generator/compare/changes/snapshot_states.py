@@ -39,9 +39,9 @@ class SnapshotStates:
         self._after = after
         self._config = config
         shown = ShownFiles(config.root / LOG)
-        was = _standing(before, shown)
+        was = _record_files(before, shown)
         old_paths = set(was.values())
-        now = _standing(after, shown, old_paths)
+        now = _record_files(after, shown, old_paths)
         moved = _former_paths(was, now, moves_within_villages(before, after, renamed or {}, config))
         left = old_paths.difference(moved.values())
         # By key, the path in the earlier snapshot.
@@ -161,7 +161,7 @@ def _former_paths(
     return kept | renamed_books(stayed.difference(kept.values()), arrived)
 
 
-def _standing(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = ()) -> dict[str, str]:
+def _record_files(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = ()) -> dict[str, str]:
     """Return the path of the file to read for each record.
 
     If a record has several files, prefer one in ``earlier``, then a published one, then the shortest path.

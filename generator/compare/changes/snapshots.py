@@ -40,6 +40,7 @@ def state_at_commit(
     blob_ids: dict[str, str] = {}
     for entry in output.split("\0"):
         head, _tab, path = entry.partition("\t")
+        # Mode 120000 is a symbolic link.
         if is_compared(path) and not head.startswith("120000"):
             blob_ids[f"{display_path}/{path}"] = head.split()[2]
     return Snapshot(title, blob_ids, lambda path: reader.read(blob_ids[path]), commit)
@@ -88,14 +89,14 @@ def commit_on(folder: Path, day: date) -> str | None:
     A commit never counts as older than its ancestors, whatever its date says.
     """
     by_id = {commit.id: commit for commit in list_commits(folder)}
-    line = []
+    first_parents = []
     step = next(iter(by_id.values()), None)
     while step is not None:
-        line.append(step)
+        first_parents.append(step)
         step = by_id.get(step.parents[0]) if step.parents else None
     last_id = None
     latest = date.min
-    for commit in reversed(line):
+    for commit in reversed(first_parents):
         latest = max(latest, commit.day)
         if latest > day:
             break
@@ -105,18 +106,8 @@ def commit_on(folder: Path, day: date) -> str | None:
 
 def renamed_between(content: Path, display_path: str, before: str, after: str) -> dict[str, str]:
     """Map new paths to old ones for the files that moved between two commits but kept their file name."""
-    output = run_git(
-        content,
-        "diff-tree",
-        "-r",
-        "-M",
-        "-z",
-        "--name-status",
-        "--diff-filter=R",
-        "--relative",
-        before,
-        after,
-    )
+    options = ("-r", "-M", "-z", "--name-status", "--diff-filter=R", "--relative")
+    output = run_git(content, "diff-tree", *options, before, after)
     fields = output.decode("utf-8", "surrogateescape").split("\0")
     pairs = zip(fields[1::3], fields[2::3], strict=False)
     return {

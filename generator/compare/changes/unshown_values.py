@@ -84,12 +84,14 @@ def _unshown_columns(version: RecordVersion) -> dict[str, Counter[str]]:
         is_read = [
             bool(name in mapped or known.field_called(name) or known.is_amount(name)) for name in header
         ]
-        if sum(is_read) > 1:
-            return {
-                name: Counter(normalise_number(row[at]) for row in grid[index + 1 :] if any(row[at : at + 1]))
-                for at, name in enumerate(header)
-                if name and not is_read[at]
-            }
+        if sum(is_read) <= 1:
+            continue
+        columns = {}
+        for position, name in enumerate(header):
+            if name and not is_read[position]:
+                cells = (row[position] for row in grid[index + 1 :] if position < len(row))
+                columns[name] = Counter(map(normalise_number, filter(None, cells)))
+        return columns
     return {}
 
 

@@ -176,18 +176,18 @@ def _no_others(_item: str) -> Iterable[RecordVersion]:
 
 
 class VillageState(NamedTuple):
-    """A village at one moment, such as a commit, a publication or the files on disk.
+    """A village at one moment, such as a commit, a publication or the files on disk."""
 
-    ``records`` need only be those that may differ from the other state. A record has the same key in both
-    states, even if its file was renamed. ``others`` returns the remaining records of an item, and is called
-    only if a change depends on them. ``words`` are the lines of words.csv, or None if that file is lost.
-    ``day`` decides which rules are in force. Without a ``reader``, files are only compared row by row.
-    """
-
+    # Only the records that may differ from the other state are needed. A record has the same key in both
+    # states, even if its file was renamed.
     records: Mapping[str, RecordVersion]
+    # Without a reader, files are only compared row by row.
     reader: VersionReader | None = None
+    # The lines of words.csv, or None if that file is lost.
     words: Sequence[WordLine] | None = ()
+    # Returns the remaining records of an item. It is called only if a change depends on them.
     others: Callable[[str], Iterable[RecordVersion]] = _no_others
+    # The date that decides which rules are in force.
     day: date = date.max
 
     def resource(self, version: RecordVersion) -> Resource | None:

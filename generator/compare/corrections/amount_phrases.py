@@ -1,4 +1,4 @@
-"""Words the amount of a correction for auditors, in their report and on their site."""
+"""Describes the amount of a correction for auditors, in their report and on their site."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from generator.core.language import _
 
 
 def amount_text(correction: Correction, money: Decimal) -> str:
-    """Return the ``money`` that a correction changed as text, or what stands in its place."""
+    """Return the ``money`` that a correction changed as text, or a label if there is no amount."""
     if not money and (decision := correction.decision):
         titles = {
             Decision.ELECTION: _("Election result changed"),

@@ -12,7 +12,7 @@ from decimal import Decimal
 from operator import sub
 
 from generator.compare.corrections.correction_kinds import CorrectionKind
-from generator.compare.corrections.register_aspects import is_declaration_lost, is_register_changed
+from generator.compare.corrections.register_aspects import is_register_changed, lost_declarations
 from generator.core.values.display_holds import HOLD
 from generator.core.values.page_rules import OPTIONAL, logged_rules
 from generator.core.values.shown_records import (
@@ -55,10 +55,10 @@ def can_file_explain_rules(record: tuple[Aspects, Aspects], village: tuple[Aspec
     """
     is_broken_down = [OPTIONAL in aspects for aspects in village]
     if not any(is_broken_down):
-        # The corrections that earlier versions have published stay as they are.
+        # Logs from before this aspect existed must keep showing the corrections that they published.
         return False
     if not all(is_broken_down):
-        # Across an upgrade from such a version, the log cannot prove that the schema changed.
+        # One of the two entries lacks the aspect, so the log cannot prove that the schema changed.
         return True
     before, after = map(logged_rules, record, village)
     return before.has_same_schema(after)
@@ -89,7 +89,7 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
             yield "register"
         # A new row in publications.csv that declares a correction is reported elsewhere. Removing such a row
         # is reported here, because it would hide the correction.
-        if is_declaration_lost(before, after):
+        if lost_declarations(before, after):
             yield "declared"
 
 

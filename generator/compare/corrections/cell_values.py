@@ -15,7 +15,7 @@ from generator.read.formats.cells.units import money_factor
 
 
 class ComparedValue(NamedTuple):
-    """One line of a table with old beside new. ``column`` is "" if the name of the row says enough."""
+    """One line of a table of old and new values. ``column`` is "" if the row's name is enough."""
 
     row: str
     column: str

@@ -127,42 +127,39 @@ def row_place(table: TableChange, kind: str, row: RowAt) -> RowPlace:
 
 @dataclass(frozen=True, slots=True)
 class Correction:
-    """One change to a published file: when it was made, by which role, why, and which rows changed.
-
-    ``since`` equals ``day``, except that it is never earlier than the file's previous correction. ``before``
-    and ``after`` are the old and the new published version, if the publication log has them. ``gone`` has the
-    last published rows of a withdrawn record, without those that were refiled unchanged.
-    ``shown`` is set if something other than the data file changed the page.
-    ``followed_by`` counts the later periods whose opening balance was edited to match.
-
-    ``author`` is who pushed or signed, according to the log. ``role`` and the date ``claimed`` come from the
-    commit and are unverified. ``commits`` are the full ids of the contributing commits and ``roles`` their
-    roles, which ``role`` joins into one text. With several commits, ``edits`` says which changed what.
-
-    ``logged_money`` is the amount according to the log, for files whose rows do not give it (a list of
-    persons, or debts with derived balances). ``opened`` is the change of opening balances that no earlier
-    period explains. Both are in yuan.
-    """
+    """One change to a published file: when it was made, by which role, why, and which rows changed."""
 
     path: str
     subject: RecordPath
     day: date
+    # The ``roles`` as one text. They come from the commits, and are not verified.
     role: str
     reason: str
     reviewed: str
     commit: str
     kind: CorrectionKind
     changes: FileChanges
+    # The same as ``day``, but never earlier than the file's previous correction.
     since: date
+    # The number of later periods whose opening balance was edited to match.
     followed_by: int = 0
+    # The old and the new published version, if the publication log has them.
     before: PublicVersion | None = None
     after: PublicVersion | None = None
+    # The last published rows of a withdrawn record, without those that were refiled unchanged.
     gone: FileChanges = field(default_factory=FileChanges)
+    # Who pushed or signed, according to the log.
     author: str = ""
+    # The date that the commit gives, which is not verified.
     claimed: date | None = None
+    # Set if something other than the data file changed the page.
     shown: ShownChange | None = None
+    # The amount in yuan according to the log, for files whose rows do not give it: a list of persons, or
+    # debts with derived balances.
     logged_money: Decimal = ZERO
+    # The change of opening balances, in yuan, that no earlier period explains.
     opened: Decimal = ZERO
+    # The full ids of the contributing commits, and their roles.
     commits: tuple[str, ...] = ()
     roles: tuple[str, ...] = ()
     # True if the change only carries a balance forward, restates one, or repeats corrected sums, and so is
@@ -175,6 +172,7 @@ class Correction:
     # The later periods whose opening balance was edited to match this correction, as pairs of path and log
     # entry number.
     followers: tuple[tuple[str, float], ...] = ()
+    # Which commit changed which cell, if there are several commits.
     edits: tuple[Edit, ...] = field(default=(), repr=False)
     # Set for a logged removal, except that of a list of persons.
     withdrawal: Withdrawal | None = None
@@ -302,11 +300,13 @@ class Correction:
         item, tables = self.subject.item, self.changes.tables
         if self.kind != CorrectionKind.CHANGED or self.shown or item is None or not is_kept_by_row(item):
             return False
-        return bool(tables) and all(
-            not (table.difference.removed or table.difference.columns.removed)
-            and all(are_updates(item, row.cells) for row in table.difference.changed)
-            for table in tables
-        )
+        for table in tables:
+            difference = table.difference
+            if difference.removed or difference.columns.removed:
+                return False
+            if not all(are_updates(item, row.cells) for row in difference.changed):
+                return False
+        return bool(tables)
 
     @property
     def is_progress(self) -> bool:
@@ -362,24 +362,22 @@ class Arrival(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class CorrectionHistory:
-    """All corrections of one village, newest first; with ``is_shallow`` older ones may be missing.
+    """All corrections of one village."""
 
-    ``logged`` is the date on which each record first appears in the publication log. ``replaced`` are the
-    logged versions that are no longer public, in order.
-
-    Three fields describe publications.csv. ``arrivals`` maps the line number of each declared correction to
-    its first appearance. ``purged`` maps each log entry that follows a purge of that file to the periods
-    whose rows were also edited by hand. ``taken_back`` counts, by log entry and record, the declarations that
-    were removed by the same commit that reverted the correction.
-    """
-
+    # Newest first.
     entries: tuple[Correction, ...] = ()
     has_history: bool = False
+    # Whether the clone is shallow, so that older corrections may be missing.
     is_shallow: bool = False
+    # The date on which each record first appears in the publication log.
     logged: Mapping[str, date] = field(default_factory=dict)
+    # The logged versions that are no longer public, in order.
     replaced: tuple[PublicVersion, ...] = ()
+    # The first appearance of each declared correction, by its line number in publications.csv.
     arrivals: Mapping[int, Arrival] = field(default_factory=dict)
+    # For each log entry that follows a purge of publications.csv: the periods whose rows were also edited.
     purged: Mapping[int, frozenset[str]] = field(default_factory=dict)
+    # By log entry and record: how many declarations were removed by the commit that reverted the correction.
     taken_back: Mapping[tuple[int, str], int] = field(default_factory=dict)
     # For a record that moved to another item's folder: its former name, by log entry number and new name.
     moves: Mapping[tuple[int, str], str] = field(default_factory=dict)

@@ -64,7 +64,7 @@ def row_reason_text(stated: RowReason, correction: Correction, offices: frozense
     """Return ``reason_text`` for one row of a correction."""
     reason = worded_reason(redact_text(stated.text, "", offices))
     if correction.is_update:
-        # The desk words the reason of an update, such as "2 rows added".
+        # The desk generates the reason of an update, such as "2 rows added", so it can be translated.
         reason = in_current_language(translatable_note(reason))
     if reason and stated.is_incomplete:
         return _("{reason}; no reason was given for another change").format(reason=reason)

@@ -51,30 +51,24 @@ def corrections_text(corrections: CountyCorrections) -> str:
 
 def corrections_csv(corrections: CountyCorrections) -> str:
     """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
-    rows: list[list[str]] = []
-    rows.append(
-        [
-            *(
-                _("Category"),
-                _("Amount (yuan)"),
-                _("Village"),
-                _("Content"),
-                pgettext("date", "Changed"),
-                _("Kind"),
-                _("Role"),
-                _("Review"),
-            ),
-            *(
-                _("Reason"),
-                _commit_heading(),
-                _("First publication"),
-                _("Published and changed within the period"),
-                _("What changed"),
-                _("File"),
-                _("Pushed or signed by"),
-            ),
-        ]
-    )
+    headings = [
+        _("Category"),
+        _("Amount (yuan)"),
+        _("Village"),
+        _("Content"),
+        pgettext("date", "Changed"),
+        _("Kind"),
+        _("Role"),
+        _("Review"),
+        _("Reason"),
+        _commit_heading(),
+        _("First publication"),
+        _("Published and changed within the period"),
+        _("What changed"),
+        _("File"),
+        _("Pushed or signed by"),
+    ]
+    rows = [headings]
     for entry in worded_entries(corrections):
         cells = (
             entry.village,
@@ -84,8 +78,6 @@ def corrections_csv(corrections: CountyCorrections) -> str:
             entry.role,
             entry.reviewed,
             entry.reason and entry.why,
-        )
-        more = (
             entry.commit,
             entry.published,
             _("Yes") if entry.is_new else "",
@@ -93,13 +85,8 @@ def corrections_csv(corrections: CountyCorrections) -> str:
             entry.path,
             entry.author,
         )
-        rows.append(
-            [
-                _category(entry),
-                "" if entry.is_unknown else f"{entry.money:.2f}",
-                *map(_cell, (*cells, *more)),
-            ]
-        )
+        amount = "" if entry.is_unknown else f"{entry.money:.2f}"
+        rows.append([_category(entry), amount, *map(_cell, cells)])
     rows += map(_site_change_row, corrections.site_changes)
     for record in corrections.new:
         new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
@@ -142,11 +129,22 @@ def corrections_json(corrections: CountyCorrections, county_language: str = "") 
 def _report_values(county_corrections: CountyCorrections) -> dict[str, object]:
     corrections = [
         {
-            **{"village": entry.village, "title": entry.title, "file": entry.path, "kind": entry.kind},
-            **{"money": f"{entry.money:.2f}", "day": entry.day, "role": entry.role},
-            **{"reviewed": entry.reviewed, "reason": entry.reason and entry.why, "commit": entry.commit},
-            **{"published": entry.published, "new": entry.is_new, "changes": list(entry.rows)},
-            **{"author": entry.author, "claimed_day": entry.claimed, "is_money_known": not entry.is_unknown},
+            "village": entry.village,
+            "title": entry.title,
+            "file": entry.path,
+            "kind": entry.kind,
+            "money": f"{entry.money:.2f}",
+            "day": entry.day,
+            "role": entry.role,
+            "reviewed": entry.reviewed,
+            "reason": entry.reason and entry.why,
+            "commit": entry.commit,
+            "published": entry.published,
+            "new": entry.is_new,
+            "changes": list(entry.rows),
+            "author": entry.author,
+            "claimed_day": entry.claimed,
+            "is_money_known": not entry.is_unknown,
             "is_published": not entry.is_waiting,
             "has_uncounted_figures": entry.has_more,
             "decision": entry.decision,
@@ -163,10 +161,10 @@ def _report_values(county_corrections: CountyCorrections) -> dict[str, object]:
         }
         for record in county_corrections.new
     ]
-    span = {"first": county_corrections.first.isoformat(), "last": county_corrections.last.isoformat()}
     site_changes = list(map(_site_change_fields, county_corrections.site_changes))
     return {
-        **span,
+        "first": county_corrections.first.isoformat(),
+        "last": county_corrections.last.isoformat(),
         "money": f"{county_corrections.money:.2f}",
         "corrections": corrections,
         "new": new,

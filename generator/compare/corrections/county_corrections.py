@@ -151,7 +151,7 @@ def read_county_corrections(
         for correction in _without_rolled_back(without_repeats(entries)):
             if first <= correction.since <= last and _is_below(correction.path, below):
                 day = published.get(_key(logged_path(config.root, correction.path), village))
-                corrections.append(CountyCorrection(village, correction, money_of(correction), day))
+                corrections.append(CountyCorrection(village, correction, moved_money(correction), day))
         # A record counts as newly published even if it has been removed from the site since.
         titles = {
             _key(path, village): (shown_subject(path, config).title, path)
@@ -248,11 +248,11 @@ def _without_rolled_back(entries: Sequence[Correction]) -> Iterator[Correction]:
         if entry.before is not None and entry.after is not None and entry.after.is_back
     }
     for correction in entries:
-        is_back = correction.is_waiting and correction.before is not None and correction.before.is_back
-        if not (
-            is_back and correction.after is not None and (correction.path, correction.after.digest) in undone
-        ):
-            yield correction
+        before, after = correction.before, correction.after
+        is_after_rollback = correction.is_waiting and before is not None and before.is_back
+        if is_after_rollback and after is not None and (correction.path, after.digest) in undone:
+            continue
+        yield correction
 
 
 def _key(path: str, village: Village) -> str:
@@ -302,8 +302,3 @@ def _first_days(
         if day <= as_of and (key in first_days or not is_logged):
             first_days[key] = min(first_days.get(key, day), day)
     return first_days
-
-
-def money_of(correction: Correction) -> Decimal:
-    """Return the amount in yuan that a correction changed; for a deleted file, its whole amount."""
-    return moved_money(correction)

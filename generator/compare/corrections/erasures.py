@@ -47,7 +47,9 @@ def read_erasures(root: Path) -> tuple[Erasure, ...]:
     An expired key is accepted, and so is an unsigned purge from before the county had allowed keys.
     """
     paths = [*sorted((root / PURGES).glob("*")), root / LOG] if (root / PURGES).is_dir() else []
-    stats = tuple((stat.st_size, stat.st_mtime_ns) for stat in (p.stat() for p in paths if p.is_file()))
+    stats = tuple(
+        (stat.st_size, stat.st_mtime_ns) for stat in (path.stat() for path in paths if path.is_file())
+    )
     return _erasures(root, stats) if stats else ()
 
 
@@ -115,36 +117,37 @@ def erasure_corrections(
     for number, erasure in enumerate(erasures):
         record = erasure.record
         renamed = erased_versions(erasures[:number])
-        earlier = [
-            version
-            for version in public
-            if version.digest and 0 < version.line < (erasure.line or version.line + 1)
-        ]
-        # Match by path if the purge has no hashes: it removed the whole file, or an older program version
-        # wrote its record.
-        if any(
-            renamed.get(version.digest, version.digest) in record.versions
-            or (record.names(version.path) and (version.path in record.removed or not record.versions))
-            for version in earlier
-        ):
-            day = erasure.day or max(as_of, public[-1].day)
-            yield Correction(
-                path=path,
-                subject=subject,
-                day=day,
-                role=record.role,
-                reason=record.reason,
-                reviewed="",
-                commit="",
-                kind=CorrectionKind.ERASED,
-                changes=FileChanges(),
-                since=day,
-                after=PublicVersion(erasure.line, day, day, "", path),
-                gone=GONE_UNREAD
-                if any(version.path in record.removed for version in earlier)
-                else FileChanges(),
-                author=erasure.author,
-            )
+        # A purge that is not published yet comes after every published version.
+        purge_line = erasure.line or inf
+        earlier = [version for version in public if version.digest and 0 < version.line < purge_line]
+        if not any(_is_purged(version, record, renamed) for version in earlier):
+            continue
+        day = erasure.day or max(as_of, public[-1].day)
+        is_removed = any(version.path in record.removed for version in earlier)
+        yield Correction(
+            path=path,
+            subject=subject,
+            day=day,
+            role=record.role,
+            reason=record.reason,
+            reviewed="",
+            commit="",
+            kind=CorrectionKind.ERASED,
+            changes=FileChanges(),
+            since=day,
+            after=PublicVersion(erasure.line, day, day, "", path),
+            gone=GONE_UNREAD if is_removed else FileChanges(),
+            author=erasure.author,
+        )
+
+
+def _is_purged(version: PublicVersion, record: PurgeRecord, renamed: Mapping[str, str]) -> bool:
+    """Return whether a purge rewrote or removed a version. ``renamed`` has the digests after earlier ones."""
+    if renamed.get(version.digest, version.digest) in record.versions:
+        return True
+    # Match by path if the purge has no hashes: it removed the whole file, or an older program version wrote
+    # its record.
+    return record.names(version.path) and (version.path in record.removed or not record.versions)
 
 
 def with_erasure(correction: Correction, erasures: Sequence[Erasure]) -> Correction:
@@ -154,6 +157,7 @@ def with_erasure(correction: Correction, erasures: Sequence[Erasure]) -> Correct
         return correction
     for erasure in erasures:
         record = erasure.record
-        if before.path in record.removed and before.line < (erasure.line or inf) <= (after.line or inf):
+        is_between = before.line < (erasure.line or inf) <= (after.line or inf)
+        if is_between and before.path in record.removed:
             return replace(correction, role=record.role, reason=record.reason, author=erasure.author)
     return correction

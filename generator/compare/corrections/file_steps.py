@@ -34,48 +34,50 @@ Moment = int | str
 
 
 class PublishedFile(NamedTuple):
-    """A published file: the path of its record, its committed versions, and its posting date.
-
-    ``public`` holds the published versions, followed by the one to be published next. It is empty if the log
-    does not have the file. Up to the date ``last``, which is before the log began, corrections are detected
-    by commit date. ``content`` is the file's current content. ``is_shallow`` means that the clone lacks older
-    commits. ``amounts`` computes the derived cells of earlier publications. ``departures`` are the
-    deletions of the file's former names, where git saw a deletion and not a rename. ``find`` returns the
-    content of a published version that is not among ``versions``, and ``name_of`` the real name that its
-    file had as of a log entry. Without ``schemas``, all published versions are read with today's.
-    """
+    """A published file, with everything that is needed to list its steps."""
 
     path: str
     subject: RecordPath
+    # The committed versions.
     versions: Sequence[FileVersion]
     posted: date | None
+    # Up to this date, which is before the log began, corrections are detected by commit date.
     last: date = date.max
+    # The published versions, followed by the one to be published next. Empty if the log lacks the file.
     public: Sequence[PublicVersion] = ()
+    # The file's current content.
     content: bytes | None = None
+    # Whether the clone lacks older commits.
     is_shallow: bool = False
+    # Computes the derived cells of earlier publications.
     amounts: ShownAmounts | None = None
+    # The deletions of the file's former names, where git saw a deletion and not a rename.
     departures: Sequence[FileVersion] = ()
+    # Returns the content of a published version that is not among ``versions``.
     find: Callable[[PublicVersion], bytes | None] | None = None
+    # Returns the real name that a version's file had as of a log entry.
     name_of: Callable[[PublicVersion, float], str] | None = None
+    # Without this, all published versions are read with today's schemas.
     schemas: LoggedSchemas | None = None
 
 
 class FileStep(NamedTuple):
-    """One record before and after a ``moment``. ``correction`` is dated, and has no changes or reasons yet.
-
-    ``versions`` are the commits between the two, and ``earlier`` and ``renames`` are as in ``with_commits``.
-    ``problem`` says why the comparison is incomplete. ``is_erased`` means that a purge made both equal.
-    """
+    """One record before and after a ``moment``."""
 
     moment: Moment
     file: PublishedFile
+    # It has its date, but no changes or reasons yet.
     correction: Correction
     old: RecordVersion | None
     new: RecordVersion | None
+    # The commits between the two versions.
     versions: Sequence[FileVersion] = ()
+    # See ``with_commits`` for these two.
     earlier: Sequence[FileVersion] = ()
     renames: Sequence[FileVersion] = ()
+    # Why the comparison is incomplete.
     problem: CompareProblem | None = None
+    # Whether a purge made both versions equal.
     is_erased: bool = False
 
 
@@ -352,7 +354,8 @@ def _is_erased_change(
     A purge between the two versions does not count, because that purge is itself the change.
     """
     old, new = (erased.get(version.digest, version.digest) for version in (before, after))
-    is_purge = any(before.line < (line or inf) <= (after.line or inf) for line in purges)
+    after_line = after.line or inf
+    is_purge = any(before.line < (line or inf) <= after_line for line in purges)
     return before.digest != after.digest and old == new and not is_purge
 
 

@@ -25,11 +25,10 @@ def followed_balances(
     package: Package, corrections: Sequence[Correction], logged: str
 ) -> dict[str, list[BalanceCause]]:
     """Map each record's path to the records whose corrections changed its published balance, by period."""
-    causes = [
-        correction
-        for correction in corrections
-        if correction.follows or any(e.closing for e in effects_in(correction.changes))
-    ]
+    causes = []
+    for correction in corrections:
+        if correction.follows or any(effect.closing for effect in effects_in(correction.changes)):
+            causes.append(correction)
     withdrawals = [
         correction
         for correction in corrections
@@ -76,9 +75,9 @@ def _continues_book(later: Resource, source: Resource) -> bool:
     if not (later.split or source.split):
         return later.slug == source.slug
     columns = source.table.schema.ledger_columns.book
-    return later.book_set == source.book_set and not set(later.table.keys(columns)).isdisjoint(
-        source.table.keys(columns)
-    )
+    if later.book_set != source.book_set:
+        return False
+    return not set(later.table.keys(columns)).isdisjoint(source.table.keys(columns))
 
 
 def _had_entries(withdrawal: Correction) -> bool:

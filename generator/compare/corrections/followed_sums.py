@@ -1,6 +1,6 @@
 """Marks the statements that agreed with their ledgers in the publications before and after a change.
 
-This proves a repetition even if no edited row adds up to it, as after a new mapping or a new ledger.
+Such a change only repeats the ledgers, even if no edited row adds up to it, as after a new mapping.
 """
 
 from __future__ import annotations
@@ -50,13 +50,15 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
 
 
 def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:
-    return (
-        not difference.columns.is_changed
-        and {row.line for row in difference.removed} <= {line for _column, line in old}
-        and {row.line for row in difference.added} <= {line for _column, line in new}
-        and all(
-            (cell.column, row.before.line) in old and (cell.column, row.after.line) in new
-            for row in difference.changed
-            for cell in row.cells
-        )
+    """Return whether every difference is within the cells ``old`` and ``new`` of the two versions."""
+    if difference.columns.is_changed:
+        return False
+    if not {row.line for row in difference.removed} <= {line for _column, line in old}:
+        return False
+    if not {row.line for row in difference.added} <= {line for _column, line in new}:
+        return False
+    return all(
+        (cell.column, row.before.line) in old and (cell.column, row.after.line) in new
+        for row in difference.changed
+        for cell in row.cells
     )

@@ -1,6 +1,7 @@
-"""Gives corrections the names that their files ever had, which may tie a payee to an illness or to welfare.
+"""Adds to each correction all former titles of its file, since a title may tie a payee to illness or welfare.
 
-The log knows a file only by its period, and a clerk who removes such text also renames the file.
+The log identifies a file only by its period. A clerk who removes such a text also renames the file, so the
+current name is not enough.
 """
 
 from __future__ import annotations

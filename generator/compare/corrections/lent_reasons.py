@@ -1,4 +1,4 @@
-"""Lends the reason of a commit that only makes a balance agree to the edits that had made it disagree.
+"""Applies the reason of a commit that only fixes a balance to the earlier edits that changed the balance.
 
 A clerk often changes an amount, learns from the check that a balance no longer agrees, and gives the reason
 with the second commit. Arithmetic decides which edits that reason explains: those that add up to the change
@@ -32,7 +32,7 @@ class BookAmount(NamedTuple):
 
 
 class OpenEdits(Generic[_Label]):
-    """The edits of money that no balance has followed yet, each under a label of the caller's."""
+    """The edits of money that no changed balance accounts for yet, each under a label of the caller's."""
 
     def __init__(self) -> None:
         self._by_book: dict[tuple[str, ...], dict[_Label, Decimal]] = {}
@@ -95,9 +95,9 @@ def changed_balances(changes: FileChanges) -> list[BookAmount]:
 def with_lent_reasons(
     corrections: Sequence[Correction], causes: Mapping[int, Sequence[int]]
 ) -> list[Correction]:
-    """Return ``corrections`` with the reasons of those that only follow them, in other files or commits.
+    """Return ``corrections`` after giving each follower's reason to the corrections that caused it.
 
-    ``causes`` has the indexes of the corrections that each follower follows.
+    ``causes`` maps the index of each follower to the indexes of those corrections.
     """
     results = list(corrections)
     # The reason of a commit that also corrected something belongs to that correction.
@@ -134,10 +134,11 @@ def fixed_balances(before: bytes | None, after: bytes | None, subject: RecordPat
 def _with_reason(correction: Correction, cells: set[tuple[RowPlace, str]], reason: str) -> Correction:
     """Return a correction in which those of ``cells`` that had no reason have this one."""
     edits = correction.edits or tuple(_edits_of_one_commit(correction))
-    lent = tuple(
-        edit._replace(reason=reason) if not edit.reason and (edit.row, edit.column) in cells else edit
-        for edit in edits
-    )
+    explained = []
+    for edit in edits:
+        is_explained = not edit.reason and (edit.row, edit.column) in cells
+        explained.append(edit._replace(reason=reason) if is_explained else edit)
+    lent = tuple(explained)
     if lent == edits:
         return correction
     reasons = [correction.reason] if reason in correction.reason else [correction.reason, reason]

@@ -66,16 +66,20 @@ class LoggedReadings:
     @cached_property
     def rereads(self) -> dict[int, list[str]]:
         """Return by log entry the records whose mapping, name or words it changed."""
+        if not self._has_readings:
+            return {}
         rereads: dict[int, list[str]] = {}
-        for record, history in self._aspects.items() if self._has_readings else ():
+        for record, history in self._aspects.items():
             for (_earlier, before), (number, after) in pairwise(history):
                 names = [MAPPING]
                 if WORDS in self.lines[number].files:
                     names.append(APART)
                 if any(before.get(name) != after.get(name) for name in names):
                     rereads.setdefault(number, []).append(record)
-        ledgers = {record_stem(record): record for record in self._ledgers()} if self._has_readings else {}
-        for (_earlier, before), (number, after) in pairwise(self._names) if ledgers else ():
+        ledgers = {record_stem(record): record for record in self._ledgers()}
+        if not ledgers:
+            return rereads
+        for (_earlier, before), (number, after) in pairwise(self._names):
             for stem in sorted({stem for stem, _digest in before.items() ^ after.items()}):
                 if stem in ledgers and ledgers[stem] not in rereads.get(number, ()):
                     rereads.setdefault(number, []).append(ledgers[stem])

@@ -17,7 +17,7 @@ from generator.read.record_path import RecordPath, has_other_schema
 
 
 class LoggedSchemas:
-    """Log entry 0 stands for the next publication, which has today's schemas.
+    """The schemas by log entry. Entry 0 stands for the next publication, which has today's schemas.
 
     If the schemas of an entry were not logged, are not in this clone or cannot be read, those of the next
     entry apply. No difference is then found in the rows, and only the page's digests show the change.

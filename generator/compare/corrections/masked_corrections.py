@@ -40,20 +40,21 @@ def without_named_facts(corrections: Sequence[Correction]) -> tuple[Correction, 
     for correction in corrections:
         texts.setdefault(correction.path, set()).update(_printed_texts(correction))
     hidden = {path: words for path, cells in texts.items() if (words := names_and_facts(cells))}
-    return tuple(
-        replace(
+    results = []
+    for correction in corrections:
+        if correction.path not in hidden:
+            results.append(correction)
+            continue
+        words = hidden[correction.path]
+        redacted = replace(
             correction,
-            changes=without_words(correction.changes, hidden[correction.path]),
-            gone=without_words(correction.gone, hidden[correction.path]),
-            meanings=without_masked_names(correction.meanings, hidden[correction.path]),
-            reason=translate_message(HIDDEN)
-            if correction.reason in hidden[correction.path]
-            else correction.reason,
+            changes=without_words(correction.changes, words),
+            gone=without_words(correction.gone, words),
+            meanings=without_masked_names(correction.meanings, words),
+            reason=translate_message(HIDDEN) if correction.reason in words else correction.reason,
         )
-        if correction.path in hidden
-        else correction
-        for correction in corrections
-    )
+        results.append(redacted)
+    return tuple(results)
 
 
 def _printed_texts(correction: Correction) -> Iterator[tuple[str, str]]:

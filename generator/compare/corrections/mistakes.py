@@ -10,7 +10,7 @@ from generator.compare.corrections.followers import line_of
 
 
 class Mistake(NamedTuple):
-    """A correction, and its ``repeats``: those that are listed, but only follow it or receive its entries."""
+    """A correction, and its ``repeats``: the listed changes that result from it in other records."""
 
     correction: Correction
     repeats: list[Correction]
@@ -45,8 +45,9 @@ def _cause_of(repeat: Correction, mistakes: Sequence[Mistake]) -> Mistake | None
     if sources := repeat.only_receives_from:
         of_sources = (other for other in mistakes if other.correction.path in sources)
         return next((other for other in of_sources if _are_simultaneous(other.correction, repeat)), None)
-    candidates = mistakes if repeat.follows else ()
-    return next((other for other in candidates if _is_cause(other.correction, repeat)), None)
+    if not repeat.follows:
+        return None
+    return next((other for other in mistakes if _is_cause(other.correction, repeat)), None)
 
 
 def _are_simultaneous(first: Correction, second: Correction) -> bool:

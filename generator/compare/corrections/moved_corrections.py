@@ -40,10 +40,10 @@ def _moved(
     if correction.is_rearranged:
         return correction
 
-    def today(path: str) -> str:
+    def current_path(path: str) -> str:
         return present_path(path, correction.position, regroupings)
 
-    continued = today(correction.path)
+    continued = current_path(correction.path)
     has_deleted_rows = any(table.entered.removed for table in correction.changes.tables)
     paths = holders | {continued} if has_deleted_rows or not holders else holders
     # A file may have been withdrawn to remove a name, and its corrections then quote no text.
@@ -52,7 +52,7 @@ def _moved(
         correction,
         path=path,
         former_path="" if path == correction.path else correction.path,
-        sources=tuple(sorted({*map(today, correction.sources), *paths} - {path})),
-        follows=tuple(dict.fromkeys(map(today, correction.follows))),
-        followers=tuple((today(follower), line) for follower, line in correction.followers),
+        sources=tuple(sorted({*map(current_path, correction.sources), *paths} - {path})),
+        follows=tuple(dict.fromkeys(map(current_path, correction.follows))),
+        followers=tuple((current_path(follower), line) for follower, line in correction.followers),
     )

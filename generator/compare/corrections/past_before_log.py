@@ -1,4 +1,4 @@
-"""Decides whether a village's edits and corrections from before the publication log outlast its first entry.
+"""Decides whether the first log entry would change how a village's earlier corrections are reported.
 
 Without a log, corrections are found by the dates of commits. Once there is a log, that applies only to the
 days before its first entry, and a page may cite the entry as the date on which a record was first public.

@@ -167,7 +167,15 @@ def read_corrections(
         purges = [erasure.line for erasure in erasures]
         amounts = ShownAmounts(package, timeline, config, reader.read, erased)
         contents = PublishedBytes(config.root, package, timeline, reader.read, erased)
-        file_of = partial(_file_of, checked_village, timeline, config, public, present, _by_record(published))
+        file_of = partial(
+            _file_of,
+            checked_village=checked_village,
+            timeline=timeline,
+            config=config,
+            public=public,
+            present=present,
+            changed=_by_record(published),
+        )
         resources = {record: current.resource for record, current in present.items()}
         states = PublishedStates(checked_village, config, contents, public, file_of, resources)
         files = (states.with_sources(file._replace(amounts=amounts)) for file in published)
@@ -208,17 +216,20 @@ def read_corrections(
         first_days |= {
             file.resource.path: public[name][0].day for name, file in present.items() if public.get(name)
         }
+    # ``verify`` expects every version that the log names, also one that was held back.
+    all_logged = public_versions(timeline.logged) if is_held_back(timeline.logged) else logged
+    moves = {}
+    for file in published:
+        for before, after in pairwise(file.public):
+            has_other_item = after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
+            if has_other_item:
+                moves[after.line, record_of(after.path)] = record_of(before.path)
     history = CorrectionHistory(
         entries,
         has_history=bool(timeline.head),
         is_shallow=timeline.is_shallow,
         logged=first_days,
-        # ``verify`` expects every version that the log names, also one that was held back.
-        replaced=tuple(
-            _replaced_versions(
-                public_versions(timeline.logged) if is_held_back(timeline.logged) else logged, present
-            )
-        ),
+        replaced=tuple(_replaced_versions(all_logged, present)),
         arrivals=arrivals,
         purged=purged,
         taken_back=taken_back,
@@ -227,12 +238,7 @@ def read_corrections(
         references=row_register.references(),
         regroupings=tuple(row_register.regroupings),
         rereads=tuple(correction for correction in masked if correction.is_reread),
-        moves={
-            (after.line, record_of(after.path)): record_of(before.path)
-            for file in published
-            for before, after in pairwise(file.public)
-            if after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
-        },
+        moves=moves,
     )
     return with_present_paths(
         history, {resource.path for resource in package.resources if not resource.is_withheld}
@@ -311,21 +317,21 @@ def _former_names(
     # Keys leave out the format, because a book's file may have been converted since it was published.
     known_keys = {*names, *map(record_key, logged)}
 
-    def named(path: str) -> str:
+    def record_name_of(path: str) -> str:
         books = (record_of(book_path(path)), record_of(short_book_path(path)))
         known = (book for book in books if record_key(book) in known_keys)
         return next(known, record_of(path))
 
     for path, versions in timeline.by_path.items():
-        name = names.get(record_key(named(path)))
+        name = names.get(record_key(record_name_of(path)))
         # A deleted file may have the same canonical name as a record, without being that record's file.
         if name is None or timeline.of(present[name].path) is not versions:
             continue
         for version in versions:
-            former = named(version.path)
+            former = record_name_of(version.path)
             # Older logs also list a duplicate file for the same period, which never had a page. Do not join
             # its versions to those of a record that is logged itself.
-            if former in gone and (name == named(path) or name not in logged):
+            if former in gone and (name == record_name_of(path) or name not in logged):
                 yield former, name
     # Git shows no renaming if the file in the new format was committed before the old one was deleted.
     for former in sorted(gone):
@@ -363,8 +369,14 @@ def _existing_files(
                 )
                 subject = parse_record_path(current.path, config)
                 yield PublishedFile(
-                    *(resource.path, subject, versions, day, last),
-                    *((*published, upcoming), current.content, timeline.is_shallow),
+                    path=resource.path,
+                    subject=subject,
+                    versions=versions,
+                    posted=day,
+                    last=last,
+                    public=(*published, upcoming),
+                    content=current.content,
+                    is_shallow=timeline.is_shallow,
                     departures=_departures(published, record, timeline),
                 )
         elif day is not None and len(versions) > 1:
@@ -378,13 +390,14 @@ def _by_record(published: Sequence[PublishedFile]) -> dict[str, PublishedFile]:
 
 
 def _file_of(
+    record: str,
+    *,
     checked_village: CheckedVillage,
     timeline: Timeline,
     config: CountyConfig,
     public: _VersionsByRecord,
     present: Mapping[str, _CurrentFile],
     changed: Mapping[str, PublishedFile],
-    record: str,
 ) -> PublishedFile | None:
     """Return the file of any record, including one that never changed or is not published yet."""
     current = present.get(record)

@@ -81,7 +81,10 @@ class PublishedStates:
             yield line, self.folder
 
     def reports_books(self, moment: Moment) -> bool:
-        """Return whether a book that joined a published period counts. An upgrade adds no such correction."""
+        """Return whether a book that joins a published period at ``moment`` counts as a correction.
+
+        It does not in log entries that predate logged file names, so that an upgrade adds no corrections.
+        """
         return isinstance(moment, int) and (not moment or self._readings.logs_names(moment))
 
     def further_steps(self, moment: Moment, steps: Sequence[FileStep]) -> Iterator[FileStep]:
@@ -126,9 +129,8 @@ class PublishedStates:
         candidates = list(committed)
         if len({file_version.path for file_version in committed}) > 1:
             digest = self._contents.erased.get(version.digest, version.digest)
-            candidates = [
-                file_version for file_version in committed if self._digest(file_version.blob) == digest
-            ] or candidates
+            matching = [candidate for candidate in committed if self._digest(candidate.blob) == digest]
+            candidates = matching or candidates
         logged = self._readings.named(record_of(version.path), line)
         named = (candidate for candidate in candidates if book_digest(book_in_name(candidate.path)) == logged)
         return next(named, candidates[0]).path
@@ -161,7 +163,10 @@ class PublishedStates:
         for record in self._rereads.get(line, ()):
             file = self._file(record)
             version = _version_at(file, line) if file else None
-            if file is None or version is None or not version.digest or version.line == line != 0:
+            if file is None or version is None or not version.digest:
+                continue
+            # A version that this very entry published was edited, and has its step already.
+            if line != 0 and version.line == line:
                 continue
             step = self._step(file, version, line, published_record(file, version, (line or inf) - 1))
             yield step._replace(correction=replace(step.correction, before=version, is_reread=True))
@@ -196,14 +201,13 @@ class PublishedStates:
             chain = tuple(unmerged(file.versions))
             contents = PublicContents(chain, file.content, self._read, self._contents.erased)
             last = contents.places_of([version])[0]
-            earlier_versions = (
-                file_version for file_version in chain[: 0 if last is None else last + 1] if file_version.blob
-            )
+            end = 0 if last is None else last + 1
+            earlier_versions = (committed for committed in chain[:end] if committed.blob)
             # A new file may have taken over the history of the file that it was split from.
             versions = [
-                file_version
-                for file_version in earlier_versions
-                if record_of(version.path) in map(record_of, possible_paths(file_version.path))
+                committed
+                for committed in earlier_versions
+                if record_of(version.path) in map(record_of, possible_paths(committed.path))
             ]
         return FileStep(line, file, correction, old, published_record(file, version, line), versions)
 
@@ -237,11 +241,7 @@ class PublishedStates:
                 file = self._file(record) if is_earlier else None
                 if file and file.path not in listed and (version := _version_at(file, moment)):
                     records.append(published_record(file, version, moment))
-        return [
-            record_version
-            for record_version in records
-            if record_version is not None and record_version.subject.item is not None
-        ]
+        return [stored for stored in records if stored is not None and stored.subject.item is not None]
 
     def _file(self, record: str) -> PublishedFile | None:
         file = self._file_of(record)
@@ -250,14 +250,8 @@ class PublishedStates:
         return with_shape(self.with_sources(file), self._read)
 
     def _words_at(self, line: float) -> Sequence[WordLine] | None:
-        version = next(
-            (
-                public_version
-                for public_version in reversed(self._supporting[WORDS])
-                if public_version.line <= line
-            ),
-            None,
-        )
+        newest_first = reversed(self._supporting[WORDS])
+        version = next((published for published in newest_first if published.line <= line), None)
         if version is None:
             return ()
         if version.digest not in self._words:
@@ -301,13 +295,12 @@ class PublishedStates:
         if not self._public:
             return rereads
         has_new_words = self._words_at(inf) != self._package.words
-        upcoming = [
-            record
-            for record, resource in self._present.items()
-            if record in self._public
-            and not (resource.item.is_private or resource.is_withheld)
-            and (has_new_words or self._readings.differs(record, resource))
-        ]
+        upcoming = []
+        for record, resource in self._present.items():
+            if record not in self._public or resource.item.is_private or resource.is_withheld:
+                continue
+            if has_new_words or self._readings.differs(record, resource):
+                upcoming.append(record)
         if upcoming:
             rereads[0] = upcoming
         for line in self.schemas.edits():

@@ -86,12 +86,13 @@ def corrections_of(
             for file_step in moments[moment, village]
         ]
         refiled.difference_update(step.file.path for step in steps)
-        own_states = states if states and states.folder == village else None
-        own_register = register if own_states else None
-        changed_steps = list(_Moment(moment, steps, own_states, read).corrections(own_register, position))
-        if isinstance(moment, str) and not any(
-            is_entered(correction.changes) for _step, correction in changed_steps
-        ):
+        village_states = states if states and states.folder == village else None
+        village_register = register if village_states else None
+        changed_steps = list(
+            _Moment(moment, steps, village_states, read).corrections(village_register, position)
+        )
+        is_commit = isinstance(moment, str)
+        if is_commit and not any(is_entered(correction.changes) for _step, correction in changed_steps):
             # Before the log began, each commit is a correction of its own.
             changes = {correction.path: correction.changes for _step, correction in changed_steps}
             for step in steps:
@@ -109,12 +110,13 @@ def _lend_reason_of_commit(step: FileStep, changes: FileChanges, earlier: list[C
     reason = step.versions[0].reason if step.versions else ""
     if not reason or step.old is None or step.new is None:
         return
-    if file_indexes := [
-        index for index, correction in enumerate(earlier) if correction.path == step.file.path
-    ]:
-        balances = changed_balances(changes)
-        balances = balances or fixed_balances(step.old.content, step.new.content, step.new.subject)
-        lend_reason(reason, balances, earlier, file_indexes)
+    file_indexes = [index for index, correction in enumerate(earlier) if correction.path == step.file.path]
+    if not file_indexes:
+        return
+    balances = changed_balances(changes)
+    if not balances:
+        balances = fixed_balances(step.old.content, step.new.content, step.new.subject)
+    lend_reason(reason, balances, earlier, file_indexes)
 
 
 def _order(moment: Moment, steps: Sequence[FileStep]) -> tuple[float, date, int]:
@@ -167,11 +169,9 @@ class _Moment:
             sources=change.sources,
             is_reread=False,
         )
-        if (
-            change.successors
-            and step.new is None
-            and not (change.subject.item and change.subject.item.is_private)
-        ):
+        item = change.subject.item
+        is_private = item is not None and item.is_private
+        if change.successors and step.new is None and not is_private:
             withdrawal = Withdrawal(False, change.successors, change.refiled, change.masked)
             correction = replace(correction, withdrawal=withdrawal)
         is_same_filing = change.kind is ChangeKind.FORMATTING and correction.kind == CorrectionKind.MOVED
@@ -238,8 +238,10 @@ class _Moment:
 
     def _earlier_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
         """Yield the commits that may have edited a record's rows while they were still in another file."""
+        if not (change.rows or change.meanings):
+            return
         known = {version.commit.id for version in step.versions}
-        for key in change.sources if change.rows or change.meanings else ():
+        for key in change.sources:
             yield from (
                 version
                 for version in self._steps[key].versions

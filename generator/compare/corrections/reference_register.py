@@ -104,10 +104,14 @@ class ReferenceRegister:
         new = change.after
         if new is None or change.successors or any(origins_of(change, changes)):
             return True
-        if _page_name(new) in self._pages or old is None:
-            return _page_name(new) in self._pages
+        if _page_name(new) in self._pages:
+            return True
+        if old is None:
+            return False
+        if change.is_by_book:
+            return True
         edits = (table.entered for table in change.rows.tables)
-        if change.is_by_book or any(edit.added or edit.removed or edit.renumbered for edit in edits):
+        if any(edit.added or edit.removed or edit.renumbered for edit in edits):
             return True
         return _page_name(old) != _page_name(new) or _key_cells(old) != _key_cells(new)
 

@@ -28,10 +28,16 @@ def register_aspects(lines: Sequence[Publication], *, is_required: bool = True) 
     first = next(iter(postings_of(lines)), None)
     is_unreviewed = all(line.reviewed_by == UNREGISTERED for line in others) if others else not is_required
     signed = _UNREVIEWED if is_unreviewed else _without_posting(others)
+    posted = ""
+    until = ""
+    if first is not None:
+        posted = first.posted_from.isoformat() if first.posted_from else ""
+        until = first.posted_to.isoformat() if first.posted_to else ""
+    receipts = [line.receipts for line in others if line.receipts]
     return aspects_text(
-        posted=first.posted_from.isoformat() if first is not None and first.posted_from else "",
-        until=first.posted_to.isoformat() if first is not None and first.posted_to else "",
-        register=aspect_digest(*map(_sign_off, others), *(line.receipts for line in others if line.receipts)),
+        posted=posted,
+        until=until,
+        register=aspect_digest(*map(_sign_off, others), *receipts),
         declared="+".join(aspect_digest(_sign_off(line), line.note, line.receipts) for line in corrections),
         signed="+".join((signed, *(_without_posting([line]) for line in corrections))),
         hold=_decision(lines),
@@ -83,16 +89,11 @@ def is_register_changed(before: Mapping[str, str], after: Mapping[str, str]) -> 
     return before.get("register") != after.get("register") and old != new + _UNPOSTED
 
 
-def is_declaration_lost(before: Mapping[str, str], after: Mapping[str, str]) -> bool:
-    """Return whether a row of publications.csv that declared a correction was removed or changed.
-
-    Filling in the row's dates and place of posting does not count.
-    """
-    return lost_declarations(before, after) > 0
-
-
 def lost_declarations(before: Mapping[str, str], after: Mapping[str, str]) -> int:
-    """Count the removed or changed rows that declared a correction; see ``is_declaration_lost``."""
+    """Count the removed or changed rows that declared a correction.
+
+    Filling in a row's dates and place of posting does not count as a change.
+    """
     old, new = (aspects.get("signed", "").split("+")[1:] for aspects in (before, after))
     filled = {
         index for index, pair in enumerate(zip(old, new, strict=False)) if pair[0] == pair[1] + _UNPOSTED

@@ -81,21 +81,23 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
     ]
     explained: set[int] = set()
     for index in {index for index in indexes if index is not None}:
-        matched = {n: arrivals[n] for n, other in enumerate(indexes) if other == index}
+        matched = {position: arrivals[position] for position, other in enumerate(indexes) if other == index}
         if explaining := _explaining(entries[index], matched):
             entries[index] = _with_explanation(
-                entries[index], {arrivals[n].commit: lines[n].line for n in explaining}
+                entries[index], {arrivals[position].commit: lines[position].line for position in explaining}
             )
             explained.update(explaining)
-    declared_changes = {indexes[n] for n in explained}
+    declared_changes = {indexes[position] for position in explained}
     left_out = {
-        at for at, entry in enumerate(entries) if at not in declared_changes and not _is_listed(entry)
+        index
+        for index, entry in enumerate(entries)
+        if index not in declared_changes and not _is_listed(entry)
     }
-    rearranged = [entries[at] for at in sorted(left_out) if entries[at].is_rearranged]
-    followers = [entries[at] for at in sorted(left_out) if entries[at].only_follows]
-    entries = [entry for at, entry in enumerate(entries) if at not in left_out]
-    for n, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
-        if n in explained:
+    rearranged = [entries[index] for index in sorted(left_out) if entries[index].is_rearranged]
+    followers = [entries[index] for index in sorted(left_out) if entries[index].only_follows]
+    entries = [entry for index, entry in enumerate(entries) if index not in left_out]
+    for position, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
+        if position in explained:
             continue
         correction = declared.correction()
         if (version := arrival.shown) is not None:
@@ -129,21 +131,20 @@ def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival)
     Returns None unless exactly one change matches.
     """
     line = arrival.shown.line if arrival.shown is not None and arrival.is_proved else None
-    candidates = [
-        index
-        for index, entry in enumerate(entries)
-        if path in (entry.path, entry.edited_path)
-        and entry.kind
-        in (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
-        and ((entry.after is not None and entry.after.line == line) or arrival.commit in entry.commits)
-    ]
+    kinds = (CorrectionKind.CHANGED, CorrectionKind.MOVED, CorrectionKind.REMOVED, CorrectionKind.RESTORED)
+    candidates = []
+    in_same_entry = set()
+    for index, entry in enumerate(entries):
+        if path not in (entry.path, entry.edited_path) or entry.kind not in kinds:
+            continue
+        if entry.after is not None and entry.after.line == line:
+            in_same_entry.add(index)
+        if index in in_same_entry or arrival.commit in entry.commits:
+            candidates.append(index)
     # A page change that results from the file's change does not count separately.
     candidates = [index for index in candidates if entries[index].shown is None] or candidates
-    if line is not None:
-        # After a rollback the same commit is published a second time, so prefer a match by log entry.
-        candidates = [
-            n for n in candidates if (after := entries[n].after) and after.line == line
-        ] or candidates
+    # After a rollback the same commit is published a second time, so prefer a match by log entry.
+    candidates = [index for index in candidates if index in in_same_entry] or candidates
     return candidates[0] if len(candidates) == 1 else None
 
 
@@ -155,7 +156,9 @@ def _explaining(correction: Correction, arrivals: Mapping[int, Arrival]) -> list
     if len(correction.commits) < 2 and len(arrivals) == 1:
         return list(arrivals)
     in_same_commit = {
-        n: arrival.commit for n, arrival in arrivals.items() if arrival.commit in correction.commits
+        position: arrival.commit
+        for position, arrival in arrivals.items()
+        if arrival.commit in correction.commits
     }
     commits = set(in_same_commit.values())
     is_traced = bool(correction.reason or correction.edits) or commits == set(correction.commits)

@@ -102,11 +102,11 @@ class RegisterVersions:
 
     def taken_back(self, items: Mapping[str, Sequence[DisclosureItem]]) -> Iterator[tuple[int, str]]:
         """Yield (log entry number, record) for each published correction whose declaration was reverted."""
-        undone = {
-            record_of(path): versions
-            for path, versions in self._timeline.by_path.items()
-            if is_record(canonical_path(path)) and len({version.blob for version in versions}) < len(versions)
-        }
+        undone = {}
+        for path, committed in self._timeline.by_path.items():
+            is_reverted = len({version.blob for version in committed}) < len(committed)
+            if is_reverted and is_record(canonical_path(path)):
+                undone[record_of(path)] = committed
         if not undone:
             return
         names = {item.title: name for name, versions in items.items() for item in versions}
@@ -124,19 +124,21 @@ class RegisterVersions:
     def _went_with_its_change(self, declaration: tuple[str, ...], file: Sequence[FileVersion]) -> bool:
         """Return whether the commit that removed a declared correction also undid the change to ``file``."""
         register = self._timeline.of(self._path)
-        has = [
+        is_declared = [
             declaration in _declarations(self._rows.of(self._committed[version.blob])) for version in register
         ]
         places = {version.commit.id: index for index, version in enumerate(file)}
+        # For each commit that added or removed the declaration, the version of ``file`` in that commit.
         turns = [
             places.get(version.commit.id, 0)
-            for version, (had, has_now) in zip(register, pairwise((False, *has)), strict=True)
+            for version, (had, has_now) in zip(register, pairwise((False, *is_declared)), strict=True)
             if had != has_now
         ]
         spans = list(zip(turns[::2], turns[1::2], strict=False))
-        return bool(spans) and all(
-            came and went and file[came - 1].blob == file[went].blob for came, went in spans
-        )
+        for added, removed in spans:
+            if not (added and removed) or file[added - 1].blob != file[removed].blob:
+                return False
+        return bool(spans)
 
     @cached_property
     def _committed(self) -> dict[str, bytes | None]:

@@ -67,7 +67,9 @@ def row_identity(part: str, schema: TableSchema, cells: Mapping[str, str]) -> Ha
     """Return a value that identifies a row in its table: its primary key, or all cells if there is none."""
     numeric = {column.name for column in schema.fields if column.is_numeric}
     names = (name for name in schema.primary_key or cells if cells.get(name))
-    return part, frozenset((n, normalise_number(cells[n]) if n in numeric else cells[n]) for n in names)
+    return part, frozenset(
+        (name, normalise_number(cells[name]) if name in numeric else cells[name]) for name in names
+    )
 
 
 def follow_rows(corrections: Iterable[Correction]) -> list[RowLife]:

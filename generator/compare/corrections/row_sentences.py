@@ -63,20 +63,18 @@ def plan_headline(correction: Correction, offices: frozenset[str]) -> str:
     item = correction.subject.item
     tables = correction.changes.tables
     progress = progress_columns(item)
-    if (
-        item is None
-        or not progress
-        or any(change.entered.added or change.entered.removed for change in tables)
-    ):
+    if item is None or not progress:
+        return ""
+    if any(change.entered.added or change.entered.removed for change in tables):
         return ""
     planned = [rule.plan for rule in item.rules(Budget)]
-    figures = [
-        (table, row, cell)
-        for table in tables
-        for row in table.entered.changed
-        for cell in row.cells
-        if cell.column in planned or (cell.column in progress and cell.before and not has_grown(cell))
-    ]
+    figures = []
+    for table in tables:
+        for row in table.entered.changed:
+            for cell in row.cells:
+                is_lowered = cell.column in progress and cell.before and not has_grown(cell)
+                if is_lowered or cell.column in planned:
+                    figures.append((table, row, cell))
     if not figures:
         return ""
     table, row, cell = max(figures, key=lambda figure: _size(figure[2]))
@@ -109,7 +107,8 @@ def changed_amount(correction: Correction, offices: frozenset[str]) -> tuple[str
 
 class _RowWording:
     def __init__(self, table: TableChange, correction: Correction, offices: frozenset[str]) -> None:
-        self._table, self._offices = table, offices
+        self._table = table
+        self._offices = offices
         self._fields = {field.name: field for field in table.schema.fields}
         self._progress = progress_columns(correction.subject.item)
         self._totals: dict[str, Field] = {}
@@ -138,12 +137,10 @@ class _RowWording:
             (text,) = changed or filled
             parts = [self._values(text.column, *(cell.before for cell in changed), text.after)]
         elif not changed:
-            parts = [self._labelled(cell_change.column, cell_change.after) for cell_change in filled]
+            parts = [self._labelled(cell.column, cell.after) for cell in filled]
         elif len(changed) == 1 and [changed[0].column] == self._amounts(filled):
-            parts = [
-                self._values(cell_change.column, cell_change.before, cell_change.after)
-                for cell_change in changed
-            ]
+            (amount,) = changed
+            parts = [self._values(amount.column, amount.before, amount.after)]
         else:
             parts = list(map(self._change, changed))
         return _("{row}: {cells}").format(
@@ -211,7 +208,8 @@ class _RowWording:
 
     def _amounts(self, cells: Sequence[CellChange]) -> list[str]:
         """Return the columns of ``cells`` that have a unit; a balance counts only if there is no other."""
-        fields = [field for cell in cells if (field := self._fields.get(cell.column)) and field.unit]
+        known = (self._fields[cell.column] for cell in cells if cell.column in self._fields)
+        fields = [field for field in known if field.unit]
         return [field.name for field in fields if field.role != "balance" or len(fields) == 1]
 
     def _heading(self, column: str) -> str:

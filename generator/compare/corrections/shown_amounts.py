@@ -75,7 +75,8 @@ class ShownAmounts:
         self._package = package
         self._timeline = timeline
         self._config = config
-        self._read, self._erased = read, erased
+        self._read = read
+        self._erased = erased
         self._completed: dict[tuple[str, int], dict[str, tuple[Table, Amounts]]] = {}
         self._contents: dict[str, PublicContents] = {}
 
@@ -130,7 +131,8 @@ class ShownAmounts:
         for line in self._lines:
             if version.line < line.number < (following.line or inf):
                 aspects = line.shown.get(record)
-                is_shown = is_shown if aspects is None else bool(aspects) and not is_held_back(aspects)
+                if aspects is not None:
+                    is_shown = bool(aspects) and not is_held_back(aspects)
                 is_same = _digest_at(self._logged.get(record, ()), line.number) == version.digest
                 if is_shown and is_same:
                     numbers.append(line.number)
@@ -165,13 +167,13 @@ class ShownAmounts:
         if len(completed) != len(table):
             return table
         derived = {field.name for field in item.schema.fields if field.is_derived}
-        rows = [
-            tuple(
-                text or (completed.texts[name][index] if name in derived else "")
-                for name, text in zip(table.columns, row, strict=True)
-            )
-            for index, row in enumerate(table.rows())
-        ]
+        rows = []
+        for index, row in enumerate(table.rows()):
+            cells = []
+            for name, text in zip(table.columns, row, strict=True):
+                is_computed = not text and name in derived
+                cells.append(completed.texts[name][index] if is_computed else text)
+            rows.append(tuple(cells))
         return TextTable(table.columns, rows, table.lines, titles=table.titles)
 
     def _as_published(self, item: DisclosureItem, version: PublicVersion, line: int) -> tuple[Table, Amounts]:
@@ -215,9 +217,16 @@ class ShownAmounts:
                 table, findings = read_csv(content or b"", record, reader)
                 # A table that was published with a stray comma or quotation mark counts as it was read.
                 findings = [finding for finding in findings if finding.code not in PUNCTUATION]
-                where = (self._package.village, subject.item, subject.period, subject.slug, record)
-                digest = hashlib.sha256(content or b"").hexdigest()
-                yield Resource(*where, digest, table, findings=tuple(findings))
+                yield Resource(
+                    village=self._package.village,
+                    item=subject.item,
+                    period=subject.period,
+                    slug=subject.slug,
+                    path=record,
+                    sha256=hashlib.sha256(content or b"").hexdigest(),
+                    table=table,
+                    findings=tuple(findings),
+                )
 
     def _with_books(self, resources: list[Resource]) -> list[Resource]:
         """Return the sorted ``resources`` with their books followed from file to file."""

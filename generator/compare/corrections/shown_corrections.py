@@ -370,7 +370,8 @@ class _VillageCorrections:
     def _has_edited_cells(self, page: PageTransition, village: Aspects) -> bool:
         """Return whether a public file had an edit that is not a correction, such as an added receipt.
 
-        Such an edit can change the digest of the cells. What earlier versions have published stays as it is.
+        Such an edit can change the digest of the cells. Log entries of earlier releases are exempt, so that
+        the corrections which they published do not disappear.
         """
         if OPTIONAL not in village or UNSEALED in page.after:
             return False
@@ -381,9 +382,8 @@ class _VillageCorrections:
         if line.number:
             return record not in line.files
         served = [version.digest for version in served_versions(self._logged).get(record_of(record), ())]
-        return served[-1:] == [
-            resource.sha256 for resource in self._package.resources if record_name(resource) == record
-        ]
+        present = [resource.sha256 for resource in self._package.resources if record_name(resource) == record]
+        return served[-1:] == present
 
     def _track_page(
         self, record: str, before: Aspects, line: LoggedLine, village: tuple[Aspects, Aspects]
@@ -503,7 +503,9 @@ class _VillageCorrections:
         if not digest or not shown or shown[-1].digest == digest:
             return False
         replaced_at = (following.line for version, following in pairwise(shown) if version.digest == digest)
-        return any(len(declared_in(self._aspects_before(record, n))) == len(kept) for n in replaced_at)
+        return any(
+            len(declared_in(self._aspects_before(record, number))) == len(kept) for number in replaced_at
+        )
 
     def _aspects_before(self, record: str, number: int) -> Aspects:
         lines = (line for line in reversed(self.earlier) if line.number < number and record in line.shown)
@@ -525,27 +527,19 @@ class _VillageCorrections:
             before = state.get(name, "")
             after = line.shown[name]
             is_within = statement.period.start <= table.period.start <= statement.period.end
-            if (
-                table.name in items
-                and table.item
-                and is_within
-                and not (is_held_back(before) or is_held_back(after))
-            ):
+            if table.name not in items or not table.item or not is_within:
+                continue
+            if not (is_held_back(before) or is_held_back(after)):
                 sources.append((read_aspects(before), read_aspects(after)))
         return sources
 
     def _add_carried(self, record: str, before: Aspects, after: Aspects, line: LoggedLine) -> None:
         """Add a correction if a change to a held-back table altered later derived balances."""
-        last = self._last_carried[record] = (
-            before if CARRIES in before else self._last_carried.get(record, {})
-        )
-        is_held_back = ShownState.HELD in (before.get("state"), after.get("state"))
+        last = before if CARRIES in before else self._last_carried.get(record, {})
+        self._last_carried[record] = last
+        is_offline = ShownState.HELD in (before.get("state"), after.get("state"))
         is_changed = CARRIES in last and CARRIES in after and last[CARRIES] != after[CARRIES]
-        if (
-            is_held_back
-            and is_changed
-            and record_of(record) not in self._file_corrections.get(line.number, {})
-        ):
+        if is_offline and is_changed and record_of(record) not in self._file_corrections.get(line.number, {}):
             change = ShownChange((CARRIES,), last, after, abs(carried_amount(after) - carried_amount(last)))
             self._add(*self._subject(record), CorrectionKind.CHANGED, change, line, line.by.get(record, ""))
 
@@ -572,11 +566,9 @@ class _VillageCorrections:
             if record in self.seen or not aspects or is_held_back(aspects) or record.endswith(f".{NIL}"):
                 continue
             file_stem = record.partition(".")[0]
-            nil = (
-                f"{file_stem}.{NIL}"
-                if f"{file_stem}.{NIL}" in self.seen
-                else f"{file_stem.partition('--')[0]}.{NIL}"
-            )
+            nil = f"{file_stem}.{NIL}"
+            if nil not in self.seen:
+                nil = f"{file_stem.partition('--')[0]}.{NIL}"
             if nil in self.seen:
                 before = read_aspects(state[nil])
                 after = read_aspects(aspects)
@@ -608,11 +600,8 @@ class _VillageCorrections:
         line: LoggedLine,
         author: str,
     ) -> None:
-        kind = (
-            CorrectionKind.PUT_BACK
-            if line.is_back and kind not in (CorrectionKind.REMOVED, CorrectionKind.RESTORED)
-            else kind
-        )
+        if line.is_back and kind not in (CorrectionKind.REMOVED, CorrectionKind.RESTORED):
+            kind = CorrectionKind.PUT_BACK
         after = PublicVersion(line.number, line.day, line.as_of, "", path, line.is_back)
         correction = Correction(
             path=path,
@@ -625,5 +614,8 @@ class _VillageCorrections:
             kind=kind,
             changes=FileChanges(),
             since=line.day,
+            after=after,
+            author=author,
+            shown=change,
         )
-        self.entries.append(replace(correction, after=after, author=author, shown=change))
+        self.entries.append(correction)

@@ -111,7 +111,7 @@ class SetupTransition:
         """Return whether a custom template hides or changes some of a record's content."""
         if aspects.get("state") == ShownState.CUT or ALTERED in aspects:
             return True
-        # An entry of version 0.7 or earlier cannot say so itself, but a later one has the same templates.
+        # Log entries up to version 0.7 lack that aspect, so use a later entry with the same templates.
         return VALUES not in self.new and (item.name, aspects.get("look")) in self.altering
 
     def _may_change_cells(self, item: DisclosureItem, shown: ShownChange) -> bool:

@@ -85,24 +85,22 @@ def with_commits(
     if correction.kind == CorrectionKind.REMOVED:
         versions = versions[-1:]
     elif len(versions) > 1 or versions[0].joins_branches:
-        edits, makers, outdated = _traced(correction, versions, read, earlier)
+        edits, contributors, outdated = _traced(correction, versions, read, earlier)
         if correction.kind == CorrectionKind.RESTORED:
-            makers = list(dict.fromkeys((*makers, versions[-1])))
+            contributors = list(dict.fromkeys((*contributors, versions[-1])))
         correction = replace(correction, edits=edits)
-        versions = makers or versions
+        versions = contributors or versions
     versions = list(dict.fromkeys((*versions, *renames)))
     outdated.difference_update(renames)
     reviewers = dict.fromkeys(version.trailers.reviewed for version in versions)
     roles = tuple(dict.fromkeys(version.role for version in versions))
+    current = (version for version in versions if version not in outdated)
+    reasons = dict.fromkeys(version.reason for version in current if version.reason)
     return replace(
         correction,
         role=_(", ").join(roles),
         roles=roles,
-        reason=_("; ").join(
-            dict.fromkeys(
-                version.reason for version in versions if version.reason and version not in outdated
-            )
-        ),
+        reason=_("; ").join(reasons),
         reviewed=_(", ").join(reviewers) if all(reviewers) else "",
         commit=versions[-1].authored.short,
         claimed=versions[-1].authored.day,
@@ -125,24 +123,24 @@ def _traced(
     by_value = {cell._replace(name=""): version for cell, version in writers.items()}
     edits = []
     places = {_WHOLE}
-    makers = set()
+    contributors = set()
     silent = set()
-    for row, column, cell, _mended in written:
+    for row, column, cell, _repaired in written:
         places.add(cell._replace(value=""))
         if version := known.get(cell) or by_value.get(cell._replace(name="")) or merge:
             edits.append(Edit(row, column, version.commit.id, version.reason))
-            makers.add(version)
+            contributors.add(version)
             if not version.reason:
                 silent.add(cell._replace(value=""))
     # If a commit without a reason overwrote a value, the reason for the old value must not appear to explain
     # the new one.
     explained = places - silent
-    explaining = makers | {version for version, place in touched if place in explained}
-    makers |= {version for version, place in touched if place in places}
+    explaining = contributors | {version for version, place in touched if place in explained}
+    contributors |= {version for version, place in touched if place in places}
     return (
         tuple(edits),
-        [version for version in (*earlier, *versions) if edits and version in makers],
-        makers - explaining,
+        [version for version in (*earlier, *versions) if edits and version in contributors],
+        contributors - explaining,
     )
 
 
@@ -178,14 +176,19 @@ def _writers(
         rewritten = explained[1] if is_broken else explained[1] - _lines(new)
         touched += _under_new_names(touched, changes)
         cells = list(_written(changes))
-        for _row, _column, cell, mended in cells:
+        for _row, _column, cell, repaired in cells:
             if cell not in writers:
                 touched.append((version, cell._replace(value="")))
-            is_mend = (is_broken or is_document) and _stands_in(cell.value, rewritten)
-            rivals = (writers.get(cell), version, mended and writers.get(mended), is_mend and explained[0])
+            is_repair = (is_broken or is_document) and _appears_in(cell.value, rewritten)
+            rivals = (
+                writers.get(cell),
+                version,
+                repaired and writers.get(repaired),
+                is_repair and explained[0],
+            )
             writers[cell] = next((rival for rival in rivals if rival and rival.reason), version)
         only_agrees = bool(version.reason) and all(
-            cell in following for _row, _column, cell, _mended in cells
+            cell in following for _row, _column, cell, _repaired in cells
         )
         balances = changed_balances(changes)
         if not only_agrees:
@@ -195,9 +198,8 @@ def _writers(
         for cause in (cell for settled in open_edits.settle(balances) for cell in settled):
             if only_agrees and not writers[cause].reason:
                 writers[cause] = version
-        if (version.reason and not cells) or any(
-            table.difference.columns.removed for table in changes.tables
-        ):
+        removes_columns = any(table.difference.columns.removed for table in changes.tables)
+        if removes_columns or (version.reason and not cells):
             touched.append((version, _WHOLE))
         is_broken = changes.refusal is not None
         if version.reason:
@@ -210,7 +212,7 @@ def _add_open_edits(
 ) -> None:
     """Add each edit of money in one commit, labelled with the cells that it has ``written``."""
     cells: dict[tuple[RowPlace, str], list[_Cell]] = {}
-    for place, column, cell, _mended in written:
+    for place, column, cell, _repaired in written:
         cells.setdefault((place, column), []).append(cell)
     for place, columns, moved in money_edits(changes):
         open_edits.add(tuple(cell for column in columns for cell in cells.get((place, column), ())), moved)
@@ -224,7 +226,7 @@ def _following_cells(changes: FileChanges, written: Iterable[_Written]) -> set[_
         for row in table.difference.changed
         for cell in row.cells
     }
-    return changed - {cell for _row, _column, cell, _mended in written}
+    return changed - {cell for _row, _column, cell, _repaired in written}
 
 
 def _row_name(table: TableChange, row: RowAt) -> str:
@@ -251,7 +253,7 @@ def _lines(content: bytes | None) -> set[str]:
     return set((decode_or_none(content or b"") or "").splitlines())
 
 
-def _stands_in(value: str, lines: Iterable[str]) -> bool:
+def _appears_in(value: str, lines: Iterable[str]) -> bool:
     """Return whether one of ``lines`` has ``value``, and not as a part of a longer number."""
     text = "\n".join(lines)
     if re.fullmatch(_NUMBER, value):
@@ -274,12 +276,11 @@ def _written(changes: FileChanges) -> Iterator[_Written]:
             if kind == "removed":
                 yield place, "", _Cell(table.part, name, "", ""), None
                 continue
-            for cell in changed or (
-                cell_change for cell_change in difference.cells_of(row) if cell_change.column not in following
-            ):
+            cells = changed or [cell for cell in difference.cells_of(row) if cell.column not in following]
+            for cell in cells:
                 written = _Cell(table.part, name, cell.column, normalise_number(cell.after))
-                mended = None if _was_readable(cell, table) else written._replace(value=cell.before)
-                yield place, cell.column if changed else "", written, mended
+                repaired = None if _was_readable(cell, table) else written._replace(value=cell.before)
+                yield place, cell.column if changed else "", written, repaired
 
 
 def _was_readable(cell: CellChange, table: TableChange) -> bool:

@@ -139,7 +139,10 @@ class Withdrawals:
         return replace(removal, gone=gone, withdrawal=withdrawal)
 
     def _is_public(self, record: str, number: int) -> bool:
-        """Return whether a record that is off the site at entry ``number`` left it under the present rule."""
+        """Return whether the former figures of a record that is off the site at entry ``number`` are public.
+
+        They are not if a release before ``FIRST_WITH_FORMER_ROWS`` took the record off the site.
+        """
         engine = ""
         for line in self._lines:
             if line.number == number:

@@ -48,7 +48,7 @@ class WordedCorrection(NamedTuple):
     title: str
     kind: str
     money: Decimal
-    # The money in words, or what stands in its place.
+    # The money as text, or a label if there is no amount.
     amount: str
     is_unknown: bool
     day: str
@@ -62,8 +62,10 @@ class WordedCorrection(NamedTuple):
     path: str
     author: str = ""
     claimed: str = ""
+    # The reason, or a note that it is missing.
     why: str = ""
     is_waiting: bool = False
+    # Whether figures changed that ``money`` does not include.
     has_more: bool = False
     section: ReportPart = ReportPart.AMOUNTS
     decision: Decision | None = None

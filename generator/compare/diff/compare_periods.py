@@ -172,10 +172,10 @@ def _sums(table: TextTable, schema: TableSchema) -> TextTable:
         for index, name in enumerate(money):
             if name in positions:
                 totals[index] += cell_number(row[positions[name]])
-    rows: list[Row] = [
-        (*key, *(str(value) if value else "" for value in totals))
-        for key, totals in sums.items()
-        if any(totals)
-    ]
+    rows: list[Row] = []
+    for key, totals in sums.items():
+        if any(totals):
+            cells = (str(total) if total else "" for total in totals)
+            rows.append((*key, *cells))
     # A computed sum is not on any line of the file, so its line number is 0.
     return TextTable(tuple(field.name for field in schema.fields), rows, [0] * len(rows))

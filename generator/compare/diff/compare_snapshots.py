@@ -121,11 +121,10 @@ class SnapshotDiff:
     def rows(self) -> tuple[int, int, int]:
         """Return how many rows were added, removed and changed by hand."""
         tables = [table.entered for file in self.files for table in file.changes.tables]
-        return (
-            sum(len(manual.added) for manual in tables),
-            sum(len(manual.removed) for manual in tables),
-            sum(len(manual.changed) for manual in tables),
-        )
+        added = sum(len(manual.added) for manual in tables)
+        removed = sum(len(manual.removed) for manual in tables)
+        changed = sum(len(manual.changed) for manual in tables)
+        return added, removed, changed
 
     @property
     def money(self) -> dict[tuple[str, str], tuple[Decimal, Decimal]]:

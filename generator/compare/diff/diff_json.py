@@ -21,26 +21,23 @@ def diff_as_dict(comparison: SnapshotDiff, language: str = "") -> dict[str, obje
     """
     names = names_in(language)
     added, removed, changed = comparison.rows
-    return {
-        "before": comparison.before,
-        "after": comparison.after,
-        "files": [_file(file, language) for file in comparison.files],
-        "summary": {
-            "files": len(comparison.files),
-            "alike": comparison.alike,
-            "refused": comparison.refused,
-            "added": added,
-            "removed": removed,
-            "changed": changed,
-            "money": [
-                _money(names, column, unit, net, moved)
-                for (column, unit), (net, moved) in comparison.money.items()
-            ],
-            "amount": f"{comparison.amount:.2f}",
-            "largest": [_largest(change) for change in comparison.largest],
-            "is_shallow": comparison.is_shallow,
-        },
+    money = [
+        _money(names, column, unit, net, moved) for (column, unit), (net, moved) in comparison.money.items()
+    ]
+    summary = {
+        "files": len(comparison.files),
+        "alike": comparison.alike,
+        "refused": comparison.refused,
+        "added": added,
+        "removed": removed,
+        "changed": changed,
+        "money": money,
+        "amount": f"{comparison.amount:.2f}",
+        "largest": [_largest(change) for change in comparison.largest],
+        "is_shallow": comparison.is_shallow,
     }
+    files = [_file(file, language) for file in comparison.files]
+    return {"before": comparison.before, "after": comparison.after, "files": files, "summary": summary}
 
 
 def _file(file: FileDiff, language: str) -> dict[str, object]:

@@ -159,11 +159,10 @@ def effect_text(effect: BalanceChange, later: int = 0, in_unit: UnitFormat = uni
         text = _("{series}opening balance carried over {opening}, closing balance {closing}").format(
             series=series, opening=opening, closing=closing
         )
-    return text + (
-        ngettext(", and on {count} later period", ", and on {count} later periods", later).format(count=later)
-        if later
-        else ""
-    )
+    if not later:
+        return text
+    suffix = ngettext(", and on {count} later period", ", and on {count} later periods", later)
+    return text + suffix.format(count=later)
 
 
 def refusal_text(refusal: CompareProblem, unread: str = "") -> str:

@@ -99,13 +99,11 @@ def edits_text(table: TableChange, in_unit: UnitFormat = unit_after) -> str:
     """Describe how many rows of a table were edited and how its amounts changed; "" if none were edited."""
     manual = table.entered
     if table.is_list_summary:
-        return (
-            _(
-                "The list was changed. "
-                "Only its row count and totals are compared here, so the number of changed rows is not known"
-            )
-            if manual.changed
-            else ""
+        if not manual.changed:
+            return ""
+        return _(
+            "The list was changed. "
+            "Only its row count and totals are compared here, so the number of changed rows is not known"
         )
     parts = (
         _("replaced entirely") if table.is_replaced else "",
@@ -117,13 +115,10 @@ def edits_text(table: TableChange, in_unit: UnitFormat = unit_after) -> str:
 
 
 def _unreadable_text(count: int) -> str:
-    return (
-        ngettext(
-            "{count} unreadable amount not counted", "{count} unreadable amounts not counted", count
-        ).format(count=count)
-        if count
-        else ""
-    )
+    if not count:
+        return ""
+    text = ngettext("{count} unreadable amount not counted", "{count} unreadable amounts not counted", count)
+    return text.format(count=count)
 
 
 def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
@@ -188,7 +183,8 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
         yield _("Amounts changed: {moves}").format(moves=_("; ").join(parts))
     has_meanings = any(file.change and file.change.meanings for file in comparison.files)
     # The amount is left out only if the line above already states it, as the change of a single column.
-    if comparison.amount and (has_meanings or [comparison.amount] != [move.moved for move in moves]):
+    is_stated = not has_meanings and [comparison.amount] == [move.moved for move in moves]
+    if comparison.amount and not is_stated:
         yield _("¥{amount} involved").format(amount=f"{comparison.amount:,.2f}")
     if len(comparison.largest) > 1:
         yield _("Largest changes:")
@@ -220,17 +216,15 @@ def _overall_counts(comparison: SnapshotDiff) -> str:
     """Count the edited rows. Lists of persons are counted whole, because their rows are not compared."""
     tables = [table for file in comparison.files for table in file.changes.tables]
     edits = [table.entered for table in tables if not table.is_list_summary]
-    rows = counts_text(
-        sum(len(manual.added) for manual in edits),
-        sum(len(manual.removed) for manual in edits),
-        sum(len(manual.changed) for manual in edits),
-    )
+    added = sum(len(manual.added) for manual in edits)
+    removed = sum(len(manual.removed) for manual in edits)
+    changed = sum(len(manual.changed) for manual in edits)
+    rows = counts_text(added, removed, changed)
     list_count = sum(table.is_list_summary for table in tables)
-    lists = (
-        ngettext("{count} list affected", "{count} lists affected", list_count).format(count=list_count)
-        if list_count
-        else ""
-    )
+    lists = ""
+    if list_count:
+        wording = ngettext("{count} list affected", "{count} lists affected", list_count)
+        lists = wording.format(count=list_count)
     return pgettext("clauses", ", ").join(filter(None, (rows, lists))) or _("no rows changed directly")
 
 

@@ -51,9 +51,10 @@ def asked_village(text: str, county: County, content: str) -> tuple[Village, Wor
     ]
     for words in map(words_of, texts):
         villages, rest = longest_named(words, names)
-        if villages and (
-            village := villages[0] if len(villages) == 1 else county.village_named(villages[0].name)
-        ):
+        if not villages:
+            continue
+        village = villages[0] if len(villages) == 1 else county.village_named(villages[0].name)
+        if village:
             return village, rest
     raise UnknownRowError(
         _(
@@ -66,12 +67,12 @@ def longest_named(words: Words, names: Iterable[tuple[str, _Named]]) -> tuple[li
     """Find the longest of ``names`` at the start of ``words``; return its values and the remaining words."""
     by_length: dict[int, list[_Named]] = {}
     for name, named in names:
-        if (
-            (name_words := words_of(name))
-            and words[: len(name_words)] == name_words
-            and named not in by_length.get(len(name_words), ())
-        ):
-            by_length.setdefault(len(name_words), []).append(named)
+        name_words = words_of(name)
+        if not name_words or words[: len(name_words)] != name_words:
+            continue
+        same_length = by_length.setdefault(len(name_words), [])
+        if named not in same_length:
+            same_length.append(named)
     length = max(by_length, default=0)
     return by_length.get(length, []), words[length:]
 
@@ -94,8 +95,11 @@ def row_names(life: RowLife, cells: Mapping[str, str], position: str = "") -> se
     key = [cells.get(name, "") for name in life.schema.primary_key]
     names = [*key, " ".join(key)]
     names += (cells.get(life.schema.name_of(role) or "", "") for role in ("voucher", "lead", "label"))
-    if life.part and (number := cells.get(life.schema.name_of("number") or "", "")).isdecimal():
-        names += (usual_label(int(number)), _("entry {name}").format(name=number), f"a{position or number}")
-    elif not life.part and (number := position or " ".join(key)):
+    if life.part:
+        number = cells.get(life.schema.name_of("number") or "", "")
+        if number.isdecimal():
+            entry = _("entry {name}").format(name=number)
+            names += (usual_label(int(number)), entry, f"a{position or number}")
+    elif number := position or " ".join(key):
         names += (number, _("No. {row}").format(row=number), f"n {number}", f"no {number}")
     return {words_of(f"{part} {name}") for name in names if name for part in ("", life.part)}

@@ -130,18 +130,20 @@ def _edits(
     read: Read,
 ) -> dict[tuple[str, tuple[str, ...]], Correction]:
     """Return by path and commit the changes that are more than a carried balance, with their reasons."""
-    corrections = [
-        replace(
-            _correction(step, change.rows, read),
-            meanings=change.meanings,
-            is_redefined=change.is_redefined,
-            file_digest=change.file_digest,
-            sources=change.sources,
-            withdrawal=Withdrawal(False, change.successors, change.refiled, change.masked),
+    corrections = []
+    for step in steps:
+        compared = step.change
+        if not (compared.rows or compared.meanings or compared.masked):
+            continue
+        correction = replace(
+            _correction(step, compared.rows, read),
+            meanings=compared.meanings,
+            is_redefined=compared.is_redefined,
+            file_digest=compared.file_digest,
+            sources=compared.sources,
+            withdrawal=Withdrawal(False, compared.successors, compared.refiled, compared.masked),
         )
-        for step in steps
-        if (change := step.change).rows or change.meanings or change.masked
-    ]
+        corrections.append(correction)
     marked = with_followers_marked(reversed(corrections))
     changes: Sequence[Correction] = [change for change in marked if not change.only_carries]
     if lines := list(corrected_lines(village.package, config)):
@@ -199,8 +201,8 @@ class _Publications:
         for index, version in enumerate(versions):
             later = (
                 public_version
-                for public_version, at in zip(shown, places, strict=True)
-                if at is not None and at >= index
+                for public_version, place in zip(shown, places, strict=True)
+                if place is not None and place >= index
             )
             after = next(later, None)
             # Link no edit to a publication that removed the file, and no deletion to one that restored it.

@@ -37,7 +37,9 @@ class CommittedChange(NamedTuple):
 
 
 class CommitReplay:
-    """``supporting`` has the versions of words.csv, mappings.yaml and the ``SCHEMA_FILES`` by name.
+    """Compares the records before and after each commit.
+
+    ``supporting`` has the versions of words.csv, mappings.yaml and the ``SCHEMA_FILES`` by name.
 
     Without a ``reader``, each file is only compared with its own earlier versions.
     """
@@ -60,7 +62,7 @@ class CommitReplay:
         # By path, the last version that could be compared row by row, and how it was committed.
         self._standing: dict[str, RecordVersion] = {}
         self._committed: dict[str, FileVersion] = {}
-        # By path, the last version whose amounts could all be read, if that is not the standing one.
+        # By path, the last version whose amounts could all be read, if a later one has an unreadable amount.
         self._countable: dict[str, RecordVersion | None] = {}
 
     def changes(self, head: str, wanted: Container[str]) -> Iterator[CommittedChange]:

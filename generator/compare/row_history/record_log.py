@@ -55,7 +55,9 @@ def record_changes(corrections: Sequence[Correction], village: Village) -> Itera
 
 def _redefined_columns(correction: Correction) -> Iterator[str]:
     """Yield the columns that a schema dropped or added, which no row's history shows."""
-    for table in correction.changes.tables if correction.is_redefined else ():
+    if not correction.is_redefined:
+        return
+    for table in correction.changes.tables:
         yield from column_lines(table.difference.columns)
 
 

@@ -152,7 +152,7 @@ def _in_shared_periods(records: Sequence[RecordPath]) -> set[str]:
 
 def _all_records(package: Package, timeline: Timeline, config: CountyConfig) -> list[RecordPath]:
     """Return the records that a village has now or ever committed, sorted by path."""
-    files = (*timeline.by_path, *(r.path for r in without_lists(package.resources)))
+    files = (*timeline.by_path, *(resource.path for resource in without_lists(package.resources)))
     kept = {record_key(logged_path(config.root, path)): path for path in files}.values()
     # A deleted book may have had the name in the log that another file has now.
     followed = {id(timeline.of(path)) for path in kept}
@@ -251,13 +251,14 @@ def _named(lives: Sequence[RowLife], row: Words, package: Package) -> list[RowLi
     """
     positions = _positions(lives, package)
     named_lives = [life for life in lives if row in row_names(life, life.last, positions.get(life, ""))]
-    named_lives = named_lives or [
-        life
-        for life in lives
-        for version in life.versions
-        if life not in positions
-        and row in row_names(life, {cell.column: cell.before or cell.after for cell in version.cells})
-    ]
+    if not named_lives:
+        for life in lives:
+            if life in positions:
+                continue
+            for version in life.versions:
+                former_cells = {cell.column: cell.before or cell.after for cell in version.cells}
+                if row in row_names(life, former_cells):
+                    named_lives.append(life)
     if not named_lives and not any(word.isdigit() for word in row):
         # Fall back to a substring search, because people often remember one word of a description. Numbers
         # must match exactly.
@@ -293,7 +294,7 @@ def _positions(lives: Iterable[RowLife], package: Package) -> dict[RowLife, str]
 def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[str]) -> RowDict:
     """Return a row's versions without personal data; ``cut`` are the oldest commits of a shallow clone."""
     subject = _record_of(life)
-    shown = _redactor(life, offices)
+    redact = _redactor(life, offices)
     versions: list[VersionDict] = []
     for version, following in zip(life.versions, (*life.versions[1:], None), strict=True):
         correction = version.made
@@ -305,31 +306,38 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
         reason = version.reason.text
         if subject.item and subject.item.is_private:
             reason = without_any_name(reason)
-        versions.append(
-            {
-                "kind": "earliest" if is_cut else version.kind,
-                "cells": {
-                    cell.column: [shown(cell.before, cell.column), shown(cell.after, cell.column)]
-                    for cell in version.cells
-                },
-                "day": correction.day.isoformat(),
-                "published": correction.after.day.isoformat()
-                if correction.after and is_public and not is_cut
-                else "",
-                "role": "" if is_cut else shown(correction.role, ""),
-                "reviewed": "" if is_cut else shown(correction.reviewed, ""),
-                "author": author_text(correction) if is_public and not is_cut else "",
-                "reason": "" if is_cut else shown(reason, ""),
-                "commit": commit,
-            }
-        )
+        cells = {
+            cell.column: [redact(cell.before, cell.column), redact(cell.after, cell.column)]
+            for cell in version.cells
+        }
+        fields: VersionDict = {
+            "kind": "earliest",
+            "cells": cells,
+            "day": correction.day.isoformat(),
+            "published": "",
+            "role": "",
+            "reviewed": "",
+            "author": "",
+            "reason": "",
+            "commit": commit,
+        }
+        # A shallow clone's oldest commit did not write the row, so its details would be misleading.
+        if not is_cut:
+            fields["kind"] = version.kind
+            fields["role"] = redact(correction.role, "")
+            fields["reviewed"] = redact(correction.reviewed, "")
+            fields["reason"] = redact(reason, "")
+            if correction.after and is_public:
+                fields["published"] = correction.after.day.isoformat()
+                fields["author"] = author_text(correction)
+        versions.append(fields)
     lead = life.schema.name_of("lead") or ""
     return {
         "file": subject.path,
         "title": village.name + " " + title_with_book(subject),
         "part": life.part,
-        "row": " ".join(map(shown, life.key, life.schema.primary_key)),
-        "label": "" if lead in life.schema.primary_key else shown(life.last.get(lead, ""), lead),
+        "row": " ".join(map(redact, life.key, life.schema.primary_key)),
+        "label": "" if lead in life.schema.primary_key else redact(life.last.get(lead, ""), lead),
         "is_deleted": life.is_deleted,
         "versions": versions,
     }
@@ -338,7 +346,9 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
 def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], str]:
     """Return a function that hides text which reveals personal data, alone or beside another row version."""
     texts = {("", version.reason.text) for version in life.versions}
-    texts |= {(c.column, t) for version in life.versions for c in version.cells for t in (c.before, c.after)}
+    for version in life.versions:
+        for cell in version.cells:
+            texts |= {(cell.column, cell.before), (cell.column, cell.after)}
     tables = (table for version in life.versions for table in version.made.changes.tables)
     texts |= {(TITLE, title) for table in tables for title in table.titles}
     hidden = names_and_facts(texts)

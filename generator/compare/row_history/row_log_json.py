@@ -1,4 +1,4 @@
-"""Gives the history of rows the names and sentences with which programs read it."""
+"""Converts the history of rows to JSON values, with the names of the county's language."""
 
 from __future__ import annotations
 

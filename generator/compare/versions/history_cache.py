@@ -170,25 +170,26 @@ def history_from_json(
 ) -> tuple[LastCommits, Timeline]:
     """Return the history in ``facts`` at ``head``; ``changed`` are the uncommitted files."""
     commits = {name: _commit(name, fields) for name, fields in facts["commits"].items()}
-    by_path = {
-        path: tuple(
-            FileVersion(
-                path=version_path,
-                blob=blob,
-                commit=commits[commit],
-                source=commits.get(source),
-                since=date.fromisoformat(since),
-                passed=tuple(intermediate),
-                brought=tuple((merged_blob, commits[name]) for merged_blob, name in merged),
-            )
-            for version_path, blob, commit, source, since, intermediate, *merged in chain
-        )
-        for path, chain in facts["chains"].items()
-    }
+    by_path = {}
+    for path, chain in facts["chains"].items():
+        by_path[path] = tuple(_file_version(fields, commits) for fields in chain)
     versions = {
         path: LastCommit(commit, date.fromisoformat(day)) for path, (commit, day) in facts["versions"].items()
     }
     return LastCommits(head, versions, changed), Timeline(head, facts["is_shallow"], by_path, facts["logged"])
+
+
+def _file_version(fields: list[Any], commits: dict[str, Commit]) -> FileVersion:
+    path, blob, commit, source, since, passed, *brought = fields
+    return FileVersion(
+        path=path,
+        blob=blob,
+        commit=commits[commit],
+        source=commits.get(source),
+        since=date.fromisoformat(since),
+        passed=tuple(passed),
+        brought=tuple((merged_blob, commits[name]) for merged_blob, name in brought),
+    )
 
 
 def _commit_to_json(commit: Commit) -> list[Any]:

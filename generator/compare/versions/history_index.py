@@ -67,7 +67,8 @@ class HistoryIndex:
         first_day: date = date.min,
         earlier_count: int = 0,
     ) -> None:
-        self._earlier, self._first_day = earlier, first_day
+        self._earlier = earlier
+        self._first_day = first_day
         self._folders = frozenset(folders)
         self._prefix = prefix
         self._length = length
@@ -145,14 +146,16 @@ class HistoryIndex:
 
     def _join(self, folder: str, other: str) -> None:
         if folder != other:
-            both = self._joined.get(folder, frozenset((folder,))) | self._joined.get(
-                other, frozenset((other,))
-            )
+            first = self._joined.get(folder, frozenset((folder,)))
+            second = self._joined.get(other, frozenset((other,)))
+            both = first | second
             self._joined |= dict.fromkeys(both, both)
 
     def _encode_path(self, path: str) -> bytes:
+        if not path:
+            return b""
         is_inside = path.startswith(self._prefix)
-        relative = path[len(self._prefix) :] if is_inside else _OUTSIDE + path if path else ""
+        relative = path[len(self._prefix) :] if is_inside else _OUTSIDE + path
         return relative.encode("utf-8", "surrogateescape")
 
     def _decode_path(self, packed: bytes) -> str:
@@ -191,7 +194,7 @@ class HistoryIndex:
 
     def _assemble(self, folders: frozenset[str]) -> dict[str, Gathered]:
         """Return last commits and versions for each of ``folders``, following files moved between them."""
-        entries = sorted((e for f in folders for e in self._unpacked(f)), key=lambda entry: entry[0])
+        entries = sorted((entry for folder in folders for entry in self._unpacked(folder)), key=itemgetter(0))
         by_folder: dict[str, Gathered] = {folder: ({}, {}) for folder in folders}
         chains: dict[str, list[FileVersion]] = {}
         if self._earlier is not None:

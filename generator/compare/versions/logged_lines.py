@@ -26,22 +26,23 @@ from generator.core.values.shown_records import UNSEALED, ShownState
 
 @dataclass(frozen=True, slots=True)
 class LoggedLine:
-    """The part of log entry ``number`` that concerns one village; entry 0 is the next publication.
+    """The part of one log entry that concerns one village."""
 
-    ``shown`` has the new aspects of each changed page, "" for a removed one. ``by`` has the authors of each
-    file. ``register`` is the SHA-256 of publications.csv if that file changed, "" if it was deleted.
-    ``files`` are the files that changed. ``is_back`` marks a rollback. ``engine`` is the version of the
-    program that built the site.
-    """
-
+    # Entry 0 is the next publication.
     number: int
     day: date
     as_of: date
+    # Whether the entry is a rollback.
     is_back: bool = False
+    # The new aspects of each changed page; "" for a removed one.
     shown: dict[str, str] = field(default_factory=dict)
+    # The authors of each file.
     by: dict[str, str] = field(default_factory=dict)
+    # The SHA-256 of publications.csv if that file changed; "" if it was deleted.
     register: str | None = None
+    # The files that changed.
     files: set[str] = field(default_factory=set)
+    # The version of the program that built the site.
     engine: str = ""
 
 
@@ -95,7 +96,8 @@ def served_versions(log_text: str) -> dict[str, tuple[PublicVersion, ...]]:
                     pending._replace(line=line.number, day=line.day, as_of=line.as_of, is_back=line.is_back)
                 )
                 pending = None
-        by_record |= {record: tuple(served)} if served else {}
+        if served:
+            by_record[record] = tuple(served)
     return by_record
 
 

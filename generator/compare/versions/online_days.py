@@ -73,7 +73,8 @@ def _as_logged(obligation: Obligation, entries: Sequence[tuple[date, LoggedLine]
     # The log digests the lateness of a public record, so recomputing that would log a correction.
     if not resource.item.is_private:
         return obligation
-    if any(line.hold or line.moved_to for line in obligation.lines) or _has_hold(changes):
+    is_held = any(line.hold or line.moved_to for line in obligation.lines)
+    if is_held or _has_hold(changes):
         return _as_held(obligation, changes)
     return _with_real_length(_with_real_status(obligation))
 

@@ -349,7 +349,8 @@ def with_renamed(
             with_content = [version for version in versions if version.digest]
             line = 0 if versions[-1].digest else versions[-1].line
             new_name = appeared.get((line, with_content[-1].digest), "") if with_content else ""
-            pairs += [(record, new_name)] if new_name else []
+            if new_name:
+                pairs.append((record, new_name))
     for former, new_name in pairs:
         if former in public and former not in present and _item_of(former) == _item_of(new_name):
             public[new_name] = in_order((*public.pop(former), *public.get(new_name, ())))

@@ -21,20 +21,20 @@ _SAME_FILE = 90
 
 @dataclass(frozen=True, slots=True)
 class FileVersion:
-    """One version of a file along first parents; ``blob`` is "" where the file was deleted.
-
-    ``commit`` introduced it. Where that is a merge, ``source`` is the last merged commit that changed the
-    file, and ``passed`` are the file's intermediate blobs on the merged branch. If there are such,
-    ``brought`` pairs the blob of each merged commit that changed the file with that commit, newest first.
-    ``since`` is never before the day of an earlier version: clocks may be wrong, the order is not.
-    """
+    """One version of a file in the first-parent history."""
 
     path: str
+    # "" if the file was deleted.
     blob: str
+    # The commit that introduced the version.
     commit: Commit
+    # If that commit is a merge: the last merged commit that changed the file.
     source: Commit | None
+    # Never before the date of an earlier version: clocks may be wrong, but the order of commits is not.
     since: date
+    # The file's intermediate blobs on the merged branch.
     passed: tuple[str, ...] = ()
+    # If there are intermediate blobs: each merged commit that changed the file, with its blob, newest first.
     brought: tuple[tuple[str, Commit], ...] = field(default=(), compare=False)
 
     @property
@@ -113,9 +113,7 @@ class Timeline(NamedTuple):
             folder = known_folder_of(path, display_path, known)
             if folder is not None:
                 parts[folder][path] = versions
-        return {
-            f: Timeline(self.head, self.is_shallow, folder_versions) for f, folder_versions in parts.items()
-        }
+        return {folder: Timeline(self.head, self.is_shallow, chains) for folder, chains in parts.items()}
 
 
 NO_TIMELINE = Timeline("", False, {})
@@ -236,18 +234,18 @@ def with_book_renames(changes: Sequence[FileChange], chains: Container[str]) -> 
     Git reports a deletion and additions if the file was also split or edited. The file that is published
     under the old one's name continues its history. ``chains`` are the paths that have a history already.
     """
-    departures = {
-        change.former or change.path: change
-        for change in changes
-        if not change.blob or (change.former and record_key(change.former) == record_key(change.path))
-    }
+    departures = {}
+    for change in changes:
+        is_respelt = change.former and record_key(change.former) == record_key(change.path)
+        if is_respelt or not change.blob:
+            departures[change.former or change.path] = change
     if not departures:
         return changes
-    arrivals = {
-        change.path: change
-        for change in changes
-        if change.blob and change.path not in chains and (not change.former or change.former in departures)
-    }
+    arrivals = {}
+    for change in changes:
+        is_new_path = change.blob and change.path not in chains
+        if is_new_path and (not change.former or change.former in departures):
+            arrivals[change.path] = change
     revised = {change.path: change for change in changes}
     gone = sorted(departures, key=name_rank)
     for path in sorted(arrivals, key=name_rank):

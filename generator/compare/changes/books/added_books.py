@@ -19,21 +19,11 @@ def with_added_books(change: RecordChange, before: VillageState, after: VillageS
     version = change.after
     assert version is not None
     earlier = before.of_item(change.subject.name)
-    remaining = {
-        record_version.period
-        for record_version in after.of_item(change.subject.name)
-        if record_version is not version
-    }
-    if not any(
-        record_version.period.overlaps(version.period) and record_version.period in remaining
-        for record_version in earlier
-    ):
+    remaining = {other.period for other in after.of_item(change.subject.name) if other is not version}
+    if not any(other.period.overlaps(version.period) and other.period in remaining for other in earlier):
         return change
     edited = (record for record in before.records.values() if record.subject.name == change.subject.name)
-    if any(
-        record_version.period.overlaps(version.period) and before.resource(record_version) is None
-        for record_version in edited
-    ):
+    if any(record.period.overlaps(version.period) and before.resource(record) is None for record in edited):
         # The new file may only have the rows of a version that cannot be read.
         return change
     resource = after.resource(version)

@@ -36,22 +36,22 @@ class BookPairing:
         return self.books.get(old.book.identity) != new.book.identity
 
     def _continued_books(self) -> dict[BookName, BookName]:
-        """Pair the books of the same name, and then those that left and came with mostly the same rows."""
+        """Pair books of the same name first. Then pair removed and added books that share most rows."""
         books = {name: name for name in self.old if name in self.new}
-        holders: dict[object, list[BookName]] = {}
+        books_by_mark: dict[object, list[BookName]] = {}
         sizes: dict[BookName, int] = {}
         for name, book in self.new.items():
             if name not in books:
                 marks = self._marks(book)
                 sizes[name] = len(marks)
                 for mark in marks:
-                    holders.setdefault(mark, []).append(name)
+                    books_by_mark.setdefault(mark, []).append(name)
         candidates = []
         for name, book in self.old.items():
             if name in books:
                 continue
             marks = self._marks(book)
-            shared = Counter(other for mark in marks for other in holders.get(mark, ()))
+            shared = Counter(other for mark in marks for other in books_by_mark.get(mark, ()))
             for other, count in shared.items():
                 if 2 * count >= min(len(marks), sizes[other]):
                     candidates.append((-count, name, other))
@@ -59,14 +59,14 @@ class BookPairing:
             if name not in books and other not in books.values():
                 books[name] = other
         gone = [name for name in self.old if name not in books]
-        come = [name for name in self.new if name not in books.values()]
-        if len(gone) == len(come) == 1:
+        arrived = [name for name in self.new if name not in books.values()]
+        if len(gone) == len(arrived) == 1:
             old = self.old[gone[0]]
-            new = self.new[come[0]]
+            new = self.new[arrived[0]]
             # Two idle books with different balances have nothing in common.
             are_idle = not (old.entries or new.entries) and old.opening != new.opening
             if old.files == new.files and not are_idle:
-                books[gone[0]] = come[0]
+                books[gone[0]] = arrived[0]
         return books
 
     def _marks(self, book: FiledBook) -> set[object]:

@@ -89,12 +89,12 @@ def read_books(files: Mapping[str, Resource]) -> dict[BookName, FiledBook]:
     books: dict[BookName, FiledBook] = {}
     rows_by_file = {key: _rows_of(key, resource) for key, resource in files.items()}
 
-    def place(key: str) -> tuple[date, date, str]:
+    def file_order(key: str) -> tuple[date, date, str]:
         # The parts of a period that is split by date may be named in any order.
         days = (row.day for row in rows_by_file[key] if row.net)
         return files[key].period.start, min(days, default=date.min), key
 
-    for key in sorted(files, key=place):
+    for key in sorted(files, key=file_order):
         resource = files[key]
         by_book: dict[BookName, list[BookRow]] = {}
         for row in rows_by_file[key]:

@@ -60,7 +60,7 @@ class BroughtForward:
         return any(name.identity in self._books_of(other) for other in previous)
 
     def only_repeats(self, version: RecordVersion, book: FiledBook, other: BroughtForward) -> bool:
-        """Return whether a book opens in one of this state's files with no money that ``other`` lacks."""
+        """Return whether a book's opening balance in ``version`` only repeats money that ``other`` knows."""
         period = version.period
         brought = self.into_file(version, book.name)
         if book.opening not in (None, brought):
@@ -138,10 +138,10 @@ def _same_book(books: _Books, name: BookName) -> FiledBook | None:
     wanted = name.identity
     if wanted in books:
         return books[wanted]
-    alike = [
-        book
-        for other, book in books.items()
-        if not is_other_owner(book.name.owner, name.owner)
-        and (other.account == wanted.account or not (other.account and wanted.account))
-    ]
+    alike = []
+    for identity, book in books.items():
+        if is_other_owner(book.name.owner, name.owner):
+            continue
+        if identity.account == wanted.account or not identity.account or not wanted.account:
+            alike.append(book)
     return alike[0] if len(alike) == 1 else None

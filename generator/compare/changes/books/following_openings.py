@@ -101,10 +101,8 @@ def _restated(
 
 def _without_opening(effects: list[BalanceChange], opening: Decimal) -> Iterator[BalanceChange]:
     """Yield ``effects`` without the ``opening`` balance of one book that entered or left the file."""
-    explaining = next(
-        (effect for effect in effects if (effect.is_new or effect.is_gone) and effect.opening == opening),
-        None,
-    )
+    added_or_removed = (effect for effect in effects if effect.is_new or effect.is_gone)
+    explaining = next((effect for effect in added_or_removed if effect.opening == opening), None)
     for effect in effects:
         if effect is not explaining:
             yield effect

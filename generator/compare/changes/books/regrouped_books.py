@@ -39,7 +39,7 @@ from generator.subjects.finance.balances import unit_of
 def compare_books(
     changes: Sequence[RecordChange], before: VillageState, after: VillageState
 ) -> Iterator[RecordChange]:
-    """Yield those changes of a ledger's files that pairing by book replaces."""
+    """Yield a new change, paired by book, for each ledger file whose books were regrouped."""
     renamed = RenamedMoney(before, changes[0].subject.name)
     groups = _overlapping([change for change in changes if change.rows.refusal is None])
     for group in sorted(groups, key=lambda group: _version(group[0]).period.start, reverse=True):
@@ -55,14 +55,12 @@ def compare_books(
             continue
         schema = next(iter(new_files.values())).item.schema
         linked = _linked_files(BookPairing(read_books(old_files), read_books(new_files), schema))
-        if linked:
-            regrouping = _Regrouping(
-                {change.key: change for change in group if change.key in linked},
-                {key: resource for key, resource in old_files.items() if key in linked},
-                {key: resource for key, resource in new_files.items() if key in linked},
-                renamed,
-            )
-            yield from regrouping.changes()
+        if not linked:
+            continue
+        linked_changes = {change.key: change for change in group if change.key in linked}
+        old_linked = {key: resource for key, resource in old_files.items() if key in linked}
+        new_linked = {key: resource for key, resource in new_files.items() if key in linked}
+        yield from _Regrouping(linked_changes, old_linked, new_linked, renamed).changes()
 
 
 def _overlapping(changes: Sequence[RecordChange]) -> list[list[RecordChange]]:
@@ -93,7 +91,8 @@ def _may_be_regrouped(group: Sequence[RecordChange]) -> bool:
     """Return False if the comparison of each file is certainly complete, which saves reading it again."""
     edits = [table.entered for change in group for table in change.rows.tables]
     has_old = any(change.before for change in group)
-    if len(group) > 1 and has_old and any(edit.removed or edit.changed for edit in edits):
+    has_lost_rows = any(edit.removed or edit.changed for edit in edits)
+    if len(group) > 1 and has_old and has_lost_rows:
         return True
     return any(
         change.before and change.after and _books_in(change.before) != _books_in(change.after)
@@ -105,7 +104,7 @@ def _books_in(version: RecordVersion) -> object:
     table = version.readable_tables[""]
     book = version.subject.schema.ledger_columns.book
     positions = [table.columns.index(name) for name in book if name in table.columns]
-    return version.named_book, {tuple(row[at] for at in positions) for row in table.rows()}
+    return version.named_book, {tuple(row[position] for position in positions) for row in table.rows()}
 
 
 def _linked_files(pairing: BookPairing) -> set[str]:
@@ -117,7 +116,7 @@ def _linked_files(pairing: BookPairing) -> set[str]:
     for name, other in pairing.books.items():
         old_book = pairing.old[name]
         new_book = pairing.new[other]
-        # An opening balance that was edited on the way is the same one if its file is new to the book.
+        # An edited opening balance still counts as the same one if the book's first file was replaced.
         is_same_opening = old_book.opening == new_book.opening or (
             new_book.opening_row is not None
             and new_book.files[0] not in old_book.files
@@ -136,11 +135,15 @@ class _Edits:
     added: list[RowAt] = field(default_factory=list)
     removed: list[RowAt] = field(default_factory=list)
     changed: list[RowChange] = field(default_factory=list)
+    # The rows whose opening balance was edited.
     openings: list[RowChange] = field(default_factory=list)
+    # The unedited rows, each paired with its former place.
     kept: list[RowChange] = field(default_factory=list)
+    # The entries of dates that had no record before.
     first: list[RowAt] = field(default_factory=list)
     effects: list[BalanceChange] = field(default_factory=list)
     meanings: list[Meaning] = field(default_factory=list)
+    # The keys of the files from which rows came.
     sources: set[str] = field(default_factory=set)
 
 
@@ -269,11 +272,13 @@ class _Regrouping:
         factor = money_factor(self._unit) or ZERO
         # A file that leaves out a name continues the book of the period before, whatever that is called.
         is_edited = len(self._changes) == 1 and Cause.FILE_NAME not in self._changes[new.files[0]].causes
+        is_owner_stated = is_edited or bool(was.owner and now.owner)
+        is_account_stated = is_edited or bool(was.account and now.account)
         if is_other_owner(was.owner, now.owner):
             yield OwnerChanged((was.owner, now.owner), factor * self._renamed.count(old, new))
-        elif was.identity.owner != now.identity.owner and (is_edited or (was.owner and now.owner)):
+        elif was.identity.owner != now.identity.owner and is_owner_stated:
             yield AccountRenamed((was.owner, now.owner))
-        if was.identity.account != now.identity.account and (is_edited or (was.account and now.account)):
+        if was.identity.account != now.identity.account and is_account_stated:
             # Money that was in the bank and is now in cash has moved, whatever the edit looks like.
             kinds = {account_kind(was.account), account_kind(now.account)} - {AccountKind.UNKNOWN}
             moved = self._renamed.count(old, new) if len(kinds) > 1 else ZERO

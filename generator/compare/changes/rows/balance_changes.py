@@ -19,44 +19,40 @@ Series = tuple[str, ...]
 
 @dataclass(frozen=True, slots=True)
 class BalanceChange:
-    """The change in the opening and closing balance of one series (such as an account), in ``unit``.
+    """The change in the opening and closing balance of one series, such as an account."""
 
-    ``series`` is its label, or "" if there is only one series or the label would name a person. ``is_new``
-    and ``is_gone`` mark a series that appears in only one of the two versions.
-
-    ``cell`` is the column and line that give the opening balance in the later version. ``is_typed`` means
-    that this balance counts as edited by hand, because no earlier period explains the change. ``closings``
-    are the old and the new closing balance, if both versions give the opening balance and ``series``
-    says whose balance it is. ``agrees`` means that the book's earlier rows give the new opening balance, or
-    changed by as much.
-    """
-
+    # The series' label, or "" if there is only one series or the label would name a person.
     series: str
     unit: str
     opening: Decimal
     closing: Decimal
+    # Whether the series appears only in the later version, or only in the earlier one.
     is_new: bool = field(default=False, compare=False)
     is_gone: bool = field(default=False, compare=False)
+    # The column and line that give the opening balance in the later version.
     cell: tuple[str, int] | None = field(default=None, compare=False)
+    # Whether the opening balance counts as edited by hand, because no earlier period explains its change.
     is_typed: bool = field(default=False, compare=False)
+    # The old and the new closing balance, if both versions give the opening balance and the label says
+    # whose balance it is.
     closings: tuple[Decimal, Decimal] | None = field(default=None, compare=False)
+    # Whether the book's earlier rows give the new opening balance, or changed by as much.
     agrees: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
 class BalanceSummary:
-    """The opening and closing balance of each series (such as an account) in one version of a table.
+    """The opening and closing balance of each series (such as an account) in one version of a table."""
 
-    If the file gives no opening balance, the series is absent from ``opening``, and its closing balance is
-    counted from zero. ``following`` holds the (column, line) of each derived balance, and ``stated`` that of
-    each opening balance.
-    """
-
+    # A series is absent if the file gives no opening balance. Its closing balance is then counted from zero.
     opening: Mapping[Series, Decimal]
     closing: Mapping[Series, Decimal]
+    # The column and line of each derived balance.
     following: frozenset[tuple[str, int]]
     unit: str = ""
+    # For each column that names a series, whether its values are public.
     shown: tuple[bool, ...] = field(default=())
+    # The column and line of each opening balance.
     stated: Mapping[Series, tuple[str, int]] = field(default_factory=dict)
 
     def explains(self, column: str, line: int) -> bool:
@@ -101,9 +97,8 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
                 cell=cell,
             )
             is_named = all(new.shown) and (any(label) or len(new.closing) == 1)
-            if is_named and all(
-                series in summary.opening and series in summary.closing for summary in (old, new)
-            ):
+            is_stated = all(series in summary.opening and series in summary.closing for summary in (old, new))
+            if is_named and is_stated:
                 effect = replace(effect, closings=(old.closing[series], new.closing[series]))
             effects.append(effect)
     return tuple(effects)

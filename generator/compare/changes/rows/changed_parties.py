@@ -12,7 +12,8 @@ from generator.compare.changes.rows.table_diff import CellChange
 # recognised by heading, because giving them a role in the schemas would be logged as a correction in every
 # county.
 PARTIES = frozenset(("施工单位", "中选单位", "承包方", "承接单位", "承接机构", "执行单位", "捐赠方", "对方"))
-_OWN = ("自建", "村集体", "村委会")
+# Names for the village itself, when it does the work without a contractor.
+_VILLAGE_ITSELF = ("自建", "村集体", "村委会")
 
 
 def is_other_party(cell: CellChange) -> bool:
@@ -22,6 +23,6 @@ def is_other_party(cell: CellChange) -> bool:
     """
     if cell.column not in PARTIES or not cell.before or cell.is_hidden:
         return False
-    was_open = cell.before not in _OWN and NO_PARTY.fullmatch(party_of(cell.before))
+    named_no_party = cell.before not in _VILLAGE_ITSELF and NO_PARTY.fullmatch(party_of(cell.before))
     is_masked = len(MASK.findall(cell.after)) > len(MASK.findall(cell.before))
-    return not (was_open or is_masked) and sameness(cell.before, cell.after) == Sameness.OTHER
+    return not (named_no_party or is_masked) and sameness(cell.before, cell.after) == Sameness.OTHER

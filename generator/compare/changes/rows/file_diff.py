@@ -55,18 +55,18 @@ _DIGEST_DIGITS = 12
 
 @dataclass(frozen=True, slots=True)
 class TableChange:
-    """The changes of one table; ``part`` is "" for a table's file, else the name of a document's list.
+    """The changes of one table."""
 
-    ``difference`` has all changes, and ``entered`` only those made by hand. ``after`` is the later version of
-    the table, including its unchanged rows. If ``is_list_summary`` is true, the rows are the count, totals
-    and checksum of a list of persons, and not the list's own rows.
-    """
-
+    # "" for a file that is a table, or else the name of a list in a document.
     part: str
     schema: TableSchema
+    # All changes, including those of derived cells.
     difference: TableDiff
+    # Only the changes that were made by hand.
     entered: ManualChanges
+    # The later version of the table, including its unchanged rows.
     after: TextTable = field(default=EMPTY, repr=False)
+    # Whether the rows are the count, totals and checksum of a list of persons, and not the list's own rows.
     is_list_summary: bool = False
     # The titles of both versions, which may tie a name in any row to an illness or to welfare.
     titles: tuple[str, ...] = field(default=(), repr=False)
@@ -214,10 +214,11 @@ def _wrapped_like(earlier: TextTable, later: TextTable) -> TextTable:
     """Return ``earlier`` with the line breaks of ``later``, so that re-wrapping a text is not a change."""
     cells = {cell for row in later.rows() for cell in row}
     wrapped = {"".join(cell.split()): cell for row in later.rows() for cell in row}
-    rows = [
-        tuple(cell if cell in cells else wrapped.get("".join(cell.split()), cell) for cell in row)
-        for row in earlier.rows()
-    ]
+    rows = []
+    for row in earlier.rows():
+        rows.append(
+            tuple(cell if cell in cells else wrapped.get("".join(cell.split()), cell) for cell in row)
+        )
     return TextTable(earlier.columns, rows, earlier.lines)
 
 
@@ -235,8 +236,10 @@ def _schemas(
 
 
 def _is_of_facts(subject: RecordPath) -> bool:
-    is_told = subject.item is not None and (subject.item.is_private or subject.item.is_document)
-    return is_told or not is_table(subject)
+    """Return whether a file is compared as names and values: a document, or a private list's summary."""
+    if subject.item is not None and (subject.item.is_private or subject.item.is_document):
+        return True
+    return not is_table(subject)
 
 
 def is_table(subject: RecordPath) -> bool:
@@ -322,15 +325,18 @@ def _with_public_accounts(table: TextTable, schema: TableSchema) -> TextTable:
         return table
     known = Vocabulary(schema)
     written = list(map(tuple, table.rows()))
-    public = {
-        at: public_column(name, [row[at] if at < len(row) else "" for row in written], field)
-        for at, name in enumerate(table.columns)
-        if known.field_called(name) == schema.field_named(field.name)
-    }
-    rows = [
-        tuple(public[at][index] if at in public else text for at, text in enumerate(row))
-        for index, row in enumerate(written)
-    ]
+    public_columns = {}
+    for position, name in enumerate(table.columns):
+        if known.field_called(name) == schema.field_named(field.name):
+            cells = [row[position] if position < len(row) else "" for row in written]
+            public_columns[position] = public_column(name, cells, field)
+    rows = []
+    for index, row in enumerate(written):
+        cells = list(row)
+        for position, column in public_columns.items():
+            if position < len(cells):
+                cells[position] = column[index]
+        rows.append(tuple(cells))
     return table if rows == written else TextTable(table.columns, rows, table.lines)
 
 
@@ -344,11 +350,13 @@ def _known_columns(table: TextTable, schema: TableSchema) -> TextTable | Compare
     if not schema.fields or {field.name for field in schema.fields}.issuperset(table.columns):
         return table
     known = Vocabulary(schema)
-    kept = [at for at, name in enumerate(table.columns) if known.field_called(name) or known.is_amount(name)]
+    kept = [
+        index for index, name in enumerate(table.columns) if known.field_called(name) or known.is_amount(name)
+    ]
     if not kept:
         return CompareProblem(_("This file is not a filled-in record"), 1)
-    rows = [tuple(row[at] for at in kept) for row in table.rows()]
-    return TextTable(tuple(table.columns[at] for at in kept), rows, table.lines)
+    rows = [tuple(row[index] for index in kept) for row in table.rows()]
+    return TextTable(tuple(table.columns[index] for index in kept), rows, table.lines)
 
 
 def respelt_table(
@@ -458,9 +466,9 @@ def is_entered(changes: FileChanges) -> bool:
 
     A file that could not be compared counts as changed by hand.
     """
-    return changes.refusal is not None or any(
-        table.entered or table.difference.columns.is_changed for table in changes.tables
-    )
+    if changes.refusal is not None:
+        return True
+    return any(table.entered or table.difference.columns.is_changed for table in changes.tables)
 
 
 def effects_in(changes: FileChanges) -> list[BalanceChange]:

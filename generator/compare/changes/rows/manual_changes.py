@@ -43,21 +43,20 @@ class AmountChange(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class ManualChanges:
-    """The rows and cells that a person changed, and their effect on amounts and balances.
-
-    ``followed`` counts the derived cells that changed as a result and are not listed; ``effects`` summarises
-    them by account. ``renumbered`` holds the changed row numbers and the voucher numbers that shifted with
-    them, which ``changed`` omits. ``unreadable`` counts the changed amounts that are not numbers, and so are
-    not included in any sum.
-    """
+    """The rows and cells that a person changed, and their effect on amounts and balances."""
 
     added: tuple[RowAt, ...]
     removed: tuple[RowAt, ...]
     changed: tuple[RowChange, ...]
+    # The change of each money column.
     moves: tuple[AmountChange, ...] = ()
+    # The change of each account's balances.
     effects: tuple[BalanceChange, ...] = ()
+    # The number of derived cells that changed as a result. They are not listed.
     followed: int = 0
+    # The changed row numbers, and the voucher numbers that shifted with them. ``changed`` omits both.
     renumbered: tuple[CellChange, ...] = ()
+    # The number of changed amounts that are not numbers, and so are not included in any sum.
     unreadable: int = 0
     # For a financial statement, the check that says which rows are income, expenses, balances and totals.
     statement: PeriodBalance | None = None
@@ -106,12 +105,10 @@ class ManualChanges:
                 changed = entries
         if not self.repeats:
             return replace(counted, changed=changed)
-        return replace(
-            counted,
-            added=tuple(row for row in counted.added if ("added", row.line) not in self.repeats),
-            removed=tuple(row for row in counted.removed if ("removed", row.line) not in self.repeats),
-            changed=tuple(row for row in changed if ("changed", row.after.line) not in self.repeats),
-        )
+        added = tuple(row for row in counted.added if ("added", row.line) not in self.repeats)
+        removed = tuple(row for row in counted.removed if ("removed", row.line) not in self.repeats)
+        changed = tuple(row for row in changed if ("changed", row.after.line) not in self.repeats)
+        return replace(counted, added=added, removed=removed, changed=changed)
 
     def by_line(self) -> list[tuple[str, RowAt, tuple[CellChange, ...]]]:
         """Return each row with what became of it ("removed", "changed", "added") and its changed cells."""
@@ -189,10 +186,10 @@ def with_typed_openings(
     manual: ManualChanges, difference: TableDiff, series: Container[str]
 ) -> ManualChanges:
     """Return ``manual`` with the opening balances of ``series`` marked as edited, not carried forward."""
-    effects = tuple(
-        replace(effect, is_typed=True) if effect.series in series and effect.cell else effect
-        for effect in manual.effects
-    )
+    effects = []
+    for effect in manual.effects:
+        is_typed = effect.series in series and effect.cell
+        effects.append(replace(effect, is_typed=True) if is_typed else effect)
     typed = {effect.cell for effect in effects if effect.is_typed}
     if not typed:
         return manual
@@ -201,7 +198,7 @@ def with_typed_openings(
         replace(row, cells=tuple(cell for cell in row.cells if (cell.column, row.after.line) in wanted))
         for row in difference.changed
     )
-    return replace(manual, changed=tuple(row for row in rows if row.cells), effects=effects)
+    return replace(manual, changed=tuple(row for row in rows if row.cells), effects=tuple(effects))
 
 
 def weight_of(row: RowAt | RowChange, difference: TableDiff, schema: TableSchema) -> Decimal:
@@ -258,7 +255,7 @@ def _without_balances(manual: ManualChanges, new: BalanceSummary) -> ManualChang
 def _lone_balances(
     manual: ManualChanges, old: BalanceSummary, new: BalanceSummary
 ) -> frozenset[tuple[str, int]]:
-    """Return the rows in which only a book's first stated balance changed, as far as the entries above.
+    """Return the rows whose only edit is a book's first stated balance, changed to match edited entries.
 
     No earlier balance in the file derives such a balance, but it implies the same opening as before.
     """
@@ -318,7 +315,7 @@ def _money_cells(
     row: RowAt | RowChange, difference: TableDiff, schema: TableSchema
 ) -> Iterator[tuple[str, Decimal, Decimal]]:
     """Yield (column, old, new) for each readable money cell. For an added or removed row, old is zero."""
-    money = [f.name for f in schema.fields if f.is_numeric and f.role in MONEY_ROLES]
+    money = [field.name for field in schema.fields if field.is_numeric and field.role in MONEY_ROLES]
     for cell in difference.cells_of(row):
         if cell.column in money and are_readable(cell.before, cell.after):
             yield cell.column, cell_number(cell.before), cell_number(cell.after)

@@ -70,9 +70,9 @@ def _masked_cells(difference: TableDiff) -> Iterator[CellChange]:
     if not difference.removed:
         return
     for row in difference.added:
-        for at, text in enumerate(row.cells):
-            if MASK.search(text):
-                for old in get_close_matches(
-                    text, {gone.cells[at] for gone in difference.removed}, cutoff=_LEAST_SIMILARITY
-                ):
-                    yield CellChange("", old, text)
+        for index, text in enumerate(row.cells):
+            if not MASK.search(text):
+                continue
+            removed_texts = {removed.cells[index] for removed in difference.removed}
+            for old in get_close_matches(text, removed_texts, cutoff=_LEAST_SIMILARITY):
+                yield CellChange("", old, text)

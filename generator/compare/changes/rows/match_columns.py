@@ -82,7 +82,8 @@ def match_columns(
         for name, spelling in zip(new, after, strict=True)
         if name in spellings and spellings[name] != spelling
     ]
-    return ColumnMatch(old, new, _joined(old, new), tuple(n for n in new if n in old), tuple(renamed))
+    common = tuple(name for name in new if name in old)
+    return ColumnMatch(old, new, _joined(old, new), common, tuple(renamed))
 
 
 def _field_names(written: Sequence[str], schema: TableSchema) -> tuple[str, ...]:
@@ -99,6 +100,6 @@ def _joined(old: Sequence[str], new: Sequence[str]) -> tuple[str, ...]:
     names = list(new)
     for position, name in enumerate(old):
         if name not in names:
-            before = next((n for n in reversed(old[:position]) if n in names), None)
+            before = next((neighbour for neighbour in reversed(old[:position]) if neighbour in names), None)
             names.insert(names.index(before) + 1 if before is not None else 0, name)
     return tuple(names)

@@ -51,8 +51,8 @@ def without_names(changes: FileChanges) -> FileChanges:
         names = table.difference.columns.names
         row = partial(_row_without_names, names=names, titles=table.titles)
         change = partial(_change_without_names, names=names, titles=table.titles)
-        difference = _each(table.difference, row, change)
-        entered = _each(table.entered, row, change)
+        difference = _map_rows(table.difference, row, change)
+        entered = _map_rows(table.entered, row, change)
         tables.append(replace(table, difference=difference, entered=entered))
     return replace(changes, tables=tuple(tables)) if tables else changes
 
@@ -66,19 +66,17 @@ def without_texts(changes: FileChanges, texts: Collection[str]) -> FileChanges:
     """Return a copy of ``changes`` in which no cell is one of ``texts``, and no balance is named so."""
     tables = []
     for table in _without_cells(changes, texts.__contains__, WITHHELD).tables:
-        effects = tuple(
-            replace(effect, series="", closings=None)
-            if any(text in effect.series for text in texts)
-            else effect
-            for effect in table.entered.effects
-        )
-        tables.append(replace(table, entered=replace(table.entered, effects=effects)))
+        effects = []
+        for effect in table.entered.effects:
+            is_withheld = any(text in effect.series for text in texts)
+            effects.append(replace(effect, series="", closings=None) if is_withheld else effect)
+        tables.append(replace(table, entered=replace(table.entered, effects=tuple(effects))))
     return replace(changes, tables=tuple(tables))
 
 
 def _without_cells(changes: FileChanges, hides: Callable[[str], bool], note: str) -> FileChanges:
     def row(old: RowAt) -> RowAt:
-        return _hide(old, {n for n, text in enumerate(old.cells) if hides(text)}, note)
+        return _hide(old, {index for index, text in enumerate(old.cells) if hides(text)}, note)
 
     def change(old: RowChange) -> RowChange:
         cells = tuple(_hide_texts(cell, hides, note) for cell in old.cells)
@@ -87,8 +85,8 @@ def _without_cells(changes: FileChanges, hides: Callable[[str], bool], note: str
     tables = (
         replace(
             table,
-            difference=_each(table.difference, row, change),
-            entered=_each(table.entered, row, change),
+            difference=_map_rows(table.difference, row, change),
+            entered=_map_rows(table.entered, row, change),
             after=_without_chapters(table, hides),
         )
         for table in changes.tables
@@ -109,7 +107,7 @@ def _without_chapters(table: TableChange, hides: Callable[[str], bool]) -> TextT
     return TextTable(after.columns, rows, after.lines)
 
 
-def _each(rows: _Rows, row: Callable[[RowAt], RowAt], change: Callable[[RowChange], RowChange]) -> _Rows:
+def _map_rows(rows: _Rows, row: Callable[[RowAt], RowAt], change: Callable[[RowChange], RowChange]) -> _Rows:
     added = tuple(map(row, rows.added))
     removed = tuple(map(row, rows.removed))
     return replace(rows, added=added, removed=removed, changed=tuple(map(change, rows.changed)))
@@ -138,10 +136,12 @@ def _revealing_indexes(names: Sequence[str], cells: Row, titles: Sequence[str]) 
 
 
 def _hide(row: RowAt, indexes: set[int], note: str = HIDDEN) -> RowAt:
-    hidden = {n for n in indexes if row.cells[n]}
+    hidden = {index for index in indexes if row.cells[index]}
     if not hidden:
         return row
-    cells = tuple(translate_message(note) if n in hidden else cell for n, cell in enumerate(row.cells))
+    cells = tuple(
+        translate_message(note) if index in hidden else cell for index, cell in enumerate(row.cells)
+    )
     return RowAt(row.line, cells, row.hidden | hidden)
 
 
@@ -157,12 +157,12 @@ def _hide_texts(cell: CellChange, hides: Callable[[str], object], note: str = HI
 def redact_difference(difference: TableDiff) -> TableDiff:
     """Return a diff with apparent personal data redacted."""
     names = difference.columns.names
-    return _each(difference, partial(_row, names=names), partial(_change, names=names))
+    return _map_rows(difference, partial(_row, names=names), partial(_change, names=names))
 
 
 def redact_manual_changes(entered: ManualChanges, names: Sequence[str]) -> ManualChanges:
     """Return manual changes, whose columns are ``names``, with cells redacted and sums unchanged."""
-    redacted = _each(entered, partial(_row, names=names), partial(_change, names=names))
+    redacted = _map_rows(entered, partial(_row, names=names), partial(_change, names=names))
     return replace(redacted, renumbered=tuple(map(_cell, entered.renumbered)))
 
 
@@ -174,7 +174,7 @@ def redact_table(table: TextTable, titles: Sequence[str] = ()) -> TextTable:
 
 def _row(row: RowAt, names: Sequence[str], titles: Sequence[str] = ()) -> RowAt:
     row = _row_without_names(row, names, titles)
-    return _hide(row, {n for n, cell in enumerate(row.cells) if cell and detect(cell, names[n])})
+    return _hide(row, {index for index, cell in enumerate(row.cells) if cell and detect(cell, names[index])})
 
 
 def _change(change: RowChange, names: Sequence[str]) -> RowChange:

@@ -50,14 +50,10 @@ class RowPool:
     @classmethod
     def of_new_rows(cls, changes: FileChanges, item: DisclosureItem) -> RowPool:
         """Return the pool of the rows that ``changes`` adds."""
-        rows = (
-            (
-                table.part,
-                _stated_cells(CellFields(item, table.part, table.difference.columns.names), row.cells),
-            )
-            for table in changes.tables
-            for row in table.entered.added
-        )
+        rows: list[tuple[str, _Cells]] = []
+        for table in changes.tables:
+            fields = CellFields(item, table.part, table.difference.columns.names)
+            rows += ((table.part, _stated_cells(fields, row.cells)) for row in table.entered.added)
         return cls(rows)
 
     def take(self, part: str, cells: _Cells) -> bool:
@@ -81,7 +77,10 @@ class RowPool:
 def without_refiled(
     changes: FileChanges, item: DisclosureItem, pools: Sequence[RowPool], side: str = "removed"
 ) -> FileChanges:
-    """Return ``changes`` without the removed, or else the added, rows that ``pools`` have, using those up."""
+    """Return ``changes`` without the rows of ``side`` ("removed" or "added") that one of ``pools`` has.
+
+    Each matching row is taken out of its pool, so that it cannot match a second row.
+    """
     tables = []
     for table in changes.tables:
         fields = CellFields(item, table.part, table.difference.columns.names)
@@ -164,11 +163,11 @@ def undated_entry(fields: CellFields, row: Sequence[str]) -> str:
 
 def _stated_cells(fields: CellFields, row: Sequence[str]) -> _Cells:
     """Return a row without what depends on its place in a file: its number, and an entry's balance."""
-    cells = [
-        (field, normalise_number(row[index]) if field.is_numeric else row[index])
-        for index, field in fields.of(row)
-        if field.name not in SERIAL and row[index] != field.default
-    ]
+    cells = []
+    for index, field in fields.of(row):
+        text = row[index]
+        if field.name not in SERIAL and text != field.default:
+            cells.append((field, normalise_number(text) if field.is_numeric else text))
     if any(field.role in ("income", "expense") for field, _text in cells):
         return [(field, text) for field, text in cells if field.role != "balance"]
     return [

@@ -33,7 +33,7 @@ def pair_rows(
     whole table was replaced, no rows are paired.
     """
     pairing = _NumberedPairing(old, new, names, schema)
-    text_columns = pairing.said
+    text_columns = pairing.content_columns
     day = pairing.in_role("date")
     lead = pairing.in_role("lead")
     voucher = pairing.in_role("voucher")
@@ -46,17 +46,18 @@ def pair_rows(
         return pairing.pairs
     # A gap in the row numbers suggests that a row was deleted. A similar row elsewhere is then a new row
     # rather than an edit, so match loosely only if there are no gaps.
-    is_gapless = all(step_between(*two) in (1, None) for two in pairwise(numbers))
+    is_gapless = all(step_between(*neighbours) in (1, None) for neighbours in pairwise(numbers))
     if is_gapless:
         for edited in filter(None, (lead, day)):
-            pairing.pair_alike([at for at in text_columns if at not in edited], among=pairing.with_money())
+            others = [column for column in text_columns if column not in edited]
+            pairing.pair_alike(others, among=pairing.with_money())
     pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
     pairs = [(old[former], new[index]) for index, former in pairing.pairs.items()]
     return {} if len(new) == len(numbers) and pairing.is_by_chance(pairs) else pairing.pairs
 
 
 def _cells(row: Row, columns: Sequence[int]) -> Row:
-    return tuple(row[at] for at in columns)
+    return tuple(row[column] for column in columns)
 
 
 class RowMatching:
@@ -85,7 +86,9 @@ class RowMatching:
     def pair_equal(self, columns: Sequence[int], among: Container[int] | None = None) -> None:
         """Pair, in order, the rows that are equal in ``columns``. ``among`` restricts the new rows."""
         for before, after in self.groups(columns):
-            self.pair(zip((at for at in after if among is None or at in among), before, strict=False))
+            self.pair(
+                zip((index for index in after if among is None or index in among), before, strict=False)
+            )
 
     def pair_edited(self, matter: Sequence[int], label: Sequence[int], text_columns: Sequence[int]) -> None:
         """Pair similar rows that were edited in place, before matching by content can confuse them.
@@ -97,8 +100,8 @@ class RowMatching:
         have shifted.
         """
         for before, after in self.groups(matter):
-            old = [self.old[at] for at in before]
-            new = [self.new[at] for at in after]
+            old = [self.old[index] for index in before]
+            new = [self.new[index] for index in after]
             known = {_cells(row, text_columns) for row in old}
             moved = sum(_cells(row, text_columns) in known for row in new)
             has_same_labels = [_cells(row, label) for row in old] == [_cells(row, label) for row in new]
@@ -116,32 +119,39 @@ class _NumberedPairing(RowMatching):
         self.key = names.index(schema.primary_key[0])
         self._old_numbers = {index: row[self.key] for index, row in old.items()}
         self._fields = {names.index(field.name): field for field in schema.fields if field.name in names}
-        derived = (at for at, field in self._fields.items() if field.is_derived or field.role == "balance")
-        following = {self.key, *derived, *self.in_role("voucher")}
-        self.said = [at for at in range(len(names)) if at not in following]
-        stated = {at: field for at, field in self._fields.items() if at in self.said}
-        self._money = [at for at, field in stated.items() if money_factor(field.unit)]
+        derived = (
+            column for column, field in self._fields.items() if field.is_derived or field.role == "balance"
+        )
+        # These cells change when a row above is added or removed, so they do not identify a row.
+        positional = {self.key, *derived, *self.in_role("voucher")}
+        self.content_columns = [column for column in range(len(names)) if column not in positional]
+        stated = {column: field for column, field in self._fields.items() if column not in positional}
+        self._money = [column for column, field in stated.items() if money_factor(field.unit)]
         self._distinctive = [
-            at
-            for at, field in stated.items()
+            column
+            for column, field in stated.items()
             if field.role not in _GROUPING_ROLES and "enum" not in field.constraints
         ]
 
     def in_role(self, role: str) -> list[int]:
-        return [at for at, field in self._fields.items() if field.role == role]
+        return [column for column, field in self._fields.items() if field.role == role]
 
     def with_money(self) -> set[int]:
         """Return the indexes of the unmatched new rows that have a non-zero amount."""
         return {index for index, row in self.new.items() if self._has_money(row)}
 
     def _has_money(self, row: Row) -> bool:
-        return any(row[at] not in ("", "0") for at in self._money)
+        return any(row[column] not in ("", "0") for column in self._money)
 
     def _shared(self, first: Row, other: Row) -> list[int]:
-        return [at for at in self._distinctive if first[at] == other[at] and first[at] not in ("", "0")]
+        return [
+            column
+            for column in self._distinctive
+            if first[column] == other[column] and first[column] not in ("", "0")
+        ]
 
     def _are_unrelated(self, first: Row, other: Row) -> bool:
-        differing = sum(first[at] != other[at] for at in self._distinctive)
+        differing = sum(first[column] != other[column] for column in self._distinctive)
         return differing >= _CELLS_OF_ANOTHER_ROW and not self._shared(first, other)
 
     def is_by_chance(self, pairs: Sequence[tuple[Row, Row]]) -> bool:
@@ -151,7 +161,8 @@ class _NumberedPairing(RowMatching):
         month have an opening balance, and some dates and descriptions in common.
         """
         entries = [(old, new) for old, new in pairs if self._has_money(new) or not self.in_role("balance")]
-        if any(_cells(old, self.said) == _cells(new, self.said) for old, new in entries):
+        columns = self.content_columns
+        if any(_cells(old, columns) == _cells(new, columns) for old, new in entries):
             return False
         alike = sum(self._shared(old, new) != self.in_role("date") for old, new in entries)
         # The opening balance rows of several accounts count as one row.
@@ -171,13 +182,16 @@ class _NumberedPairing(RowMatching):
         ``last_step`` is the shift at the end of the table. Rows with clearly unrelated content are not
         paired.
         """
-        formers = {read_running_number(row[self.key]) or row[self.key]: at for at, row in self.old.items()}
+        formers = {
+            read_running_number(row[self.key]) or row[self.key]: index for index, row in self.old.items()
+        }
         candidates = []
         for index, step in self._steps_nearby(numbers, last_step):
             number = read_running_number(numbers[index])
             former = formers.get(number.plus(-step) if number else numbers[index])
             if former is not None and not self._are_unrelated(self.old[former], self.new[index]):
-                differing = sum(self.old[former][at] != self.new[index][at] for at in self.said)
+                old, new = self.old[former], self.new[index]
+                differing = sum(old[column] != new[column] for column in self.content_columns)
                 candidates.append((differing, abs(step), index, former))
         self.pair((index, former) for _differing, _step, index, former in sorted(candidates))
 

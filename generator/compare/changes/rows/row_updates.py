@@ -50,23 +50,27 @@ def are_updates(item: DisclosureItem, cells: Iterable[CellChange]) -> bool:
     moving = set(status_columns(item))
     if paid is not None and has_grown(paid):
         moving |= {paid.column, item.schema.name_of("balance") or ""}
-    return all(
-        not cell.before or (name in moving and bool(cell.after)) or adds_receipts(item.schema, cell)
-        for name, cell in changes.items()
-    )
+    for name, cell in changes.items():
+        is_progress = name in moving and bool(cell.after)
+        if cell.before and not is_progress and not adds_receipts(item.schema, cell):
+            return False
+    return True
 
 
 def progress_columns(item: DisclosureItem | None) -> list[str]:
     """Return the columns of a plan that say how much has been carried out; none for other items."""
-    return [rule.actual for rule in item.rules(Budget)] if item and item.layout == "statement" else []
+    if item is None or item.layout != "statement":
+        return []
+    return [rule.actual for rule in item.rules(Budget)]
 
 
 def are_progress(item: DisclosureItem | None, cells: Collection[CellChange]) -> bool:
     """Return whether the changes to a plan's row fill in or raise its progress and overwrite nothing else."""
     columns = progress_columns(item)
-    return any(cell.column in columns for cell in cells) and all(
-        not cell.before or (cell.column in columns and has_grown(cell)) for cell in cells
-    )
+    if not any(cell.column in columns for cell in cells):
+        return False
+    overwritten = (cell for cell in cells if cell.before)
+    return all(cell.column in columns and has_grown(cell) for cell in overwritten)
 
 
 def only_reports_progress(item: DisclosureItem | None, changes: FileChanges) -> bool:
@@ -89,14 +93,21 @@ def adds_receipts(schema: TableSchema, cell: CellChange) -> bool:
 
 def only_adds_receipts(changes: FileChanges) -> bool:
     """Return whether the only change to a file is added receipts, perhaps in a new receipts column."""
-    return bool(changes.tables) and all(
-        not (rows.added or rows.removed or rows.is_reordered)
-        and not (rows.columns.removed or rows.columns.renamed)
-        and set(rows.columns.added) <= {table.schema.name_of(ROLE)}
-        and all(adds_receipts(table.schema, cell) for row in rows.changed for cell in row.cells)
-        for table in changes.tables
-        for rows in (table.difference,)
-    )
+    for table in changes.tables:
+        rows = table.difference
+        if rows.added or rows.removed or rows.is_reordered:
+            return False
+        if _changes_other_columns(table):
+            return False
+        if not all(adds_receipts(table.schema, cell) for row in rows.changed for cell in row.cells):
+            return False
+    return bool(changes.tables)
+
+
+def _changes_other_columns(table: TableChange) -> bool:
+    """Return whether the columns changed in any way other than by a new column for receipts."""
+    columns = table.difference.columns
+    return bool(columns.removed or columns.renamed or set(columns.added) - {table.schema.name_of(ROLE)})
 
 
 def has_own_edits(changes: FileChanges) -> bool:
@@ -109,17 +120,17 @@ def has_own_edits(changes: FileChanges) -> bool:
 
 def _has_own_edits(table: TableChange) -> bool:
     entered = table.entered
-    columns = table.difference.columns
-    if columns.removed or columns.renamed or set(columns.added) - {table.schema.name_of(ROLE)}:
+    if _changes_other_columns(table):
         return True
     # A repeated row that was inserted renumbers those below it.
     if entered.renumbered and not entered.repeats:
         return True
-    return any(
-        not (cells and all(adds_receipts(table.schema, cell) for cell in cells))
-        for kind, row, cells in entered.by_line()
-        if (kind, row.line) not in entered.repeats
-    )
+    for kind, row, cells in entered.by_line():
+        if (kind, row.line) in entered.repeats:
+            continue
+        if not cells or not all(adds_receipts(table.schema, cell) for cell in cells):
+            return True
+    return False
 
 
 def has_grown(cell: CellChange) -> bool:

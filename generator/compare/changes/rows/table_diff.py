@@ -117,7 +117,7 @@ def compare_tables(
 
 
 class _Matcher:
-    """Matches the rows of two versions over their common columns."""
+    """Matches the rows of two versions over their common columns. ``side`` 0 is the old, and 1 the new."""
 
     def __init__(
         self, before: TextTable, after: TextTable, columns: ColumnMatch, schema: TableSchema
@@ -142,11 +142,12 @@ class _Matcher:
             return TableDiff(self._columns, key, unchanged=len(new))
         old_only, new_only = self._differing_rows()
         new_keys = self._keys(1, key, new)
-        old_keys = new_keys
-        if old_only is not new_only or self._keys(0, key, [old[i] for i in old_only]) != [
-            new_keys[i] for i in new_only
-        ]:
-            old_keys = self._keys(0, key, old)
+        # If only cells outside the key were edited in place, the old keys need not be parsed again.
+        has_same_keys = False
+        if old_only is new_only:
+            edited_keys = self._keys(0, key, [old[index] for index in old_only])
+            has_same_keys = edited_keys == [new_keys[index] for index in new_only]
+        old_keys = new_keys if has_same_keys else self._keys(0, key, old)
         for side, keys in ((0, old_keys), (1, new_keys)):
             if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
@@ -154,7 +155,7 @@ class _Matcher:
             pairs = self._followed(old_only, new_only, new_keys)
         else:
             formers = {old_keys[position]: position for position in old_only}
-            pairs = {at: formers[new_keys[at]] for at in new_only if new_keys[at] in formers}
+            pairs = {index: formers[new_keys[index]] for index in new_only if new_keys[index] in formers}
         kept = set(pairs.values())
         added = []
         changed = []
@@ -178,7 +179,8 @@ class _Matcher:
     def _followed(self, old: list[int], new: list[int], keys: Sequence[str | Row]) -> dict[int, int]:
         """Match possibly renumbered rows by content; return a map from new row indexes to old ones."""
         before, after = (
-            {at: self._normalised(side, at) for at in positions} for side, positions in enumerate((old, new))
+            {index: self._normalised(side, index) for index in positions}
+            for side, positions in enumerate((old, new))
         )
         numbers = [key if isinstance(key, str) else key[0] for key in keys]
         return pair_rows(before, after, self._columns.common, self._schema, numbers)
@@ -192,26 +194,31 @@ class _Matcher:
             return differing, differing
         old_rows = set(old)
         new_rows = set(new)
-        old_only = [i for i, raw_row in enumerate(old) if raw_row not in new_rows]
-        return old_only, [i for i, raw_row in enumerate(new) if raw_row not in old_rows]
+        old_only = [index for index, raw_row in enumerate(old) if raw_row not in new_rows]
+        return old_only, [index for index, raw_row in enumerate(new) if raw_row not in old_rows]
 
     def by_content(self) -> TableDiff:
         """Match equal rows: first by their text, then with numbers normalised."""
         old, new = self._raw_rows
         old_only, new_only = _unmatched(range(len(old)), range(len(new)), old.__getitem__, new.__getitem__)
         removed, added = _unmatched(
-            old_only, new_only, lambda i: self._normalised(0, i), lambda i: self._normalised(1, i)
+            old_only,
+            new_only,
+            lambda index: self._normalised(0, index),
+            lambda index: self._normalised(1, index),
         )
         removed_at = set(removed)
         added_at = set(added)
         is_moved = False
         if old != new:
-            old_order = [self._normalised(0, i) for i in range(len(old)) if i not in removed_at]
-            is_moved = old_order != [self._normalised(1, i) for i in range(len(new)) if i not in added_at]
+            old_order = [self._normalised(0, index) for index in range(len(old)) if index not in removed_at]
+            is_moved = old_order != [
+                self._normalised(1, index) for index in range(len(new)) if index not in added_at
+            ]
         return TableDiff(
             columns=self._columns,
-            added=tuple(self._row(1, i) for i in added),
-            removed=tuple(self._row(0, i) for i in removed),
+            added=tuple(self._row(1, index) for index in added),
+            removed=tuple(self._row(0, index) for index in removed),
             unchanged=len(new) - len(added),
             is_reordered=is_moved,
         )
@@ -240,14 +247,17 @@ class _Matcher:
         rows = zip(
             self._columns.common, self._numeric, self._common(0, old), self._common(1, new), strict=True
         )
-        return tuple(
-            CellChange(name, was, now)
-            for name, is_number, was, now in rows
-            if was != now
-            and not (is_number and normalise_number(was) == normalise_number(now))
+        changes = []
+        for name, is_number, was, now in rows:
+            if was == now:
+                continue
+            if is_number and normalise_number(was) == normalise_number(now):
+                continue
             # Emptying or filling a derived cell does not change its value.
-            and not (name in self._derived and not (was and now))
-        )
+            if name in self._derived and not (was and now):
+                continue
+            changes.append(CellChange(name, was, now))
+        return tuple(changes)
 
     def _keys(self, side: int, key: tuple[str, ...], raw_rows: Sequence[RawRow]) -> list[str | Row]:
         """Return the key of each row; numbers in a key are compared as numbers."""

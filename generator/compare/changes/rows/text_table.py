@@ -166,7 +166,7 @@ def _ragged(table: TextTable) -> CompareProblem | None:
         width -= 1
     if set(widths) <= {width}:
         return None
-    index, cells = next((i, count) for i, count in enumerate(widths) if count != width)
+    index, cells = next((position, count) for position, count in enumerate(widths) if count != width)
     columns = len(table.columns)
     cell_count = cells + columns - width
     reason = ngettext(
