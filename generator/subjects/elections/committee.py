@@ -1,6 +1,7 @@
 """Who holds each office, after one vote and after all of them.
 
-A vote changes only what it shows. Posts are compared by their standard names, and "" is an unstated post.
+A vote affects only the posts that its record mentions. Posts are compared by their standard names, and "" is
+an unstated post.
 """
 
 from __future__ import annotations
@@ -26,15 +27,16 @@ class Holder(NamedTuple):
 
 
 class Team(NamedTuple):
-    """The winners of ``votes`` who are not known to have left, the chair first, and the ``former`` ones.
-
-    ``size`` counts the seats of the first vote. ``vacancies`` counts the seats known to be empty, by post.
-    """
+    """A committee after a series of votes."""
 
     votes: tuple[Election, ...]
+    # The winners who are not known to have left, the chair first.
     holders: list[Holder]
+    # The number of seats in the first vote.
     size: int
+    # The number of seats that are known to be empty, by post.
     vacancies: Counter[str]
+    # The winners who are known to have left.
     former: tuple[Holder, ...] = ()
 
     @property
@@ -77,7 +79,7 @@ def winners_of(vote: Election) -> Team:
 
 
 def team_after(votes: list[Election]) -> Team:
-    """Return who is in office after ``votes``, of which there must be one."""
+    """Return who is in office after ``votes``, which must not be empty."""
     team = winners_of(votes[0])
     for vote in votes[1:]:
         is_new = vote.is_general and not _is_runoff(team, vote)
@@ -172,7 +174,7 @@ def _predecessor(team: Team, vote: Election, winner: Candidate, left: list[Holde
 
 def _vacated_posts(team: Team, vote: Election) -> set[str]:
     """Return the posts of which a vote fills or empties every seat."""
-    # Any other vote states only the seats that it fills, of which the post may have more.
+    # Only a general election states all seats of a post. Any other vote states just those that it fills.
     seats = _seats(team.votes[0]) if team.votes[0].is_general else Counter()
     seats[CHAIR] = 1
     changed = _filled(vote) | Counter(recall.post.standard for recall in vote.recalls if recall.has_passed)

@@ -193,10 +193,9 @@ class Motion(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Election:
-    """One record of an election, a by-election or a recall. Its lists are in the record's order.
+    """One record of an election, a by-election or a recall.
 
-    A text that the record omits is "". ``seats`` is keyed by the round's name and the post. ``departed`` are
-    the people who, according to the record, left office before the vote. ``day`` is that of the last round.
+    Its lists are in the record's order. A text that the record omits is "".
     """
 
     resource: Resource
@@ -204,11 +203,14 @@ class Election:
     kind: str
     mode: str
     reason: str
+    # The date of the last round.
     day: date
     term_end: date | None
     total_seats: int | None
+    # The people who, according to the record, left office before the vote.
     departed: tuple[str, ...]
     rounds: tuple[Round, ...]
+    # The stated number of seats, by the round's name and the post.
     seats: Mapping[tuple[str, Post], int]
     candidates: tuple[Candidate, ...]
     races: tuple[Race, ...]

@@ -49,24 +49,27 @@ def read_election(resource: Resource, form: ElectionForm) -> Election:
     seats = {
         (row["round"], _post(resource, form, row)): row["seats"] for row, _line in _rows(resource, form.seats)
     }
-    races: dict[tuple[str, Post], list[Candidate]] = {}
+    by_race: dict[tuple[str, Post], list[Candidate]] = {}
     for candidate in candidates:
-        races.setdefault((candidate.round_name, candidate.post), []).append(candidate)
+        by_race.setdefault((candidate.round_name, candidate.post), []).append(candidate)
+    races = tuple(Race(*key, seats.get(key), tuple(running)) for key, running in by_race.items())
     polls = (*rounds, *(motion.poll for motion in recalls))
+    stated_day = head.get("date") or resource.period.start
+    last_day = max((poll.day for poll in polls), default=stated_day)
     return Election(
         resource=resource,
         title=head.get("lead") or "",
         kind=head.get("kind") or "",
         mode=mode,
         reason=head.get("reason") or "",
-        day=max((poll.day for poll in polls), default=head.get("date") or resource.period.start),
+        day=last_day,
         term_end=head.get("term_end"),
         total_seats=head.get("seats"),
         departed=tuple(split_cell(head.get("member") or "")),
         rounds=rounds,
         seats=seats,
         candidates=candidates,
-        races=tuple(Race(*key, seats.get(key), tuple(running)) for key, running in races.items()),
+        races=races,
         recalls=recalls,
     )
 
@@ -106,12 +109,13 @@ def _rounds(resource: Resource, form: ElectionForm, mode: str) -> Iterator[Round
 
 
 def _round(row: Row, line: int, articles: Mode, *, is_first: bool) -> Round:
+    counts = {role: count for role, count in row.items() if isinstance(count, int)}
     return Round(
         name=row.get("round") or "",
         is_first=is_first,
         day=row["date"],
         stated_day=row["day"],
-        counts={role: count for role, count in row.items() if isinstance(count, int)},
+        counts=counts,
         turnout_articles=articles.turnout if is_first else (),
         majority_articles=articles.elected if is_first else articles.again,
         line=line,

@@ -123,34 +123,47 @@ class Bookkeeping:
         income = ledger.income
         expense = ledger.expense
         balance = ledger.balance
-        flows = [
-            Turnover(series)
-            if held is None
-            else Flow(
-                series=series,
-                opening=held,
-                income=ZERO,
-                expense=ZERO,
-                closing=held,
-                line=1,
-                opening_line=1,
-                is_declared=True,
+        flows: list[Flow | Turnover] = []
+        # These accounts have no row in the file, so their balances do not change.
+        for series, held in table.standing.items():
+            if held is None:
+                flows.append(Turnover(series))
+                continue
+            flows.append(
+                Flow(
+                    series=series,
+                    opening=held,
+                    income=ZERO,
+                    expense=ZERO,
+                    closing=held,
+                    line=1,
+                    opening_line=1,
+                    is_declared=True,
+                )
             )
-            for series, held in table.standing.items()
-        ]
         for series, rows in ledger.rows.items():
             first, last = rows[0], rows[-1]
             external_rows = [row for row in rows if not is_transfer[row]]
             moved = sum((income[row] - expense[row] for row in rows if is_transfer[row]), ZERO)
-            came, went = (sum([side[row] for row in external_rows], ZERO) for side in (income, expense))
+            money_in = sum([income[row] for row in external_rows], ZERO)
+            money_out = sum([expense[row] for row in external_rows], ZERO)
             after_first, closing = balance[first], balance[last]
             if after_first is None or closing is None:
-                flows.append(Turnover(series, came, went, moved))
+                flows.append(Turnover(series, money_in, money_out, moved))
                 continue
-            opening = after_first - income[first] + expense[first]
-            is_declared = not income[first] and not expense[first]
-            lines = table.lines[last], table.lines[first]
-            flows.append(Flow(series, opening, came, went, closing, *lines, is_declared, moved))
+            flows.append(
+                Flow(
+                    series=series,
+                    opening=after_first - income[first] + expense[first],
+                    income=money_in,
+                    expense=money_out,
+                    closing=closing,
+                    line=table.lines[last],
+                    opening_line=table.lines[first],
+                    is_declared=not income[first] and not expense[first],
+                    moved=moved,
+                )
+            )
         return flows
 
 

@@ -27,28 +27,29 @@ def continued_books(closed: _Balances, opened: _Balances, unnamed: Sequence[str]
     fitting = [(_parts(whole, closed, unnamed), _parts(whole, opened, unnamed)) for whole in wholes]
     # An unnamed account may have been split into all the new accounts, or only into those of one accounting
     # entity, because a second entity's ledger may start in the same period.
-    groups = [
-        [*opened],
-        *(
-            [sibling for sibling in opened if sibling[1][:1] == opened_key[1][:1]]
-            for opened_key in opened
-            if wholes
-        ),
-    ]
+    groups = [list(opened)]
+    if wholes:
+        for _book_set, series in opened:
+            groups.append([sibling for sibling in opened if sibling[1][:1] == series[:1]])
     matches = fitting + [([whole], group) for whole in wholes if whole in closed for group in groups]
     for account, opening in opened.items():
         same = [key for key in closed if opening and closed[key] == opening]
         matches += [([key], [account]) for key in sorted(same, key=lambda key: key[1] != account[1])]
     if unnamed:
         matches += [([old], [new for new in opened if is_narrowed(old[1], new[1])]) for old in closed]
-    matches = [
-        (old, new)
-        for old, new in matches
-        if (total := known_sum(map(closed.get, old))) and total == known_sum(map(opened.get, new))
-    ]
-    matches += [(old, new) for old, new in fitting if {key[0] for key in old} & {key[0] for key in new}]
-    taken: set[Account] = set()
+    balanced = []
     for old, new in matches:
+        total = known_sum(map(closed.get, old))
+        if total and total == known_sum(map(opened.get, new)):
+            balanced.append((old, new))
+    # If one set of books starts or stops naming its accounts, they match whatever their balances are.
+    renamed = []
+    for old, new in fitting:
+        old_sets = {book_set for book_set, _series in old}
+        if any(book_set in old_sets for book_set, _series in new):
+            renamed.append((old, new))
+    taken: set[Account] = set()
+    for old, new in (*balanced, *renamed):
         if taken.isdisjoint(old + new):
             taken.update(old + new)
             yield old, new

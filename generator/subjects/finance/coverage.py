@@ -128,9 +128,9 @@ class Coverage:
         for file in (*self.published, *self.held):
             covered[file.period.end.year].add(file.period)
         empty: list[Period] = []
-        for period in sorted(
-            {period for period, _slug in declared}, key=lambda covered: covered.start - covered.end
-        ):
+        declared_periods = {period for period, _slug in declared}
+        # Longest first, so that an empty quarter includes its empty months.
+        for period in sorted(declared_periods, key=lambda period: period.start - period.end):
             same_year = covered[period.end.year]
             if not any(map(period.overlaps, same_year)) and self._is_declared_for_all(period, declared):
                 same_year.add(period)

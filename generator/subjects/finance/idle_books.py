@@ -58,15 +58,11 @@ class IdleBooks:
             candidates = []
             if period not in unsure and balance.total is not None:
                 candidates = [
-                    account_balance
-                    for account_balance in balance.omitted
-                    if account_balance.key in counted and _has_money(account_balance)
+                    account for account in balance.omitted if account.key in counted and _has_money(account)
                 ]
             carried = [candidate for candidate in candidates if self._is_idle(candidate, period, balance)]
             counted = {account.key for account in (*balance.listed, *carried)}
-            omitted = [
-                account_balance for account_balance in balance.omitted if account_balance.key not in counted
-            ]
+            omitted = [account for account in balance.omitted if account.key not in counted]
             yield period, balance._replace(carried=carried, omitted=omitted)
 
     def _is_idle(self, account: AccountBalance, period: Period, balance: VillageBalance) -> bool:
@@ -83,11 +79,7 @@ class IdleBooks:
         receipts = [movement for movement in related if movement.yuan > 0]
         if not receipts:
             return True
-        together = (
-            group
-            for group in groups_of(balance.omitted)
-            if any(account_balance is account for account_balance in group)
-        )
+        together = (group for group in groups_of(balance.omitted) if any(other is account for other in group))
         return not _may_have_emptied(receipts, {yuan_in(group) or ZERO for group in together})
 
     def _movements_since(self, account: AccountBalance, until: Period) -> Iterator[_Movement]:
@@ -97,12 +89,8 @@ class IdleBooks:
         """
         source = self._files[account.source.path]
         book = account.book
-        own_days = (
-            ledger_entry.day
-            for ledger_entry in (*source.entries, *source.transfers)
-            if ledger_entry.book == book
-        )
-        last_day = max(own_days, default=date.min)
+        days = (entry.day for entry in (*source.entries, *source.transfers) if entry.book == book)
+        last_day = max(days, default=date.min)
         for period, files in self._by_period.items():
             if not account.source.period <= period <= until:
                 continue
@@ -154,10 +142,10 @@ def _may_be_in_an_opening(account: AccountBalance, balance: VillageBalance) -> b
         return False
     owner = account.book.owner
     # An owner that has no book left may have a new name.
-    if all(account_balance.book.owner != owner for account_balance in balance.listed):
+    if all(listed.book.owner != owner for listed in balance.listed):
         return True
-    changed = (changed_account for change in balance.unexplained for changed_account in change.accounts)
-    if not all(_are_apart(owner, changed_account.book.owner) for changed_account in changed):
+    changed = (other for change in balance.unexplained for other in change.accounts)
+    if not all(_are_apart(owner, other.book.owner) for other in changed):
         return True
     excess = known_sum(change.excess for change in balance.unexplained)
     return excess is None or excess >= (account.yuan or ZERO)

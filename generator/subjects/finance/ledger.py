@@ -70,7 +70,7 @@ class Ledger:
         """
         balances = dict(follow_accounts((file.resource, file.accounts) for file in self.files.values()))
         has_absent_money = any(
-            account_balance.closing for balance in balances.values() for account_balance in balance.omitted
+            account.closing for balance in balances.values() for account in balance.omitted
         )
         if not has_absent_money or not all(map(_has_books_of_money, self.files.values())):
             return balances

@@ -66,7 +66,7 @@ def _kind_in(
 
 
 def is_earned_or_spent(ledger: DisclosureItem, category: str, side: str) -> bool:
-    """Return whether one category's money may be called so. Earmarked funds have no such name."""
+    """Return whether one category's money may be called income or spending. Earmarked funds may not."""
     meaning = meaning_of(category, side) if ledger.schema.rows.has_chart else None
     if meaning is not None and meaning.nature is Effect.EARMARKED:
         return False
@@ -144,7 +144,7 @@ class LedgerFile:
     def rows_without_amounts(self) -> list[int]:
         """Return the indexes of the rows whose income and expense are both empty."""
         sides = zip(self._cells("income"), self._cells("expense"), strict=True)
-        return [row for row, (came, went) in enumerate(sides) if came is None and went is None]
+        return [row for row, (income, expense) in enumerate(sides) if income is None and expense is None]
 
     @property
     def days(self) -> Sequence[date | None]:
@@ -275,7 +275,9 @@ class LedgerFile:
         unknown = set(filter(column.is_own, set(words).difference(column.words))) if column.words else set()
         if column.name in self._table.unstated:
             unknown.add(column.default)
-        return ["" if word in unknown else word for word in words] if unknown else words
+        if not unknown:
+            return words
+        return ["" if word in unknown else word for word in words]
 
 
 @per_village

@@ -61,7 +61,7 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     alike = dict[object, list[LedgerEntry]]()
     used = set[LedgerEntry]()
     # Within one date, handle negative entries last: a reversal may be listed above the entry it undoes.
-    for entry in sorted(copies, key=lambda ledger_entry: (ledger_entry.day, ledger_entry.amount < 0)):
+    for entry in sorted(copies, key=lambda entry: (entry.day, entry.amount < 0)):
         earlier = alike.setdefault(likeness(entry), [])
         if meant := _vouched(entry, vouchers) or _last_alike(entry, earlier):
             _take_off(entry, meant)
@@ -79,16 +79,21 @@ def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
     """
     refs = read_refs(undo.link)
     natures = undo.row.resource.item.natures
-    vouched = [
-        entry
-        for ref in refs
-        if ref.word == VOUCHER
-        for entry in vouchers.named(ref, undo.day)
-        if entry.amount > 0
-        and entry.day <= undo.day
-        and (entry.is_income == undo.is_income) == (undo.amount < 0)
-        and (undo.amount < 0 or natures.keys().isdisjoint((undo.category, entry.category)))
-    ]
+    vouched = []
+    for ref in refs:
+        if ref.word != VOUCHER:
+            continue
+        for entry in vouchers.named(ref, undo.day):
+            if entry.amount <= 0 or entry.day > undo.day:
+                continue
+            is_same_side = entry.is_income == undo.is_income
+            # A negative entry reverses one on its own side. A refund is booked on the opposite side.
+            if undo.amount < 0:
+                can_reverse = is_same_side
+            else:
+                can_reverse = not is_same_side and natures.keys().isdisjoint((undo.category, entry.category))
+            if can_reverse:
+                vouched.append(entry)
     return sorted(
         vouched, key=lambda entry: (entry.book.owner != undo.book.owner, entry.amount != abs(undo.amount))
     )
@@ -97,12 +102,12 @@ def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
 def _last_alike(undo: LedgerEntry, earlier: Sequence[LedgerEntry]) -> list[LedgerEntry]:
     if undo.amount >= 0 or names_voucher(undo.link):
         return []
-    ours = _refs(undo)
+    undo_refs = _refs(undo)
     candidates = []
     for entry in reversed(earlier):
         if undo.day - entry.day > _REACH:
             break
-        if entry.amount != -undo.amount or (ours and _refs(entry) not in ((), ours)):
+        if entry.amount != -undo.amount or (undo_refs and _refs(entry) not in ((), undo_refs)):
             continue
         if entry.category == undo.category and undo.custom_category in ("", entry.custom_category):
             return [entry]

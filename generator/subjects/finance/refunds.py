@@ -1,4 +1,4 @@
-"""Lists which entries took back which, and whether each match is certain."""
+"""Lists which entries reverse or refund which others, and whether each match is certain."""
 
 from __future__ import annotations
 

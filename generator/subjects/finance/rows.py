@@ -92,9 +92,11 @@ class Row:
         cell = self._cell(column)
         if cell is None and column in _FOLLOWS:
             compute, first, second, unless = _FOLLOWS[column]
-            a = self.number(first)
-            b = self.number(second)
-            return None if a is None or b is None or self.number(unless) else compute(a, b)
+            first_value = self.number(first)
+            second_value = self.number(second)
+            if first_value is None or second_value is None or self.number(unless):
+                return None
+            return compute(first_value, second_value)
         return Decimal(cell) if isinstance(cell, _NUMBER) else None
 
     def day(self, column: str | None) -> date | None:

@@ -23,8 +23,8 @@ SIDES = ("income", "expense")
 class EntityTotals:
     """The totals of one accounting entity: opening + ``change`` = closing.
 
-    ``moved`` is net transfers. Money of a nature, such as a loan, has ``passed_in`` or ``passed_out``, and is
-    neither income nor expense. The balances are None if that of one account is unknown.
+    ``moved`` is net transfers. Money that is neither income nor expense, such as a loan, is in ``passed_in``
+    or ``passed_out``. The balances are None if that of one account is unknown.
     """
 
     entity: str
@@ -54,12 +54,10 @@ class EntityTotals:
 
 def added_up(entity: str, parts: Sequence[EntityTotals], factor: Decimal | int = 1) -> EntityTotals:
     """Return the sum of ``parts`` of one period, times ``factor``."""
-    return EntityTotals(
-        entity,
-        opening=known_sum((part.opening for part in parts), factor),
-        closing=known_sum((part.closing for part in parts), factor),
-        **{name: factor * sum((getattr(part, name) for part in parts), ZERO) for name in _MOVEMENTS},
-    )
+    opening = known_sum((part.opening for part in parts), factor)
+    closing = known_sum((part.closing for part in parts), factor)
+    movements = {name: factor * sum((getattr(part, name) for part in parts), ZERO) for name in _MOVEMENTS}
+    return EntityTotals(entity, opening=opening, closing=closing, **movements)
 
 
 def without_passing(totals: EntityTotals, passing: Mapping[tuple[str, str, str], Decimal]) -> EntityTotals:

@@ -44,7 +44,9 @@ def _cancels(run: Run) -> bool:
     """Return whether as much arrived as left, and was not merely put back on a later day."""
     accounts = {(entry.row.resource.slug, entry.book) for entry in run}
     days = {entry.day for entry in run}
-    return not inflow(run) and (len(accounts) > 1 or len(days) == 1 or any(entry.amount < 0 for entry in run))
+    if inflow(run):
+        return False
+    return len(accounts) > 1 or len(days) == 1 or any(entry.amount < 0 for entry in run)
 
 
 def _without_pairs(transfers: Run, near: timedelta) -> list[LedgerEntry]:

@@ -65,10 +65,13 @@ def citations(articles: Sequence[Article]) -> list[str]:
     labels = [article.label for article in articles]
     numbered = list(filter(None, labels))
     is_unique = len(set(numbered)) == len(numbered)
-    return [
-        label if is_unique and label else " ".join((*article.chapter, label)) or _("Text")
-        for article, label in zip(articles, labels, strict=True)
-    ]
+    cited = []
+    for article, label in zip(articles, labels, strict=True):
+        if is_unique and label:
+            cited.append(label)
+        else:
+            cited.append(" ".join((*article.chapter, label)) or _("Text"))
+    return cited
 
 
 def articles_in_table(table: Table, layouts: Layouts) -> Iterator[Article]:

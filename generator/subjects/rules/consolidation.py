@@ -123,7 +123,7 @@ def _is_certain(change: ArticleChange, articles: Sequence[Article]) -> bool:
     wordings = [article.letters for article in articles if number_of(article) == change.number]
     text = letters_of("".join(change.paragraphs))
     if change.action is KeyRole.REPEAL:
-        # Other words than the whole article may limit the repeal to a part of it.
+        # A repeal that quotes anything but the whole article may concern only a part of it.
         return {text, letters_of(change.was)} <= {"", *wordings} or not wordings
     return change.is_marked or bool(change.was) or any(_rewords(text, wording) for wording in wordings)
 

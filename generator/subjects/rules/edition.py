@@ -108,7 +108,7 @@ def read_text(resource: Resource) -> Edition | None:
 
 
 def is_amendment(resource: Resource) -> bool:
-    """Return whether a record changes other rules, and so is no edition. The record may be held back."""
+    """Return whether a record changes other rules, and so is not an edition. It may be held back."""
     return resource.item.name == RULES and _is_amendment(resource)
 
 

@@ -32,25 +32,24 @@ _TIME_COLUMNS = ("发放时间", "所属期")
 
 @dataclass(frozen=True, slots=True)
 class Batch:
-    """What one record says was paid, or recovered, under one scheme.
-
-    ``scheme`` is the scheme's key and ``name`` its name; both are "" for a list that names no scheme.
-    ``amount`` is in yuan, and is positive for a recovery too. It is None if the record gives no reliable sum.
-    ``rates`` has the rate that all of a list's ``rows`` share, by unit. ``name_keys`` are the keys that the
-    record's own names for the scheme would have, if they were not known as titles of another. ``rounds`` has
-    the money of each numbered round or instalment in a table of totals.
-    """
+    """What one record says was paid, or recovered, under one scheme."""
 
     resource: Resource = field(repr=False)
+    # The scheme's key and its name. Both are "" for a list that names no scheme.
     scheme: str
     name: str
     kind: BatchKind
     label: str
+    # In yuan, and positive for a recovery too. None if the record gives no reliable sum.
     amount: Decimal | None
     rows: int
+    # The rate that all rows of a list share, by unit.
     rates: Mapping[str, Decimal]
+    # The keys that the record's names for the scheme would have, if they were not known as titles of another.
     name_keys: frozenset[str]
+    # The cells in which a table of totals says when it paid.
     stated_times: frozenset[tuple[str, ...]] = frozenset()
+    # The money of each numbered round or instalment in a table of totals.
     rounds: Mapping[int, Decimal] = field(default_factory=dict)
 
     @property
@@ -78,8 +77,7 @@ class Batch:
 
     def is_within(self, period: Period) -> bool:
         """Return whether ``period`` includes all of the batch's period."""
-        own_period = self.period
-        return period.start <= own_period.start and own_period.end <= period.end
+        return period.start <= self.period.start and self.period.end <= period.end
 
     def may_repeat(self, other: Batch) -> bool:
         """Return whether two batches of a scheme may hold the same money, as a month and its quarter do."""
@@ -191,13 +189,14 @@ def _committed_totals(resource: Resource, listed: Mapping[str, str]) -> Iterator
     time_columns = [table.texts[column] for column in _TIME_COLUMNS if column in table.texts]
     for key, rows in rows_by_scheme.items():
         times = (tuple(column[row] for column in time_columns if column[row]) for row in rows)
+        amount = sum((amounts[row] for row in rows), ZERO) if money else None
         yield Batch(
             resource,
             scheme=key,
             name=listed.get(key, names[rows[0]]),
             kind=BatchKind.REGULAR,
             label="",
-            amount=sum((amounts[row] for row in rows), ZERO) if money else None,
+            amount=amount,
             rows=len(rows),
             rates={},
             name_keys=frozenset(_name_key(names[row], listed) for row in rows),
@@ -208,8 +207,10 @@ def _committed_totals(resource: Resource, listed: Mapping[str, str]) -> Iterator
 
 def _rounds(labels: Sequence[str], amounts: Sequence[Decimal], rows: Sequence[int]) -> dict[int, Decimal]:
     """Return the money of ``rows`` by the number of their round; nothing unless every row has one."""
+    if not labels or not amounts:
+        return {}
     rounds: dict[int, Decimal] = {}
-    for row in rows if labels and amounts else ():
+    for row in rows:
         number = _round_number(labels[row])
         if number is None:
             return {}

@@ -133,11 +133,10 @@ def total_of_all(schemes: Sequence[Scheme], period: Period) -> SchemeTotal | Non
         return None
     if not are_distinct(schemes, period):
         return None
-    return SchemeTotal(
-        sum((total.paid for total in totals), ZERO),
-        sum((total.recovered for total in totals), ZERO),
-        tuple(sorted({part for total in totals for part in total.covered})),
-    )
+    paid = sum((total.paid for total in totals), ZERO)
+    recovered = sum((total.recovered for total in totals), ZERO)
+    covered = {part for total in totals for part in total.covered}
+    return SchemeTotal(paid, recovered, tuple(sorted(covered)))
 
 
 def are_distinct(schemes: Sequence[Scheme], period: Period) -> bool:
