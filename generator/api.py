@@ -6,7 +6,7 @@
     for table in county.tables("finance"):
         print(table.village.name, table.period, sum(row["expense"] or 0 for row in table))
 
-What stands in ``__all__`` keeps its names and its meaning from one version to the next.
+The names in ``__all__`` keep their meaning from one version to the next.
 """
 
 from __future__ import annotations
@@ -216,7 +216,7 @@ class CountyRecords:
         return BuildReportOfDicts.of(report, self._wording.finding_dict)
 
     def _reopen(self) -> None:
-        """Forget what was read, so that no table contradicts the run that follows."""
+        """Discard the cached records, so that no table contradicts the run that follows."""
         self._wording = CountyWording.of(self._config.root)
         with self._wording.applied():
             self._config = current_config(self._config.root)
@@ -246,11 +246,11 @@ class CountyRecords:
                 self._require_period(name, period)
             config = self._config
             if name and config.settings.lacks_lists and config.catalogue.versions[name][-1].is_private:
-                # No table must not be read as no payment.
+                # Without a warning, the missing tables would look as if nothing had been paid.
                 message = _("The private repository is not available, so {item} cannot be read")
                 _warn(message.format(item=self.items[name]), stacklevel=3)
             if not village:
-                # A village whose village.yaml has an error is read all the same, by an earlier version of it.
+                # If a village.yaml has an error, the village is still read with an earlier version of it.
                 county = self._county
                 read = {*county.stand_ins, *(file.rpartition("/")[0] for file in county.stand_ins)}
                 errors = (
@@ -305,7 +305,7 @@ class CountyRecords:
             raise PeriodError(message.format(item=self.items[name], example=example))
 
     def _warn_of_unread(self, findings: Iterable[Finding], name: str) -> None:
-        """Warn of each file that was not read, unless it lies in the folder of another item than ``name``."""
+        """Warn of each file that was not read, unless it is in the folder of another item than ``name``."""
         for finding in findings:
             folder = Path(finding.place.file).parent.name
             if name in ("", folder) or folder not in self._config.catalogue.versions:
@@ -317,7 +317,7 @@ class CountyRecords:
 
 
 def _warn_of_shorter(resources: Iterable[Resource], span: Period) -> None:
-    """Warn if a table lies within ``span`` under a period of its own, as a meeting's day within a year."""
+    """Warn if a table has a shorter period within ``span``, such as the date of a meeting within a year."""
     for resource in resources:
         period = resource.period
         if period != span and span.start <= period.start and period.end <= span.end:

@@ -30,7 +30,7 @@ if __name__ == "__main__" and sys.argv[1:] == ["--digest-ids"]:
     sys.stdout.writelines(f"{id_digest(line.strip())}\n" for line in sys.stdin)
     sys.exit(0)
 
-# Set by a server's hooks. Handing a hook's command over comes before the imports that it saves.
+# A server's hooks set this variable. Their command is passed to the standby process before the slow imports.
 _STANDBY = os.environ.get("CUNWU_STANDBY") if __name__ == "__main__" else None
 if _STANDBY and sys.argv[1:] != ["--stand-by"]:
     from generator.commands.standby import hand_over
@@ -53,7 +53,8 @@ try:
 except Exception:
     exit_crashed()
 
-# Who uses it → verb → its module below ``commands``, whose function bears the same name, and what it does.
+# The verbs by audience. Each has its module below ``commands`` and its description. The command's function
+# has the same name as its module.
 _VERBS_BY_USER: dict[str, dict[str, tuple[str, str]]] = {
     N_("For everyone"): {
         "check": ("county.check", N_("Validate records and explain how to fix each error")),
@@ -295,7 +296,7 @@ class LazyGroup(click.Group):
         return super().resolve_command(ctx, args)
 
     def invoke(self, ctx: click.Context) -> Any:
-        """Run the verb; click would end each of these failures with 1, as if the verb had finished."""
+        """Run the verb. Click's exit code for these failures is 1, which here means that a verb finished."""
         try:
             return super().invoke(ctx)
         except click.ClickException as error:
@@ -342,7 +343,7 @@ def _switch_verbose(context: click.Context, _option: click.Parameter, is_set: bo
         log_step(f"cunwu: Python {sys.version.split()[0]}, {Path(__file__).parent}")
 
 
-# It may stand before or after the verb.
+# This option is accepted before or after the verb.
 _verbose_option = click.option(
     "--verbose",
     is_flag=True,

@@ -27,7 +27,8 @@ def resolve_village(county: County, name: str) -> Village:
 
 def resolve_township(county: County, name: str) -> str:
     """Return the folder of the township called ``name`` (name or folder); raises UsageError."""
-    folders = {t.folder: t.folder for t in county.townships} | {t.name: t.folder for t in county.townships}
+    folders = {township.folder: township.folder for township in county.townships}
+    folders |= {township.name: township.folder for township in county.townships}
     if name not in folders:
         raise click.UsageError(
             _("Township “{township}” not found; choose from: {known}").format(

@@ -25,12 +25,12 @@ CLOCK = Clock(lambda: datetime.now(UTC))
 
 
 def county_here() -> Path:
-    """Return the way to the county around the current folder; outside any, "."."""
+    """Return the relative path of the county that contains the current folder; "." if there is none."""
     return Path(os.path.relpath(county_around(Path.cwd()) or "."))
 
 
 def typed_path(name: str | Path, root: Path) -> Path:
-    """Return a path as it is meant: from where the user stands in the county, or as reports print it."""
+    """Resolve a path against the current folder or the county's root, whichever has it."""
     here = Path.cwd()
     paths = [base / name for base in ((here, root) if here.is_relative_to(root) else (root, here))]
     return next(filter(Path.exists, paths), paths[0]).resolve()
@@ -64,7 +64,8 @@ def write_report(text: str, output: Path | None) -> None:
 
 def write_report_parts(parts: Iterable[str], output: Path | None) -> None:
     """Write a report in the user's language, part by part: it need not be in memory at once."""
-    with in_user_language():  # a generator lays its parts out only now
+    # A generator formats its parts only when they are written, so the language must still be set then.
+    with in_user_language():
         write_parts(map(for_user, parts), output)
 
 
@@ -77,18 +78,19 @@ def write_parts(parts: Iterable[str], output: Path | None) -> None:
         return
     output.parent.mkdir(parents=True, exist_ok=True)
     path = output.resolve()
-    if path.exists() and not path.is_file():  # a pipe, or the screen by its name
+    # A pipe or a device such as /dev/stdout cannot be replaced by renaming.
+    if path.exists() and not path.is_file():
         with path.open("w", encoding="utf-8", newline="\n") as stream:
             stream.writelines(parts)
         return
-    # On a full disk the former report stays.
+    # Write a temporary file first, so that a full disk does not destroy the previous report.
     with replacing(str(path), str(path.with_name(f".{path.name}.{os.getpid()}"))) as file:
         for part in parts:
             write_all(file, part.encode())
 
 
 def settings_without_lists(root: Path) -> Settings:
-    """Return the settings of a county that may lack its lists of persons, and say so where it does."""
+    """Return a county's settings, and warn if its lists of persons are not available."""
     from generator.core.config.settings import load_settings
 
     settings = load_settings(root)

@@ -97,7 +97,7 @@ def _wrapped(text: str, width: int) -> Iterator[str]:
 
 
 def _filled(words: Iterable[str], width: int) -> Iterator[str]:
-    """Yield lines with as many of ``words`` as fit; a word brings the space before it."""
+    """Yield lines with as many of ``words`` as fit. Each word includes the space before it."""
     line = ""
     used = 0
     for word in words:

@@ -1,8 +1,9 @@
 """A standby: a process that has loaded the program, and forks itself to run the commands of others.
 
-A hook's command that finds a standby's name in its environment hands over its words, variables, folder and
-streams, and ends with the fork's exit code. Where no standby takes it, it runs by itself. Each side talks
-only to its own user. This module is loaded before anything else, so it imports only the standard library.
+A hook's command (the client) that finds a standby's name in its environment sends the standby its arguments,
+environment, working folder and streams, and exits with the fork's exit code. If no standby accepts the
+command, the client runs it. Each side accepts only a process of the same user. This module is loaded before
+anything else, so it imports only the standard library.
 """
 
 from __future__ import annotations
@@ -41,15 +42,15 @@ def hand_over(name: str) -> None:
                 return
         except OSError:
             return
-        # From here on the command may have done something, so it is never run again.
+        # The standby may already have run a part of the command, so the client must not run it again.
         raise SystemExit((connection.recv(1) or [_SIGNALLED + signal.SIGKILL])[0])
 
 
 def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]) -> None:
-    """Call ``load``, and return in a new fork for each command, as if that had been started by its asker.
+    """Call ``load``, then return in a new fork for each command, as if the client had started that fork.
 
-    The standby itself exits when its input ends, when the program no longer ``is_current``, and where the
-    name is taken. Commands that are running go on.
+    The standby itself exits when its input ends, when the program no longer ``is_current``, or if the name is
+    taken. Commands that are running continue.
     """
     listener = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     try:
@@ -60,7 +61,7 @@ def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]
     load()
     set_by_modules = dict(os.environ.items() - before.items())
     gc.freeze()
-    # The system then clears away the forks that have ended.
+    # Ignoring this signal makes the system reap the forks that have ended.
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     listener.listen()
     while 0 not in select.select([0, listener.fileno()], [], [])[0] and is_current():
@@ -74,7 +75,7 @@ def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]
 
 
 def _take(connection: socket.socket, set_by_modules: Mapping[str, str]) -> None:
-    """Return in the process that is to run the asker's command; its parent stays to watch it."""
+    """Return in the process that will run the client's command; its parent stays to watch it."""
     request, descriptors, _flags, _address = socket.recv_fds(connection, _LONGEST_REQUEST, len(_STREAMS) + 1)
     program, *call = marshal.loads(request) if request else (None,)  # noqa: S302 (own user)
     if program != _program():
@@ -91,15 +92,18 @@ def _take(connection: socket.socket, set_by_modules: Mapping[str, str]) -> None:
 
 
 def _watch(command: int, connection: socket.socket) -> NoReturn:
-    """Send the command's exit code; kill it if its asker is killed, whose locks are then free."""
+    """Send the command's exit code to the client. If the client is killed, kill the command too.
 
-    def kill_with_asker() -> None:
+    The client's locks are free by then, so the command must not continue.
+    """
+
+    def kill_with_client() -> None:
         with suppress(OSError):
             connection.recv(1)
         with suppress(OSError):
             os.kill(command, signal.SIGKILL)
 
-    threading.Thread(target=kill_with_asker, daemon=True).start()
+    threading.Thread(target=kill_with_client, daemon=True).start()
     code = os.waitstatus_to_exitcode(os.waitpid(command, 0)[1])
     with suppress(OSError):
         connection.send(bytes([code if code >= 0 else _SIGNALLED - code]))
@@ -113,7 +117,7 @@ def _use_streams_and_folder(descriptors: Sequence[int]) -> None:
         os.dup2(stream, number)
     for descriptor in descriptors:
         os.close(descriptor)
-    # The old objects remember what kind of file they were made for.
+    # The old stream objects cache facts about their former files, such as whether they can seek.
     sys.stdin, sys.stdout, sys.stderr = (
         os.fdopen(number, "w" if number else "r", 1, old.encoding, old.errors, closefd=False)
         for number, old in zip(_STREAMS, (sys.stdin, sys.stdout, sys.stderr), strict=True)
@@ -121,11 +125,11 @@ def _use_streams_and_folder(descriptors: Sequence[int]) -> None:
 
 
 def _program() -> tuple[str, str, int, str]:
-    """Return what both sides must share; a service with a /tmp of its own means other files by its paths."""
+    """Return what both sides must share. In another mount namespace, the same path may be another file."""
     return sys.prefix, __file__, os.getegid(), os.readlink("/proc/self/ns/mnt")  # noqa: PTH115
 
 
 def _is_own_user(connection: socket.socket) -> bool:
-    """Return whether the other end is of this user: a socket without a file has no permissions."""
+    """Return whether the peer runs as this user. An abstract socket has no file permissions to ensure it."""
     process_user_group = memoryview(connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))
     return process_user_group.cast("I")[1] == os.geteuid()

@@ -1,4 +1,4 @@
-"""Prints all that the commands say, to a terminal or into a pipe."""
+"""Prints the output of the commands, to a terminal or into a pipe."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.system.verbose import is_verbose
 from generator.privacy.printed_paths import without_personal_paths
 
-# Set by hooks, and by a publication at a terminal: what went well is not told step by step.
+# Set by hooks, and by a publication at a terminal, to omit the steps that succeeded.
 QUIET = "CUNWU_QUIET"
-# Characters that steer a terminal, or turn the text around.
+# Control characters, and those that change the direction of text.
 _CONTROL = lazy_regex(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]|\r(?!\n|$)")
 _CLEAR = "\r\033[K"
 _BAR = 24
@@ -36,13 +36,13 @@ def warn(text: str) -> None:
 
 
 def detail(text: str) -> None:
-    """Print a line that a hook, or a publication at a terminal, leaves to --verbose."""
+    """Print a line of progress. In a hook, or a publication at a terminal, only --verbose shows it."""
     if is_verbose() or not os.environ.get(QUIET):
         say(text)
 
 
 def is_watched() -> bool:
-    """Return whether a person reads along; some pipelines have a terminal too."""
+    """Return whether a person is watching the output. Some pipelines have a terminal too."""
     return sys.stdout.isatty() and not os.environ.get("CI")
 
 
@@ -52,7 +52,7 @@ def write(part: str | bytes) -> None:
 
 
 def escaped(text: str) -> str:
-    """Return ``text`` with its control characters spelt out, in the form that JSON knows too."""
+    """Return ``text`` with its control characters escaped as in JSON."""
     return _CONTROL.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
@@ -77,7 +77,10 @@ def show_pictures_read(done: int, total: int) -> None:
 
 
 def _begin_step(heading: str) -> None:
-    (_draw if is_watched() and not is_verbose() else say)(heading)
+    if is_watched() and not is_verbose():
+        _draw(heading)
+    else:
+        say(heading)
 
 
 def _draw(text: str) -> None:

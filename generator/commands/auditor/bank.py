@@ -1,4 +1,4 @@
-"""cunwu bank: takes a bank's statement, holds it against the ledger, and prints the 调节表."""
+"""cunwu bank: imports a bank statement, compares it with the ledger, and prints the reconciliation."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def _village_options(command: _Command) -> _Command:
 
 @contextmanager
 def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
-    """Give the village's books; a BankError in the block becomes one sentence and exit code 1."""
+    """Yield the village's books. A BankError in the block prints a message and exits with code 1."""
     config = current_config(root)
     require_private_root(config)
     package = PackageReader(config).read_package(resolve_village(walk_county(config), village))
@@ -101,7 +101,7 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
 
 
 def _apply(books: Books, change: BankChange) -> None:
-    """Write a change, and print its sheets and what became of the marks."""
+    """Write a change. Print its reconciliation sheets, and the months that are no longer reconciled."""
     marks = books.package.marks
     for path, content in change.files.items():
         if content is None:
@@ -216,7 +216,9 @@ def show(
     with _books(root, village, as_of) as books:
         bank_folder(books)
         wanted = [
-            r for r in reconciliations(books) if span is None or span.start <= r.month.start <= span.end
+            result
+            for result in reconciliations(books)
+            if span is None or span.start <= result.month.start <= span.end
         ]
         results = _required(wanted, books)
         marks = list(standing_marks(books))

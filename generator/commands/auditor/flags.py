@@ -1,4 +1,4 @@
-"""cunwu flags: prints the questions that the records raise, and notes what was asked and answered."""
+"""cunwu flags: prints the red flags that the records raise, and records questions and answers."""
 
 from __future__ import annotations
 
@@ -89,7 +89,8 @@ def flags(
 ) -> None:
     """Print the flags, most money first, or note one step; exit 0 however many there are."""
     steps = [(StepKind[option.upper()], name) for option, name in ids.items() if name is not None]
-    if len(steps) > 1 or (not steps and (text or by)):
+    has_stray_options = not steps and (text or by)
+    if len(steps) > 1 or has_stray_options:
         raise click.UsageError(
             _("Use only one of --ask, --remind, --answer and --close; --text and --by require one of them")
         )
@@ -125,7 +126,7 @@ def flags(
         if form == "json":
             write_parts(report.json(), output)
         else:
-            # A spreadsheet knows UTF-8 only by this mark.
+            # Spreadsheet programs recognise UTF-8 only by its byte order mark.
             write_report_parts(chain("\ufeff" if output else "", report.csv()), output)
         for note in report.notes():
             warn(note)
@@ -164,14 +165,8 @@ def _named(name: str, config: CountyConfig, county: County) -> Period | tuple[se
 def _note(county_flags: CountyFlags, step: Step) -> None:
     """Add a step to its village's file, also if the flag is gone; raises UsageError."""
     gaps = ((gap, None) for slug in county_flags.villages for gap in county_flags.unseen(slug).gaps)
-    flag, before = next(
-        (
-            flag_and_status
-            for flag_and_status in chain(county_flags.flags(), gaps)
-            if flag_and_status[0].id == step.id
-        ),
-        (None, None),
-    )
+    matching = (pair for pair in chain(county_flags.flags(), gaps) if pair[0].id == step.id)
+    flag, before = next(matching, (None, None))
     slugs = [flag.village] if flag else [slug for slug, gone in county_flags.gone if gone.id == step.id]
     if not slugs and len(county_flags.villages) > 1:
         problem = _(
@@ -192,12 +187,8 @@ def _note(county_flags: CountyFlags, step: Step) -> None:
         step = Step.on(flag, step.kind, step.day, step.by, step.text)
     stored = path.read_bytes() if path.is_file() else b""
     try:
-        write_atomic(
-            path,
-            with_step(
-                stored, step.as_stored(county_flags.config.root), county_flags.config.settings.language
-            ),
-        )
+        config = county_flags.config
+        write_atomic(path, with_step(stored, step.as_stored(config.root), config.settings.language))
     except FlagLogError as error:
         raise click.UsageError(str(error)) from None
     log = read_flag_log(village, county_flags.config, county_flags.as_of)

@@ -41,13 +41,12 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     subject = parse_record_path(path, config).holding(new or old)
     earlier, subject = as_in_blobs(subject, arguments[2], arguments[5])
     changes = compare_versions(old, new, subject, earlier=earlier) or wrong_total(old, new, subject)
-    kind = (
-        FileChangeKind.ADDED
-        if old is None
-        else FileChangeKind.REMOVED
-        if new is None
-        else FileChangeKind.CHANGED
-    )
+    if old is None:
+        kind = FileChangeKind.ADDED
+    elif new is None:
+        kind = FileChangeKind.REMOVED
+    else:
+        kind = FileChangeKind.CHANGED
     villages = {village.folder: village.name for village in county.villages}
     title = (villages.get(subject.village, "") + " " + subject.title).strip()
     former = _display_path(arguments[0], config) if len(arguments) > 7 else ""
@@ -74,7 +73,7 @@ def _display_path(path: str, config: CountyConfig) -> str:
 
 
 def print_rows(file: Path) -> None:
-    """Print a document's lines, or a table one row a line, each filled cell behind its column's name."""
+    """Print a document's lines, or a line for each row of a table, with the column name before each cell."""
     for line in _lines(file.read_bytes(), is_table=file.suffix.lower() != ".yaml"):
         write(f"{line}\n".encode())  # git expects UTF-8, whatever the console has
 

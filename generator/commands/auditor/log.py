@@ -1,4 +1,4 @@
-"""cunwu log: tells the versions of one row, or of the changed rows of a table or a village."""
+"""cunwu log: shows the versions of one row, or of the changed rows of a table or a village."""
 
 from __future__ import annotations
 

@@ -188,7 +188,8 @@ def attach(
     if reads:
         read_stored(config, [chosen_village] if chosen_village else county.villages)
         return
-    proposes = proposes or (not row and any(path.is_dir() for path in files))
+    if not row and any(path.is_dir() for path in files):
+        proposes = True
     files = _expand_folders(files)
     if not detach and not files:
         raise click.UsageError(_("Specify the photos or PDFs to attach"))
@@ -390,12 +391,13 @@ def _write(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult, *
 
 def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> None:
     """Raise UsageError if no row is named, although only rows of the period have this receipt."""
-    keys = [
-        ",".join(reference.key)
-        for reference in named_receipts(config, () if target.key else (target.village,))
-        if (reference.item, reference.stem) == (target.item.name, target.stem)
-        and reference.receipt.sha256.startswith(digest)
-    ]
+    if target.key:
+        return
+    keys = []
+    for reference in named_receipts(config, (target.village,)):
+        is_same_record = (reference.item, reference.stem) == (target.item.name, target.stem)
+        if is_same_record and reference.receipt.sha256.startswith(digest):
+            keys.append(",".join(reference.key))
     if keys and all(keys):
         problem = _(
             "This receipt is attached to no. {keys}; "
@@ -412,7 +414,9 @@ def _print_receipts(
     count = 0
     for reference in named_receipts(config, villages):
         titles = {version.title for version in config.catalogue.versions[reference.item]}
-        if (name and name != reference.item and name not in titles) or (period and period != reference.stem):
+        if name and name != reference.item and name not in titles:
+            continue
+        if period and period != reference.stem:
             continue
         count += 1
         say(_receipt_line(config, reference))

@@ -72,7 +72,7 @@ def attach_proposed(
 ) -> bool:
     """Print each invoice's proposed payment, attach it if confirmed, and return whether none is left."""
     package = PackageReader(config).read_package(village)
-    ledgers = {r.stem: r for r in package.resources if r.item.name == "finance"}
+    ledgers = {resource.stem: resource for resource in package.resources if resource.item.name == "finance"}
     parties = {file.stem: file.content for file in package.parties}
     known = village_invoices(config, village.folder)
     payments: list[PayingRow] = []
@@ -158,8 +158,8 @@ def read_stored(config: CountyConfig, villages: Sequence[Village]) -> None:
                 files = with_invoices([UploadedFile(stored.name, content or b"", "")])[0]
                 invoices = {digest: files[0].invoices} if files and files[0].invoices else {}
                 _note(config, village, reference.item, reference.stem, invoices)
-                count = count + len(invoices)
-                unread = unread + (not invoices)
+                count += len(invoices)
+                unread += not invoices
     say(
         ngettext(
             "Read {count} more invoice; "

@@ -104,7 +104,7 @@ def _change_text(change: LaterChange) -> str:
 def _has_consent(changes: Sequence[LaterChange], *, is_confirmed: bool) -> bool:
     """Say which closing balances would be replaced, and return whether the clerk agrees.
 
-    A script cannot be asked. Its running balances follow, but any other closing balance needs ``--yes``.
+    A script cannot be asked. It may update running balances, but any other closing balance needs ``--yes``.
     """
     replaced = [change for change in changes if change.closing is not None]
     if not replaced:

@@ -14,9 +14,9 @@ from generator.commands.terminal import say, warn
 from generator.core.language import _
 from generator.core.values.finding import SetupError
 
-# Passwords travel in the clear only to this machine itself.
+# Plain HTTP is allowed only for this machine itself, because it sends passwords unencrypted.
 _ADDRESS = re.compile(r"https://[a-z0-9][a-z0-9.-]*(:\d{1,5})?|http://(127\.0\.0\.1|localhost):\d{1,5}")
-# A page lets go of the interpreter at every file that it reads, and would wait 5 ms each time for it.
+# A request releases the GIL for each file that it reads, and by default would wait 5 ms to get it back.
 _SWITCH_SECONDS = 0.001
 
 
@@ -59,7 +59,7 @@ def serve_county_desk(
             app,
             listen=f"127.0.0.1:{port}",
             asyncore_use_poll=True,
-            # Only the web server's own word on the client's address and on TLS counts.
+            # Trust only the local web server to report the client's address and protocol.
             trusted_proxy="127.0.0.1",
             trusted_proxy_headers={"x-forwarded-for", "x-forwarded-proto"},
         )
@@ -69,7 +69,7 @@ def serve_county_desk(
                 port=port
             )
         ) from None
-    # Only now: the port shows that no other desk is working in the clones.
+    # Start only after the port is bound, which proves that no other desk is working in the clones.
     context.start_publishing()
     if problem := retire_unused_keys(context):
         warn(problem)

@@ -1,4 +1,4 @@
-"""cunwu import --display: takes lists of persons from a clerk's files to where one commit publishes them."""
+"""cunwu import --display: imports lists of persons, and prepares them for publication with one commit."""
 
 from __future__ import annotations
 
@@ -41,9 +41,9 @@ _SALT_BYTES = 32
 def display_lists(
     names: Mapping[Path, str], run: DocumentImport, until: date | None
 ) -> tuple[ImportReport, list[str]]:
-    """Import, seal and register the lists in the files ``names``; return the report and what else to say.
+    """Import, seal and register the lists in the files ``names``; return the report and further notes.
 
-    Nothing is written or moved unless all of them are sound.
+    Nothing is written or moved unless all lists are valid.
     """
     config = run.config
     if config.settings.requires_sign_off:
@@ -87,8 +87,9 @@ def _identity_of(path: Path, run: DocumentImport) -> GivenIdentity:
     above = f"{folder.as_posix().lower()}/"
     item = folder.name.lower()
     village = next((place for place in run.county.villages if f"/{place.folder}/" in above), None)
-    is_item = village is not None and item in run.config.catalogue.versions
-    return replace(asked, village=asked.village or village, item=asked.item or (item if is_item else ""))
+    if village is None or item not in run.config.catalogue.versions:
+        item = ""
+    return replace(asked, village=asked.village or village, item=asked.item or item)
 
 
 def _seal(table: ImportedTable, package: Package, run: DocumentImport) -> str:
@@ -132,7 +133,8 @@ def _move_out(path: Path, config: CountyConfig) -> Iterator[str]:
     originals.mkdir(mode=0o700, exist_ok=True)
     target.parent.mkdir(parents=True, exist_ok=True)
     shutil.move(path, target)
-    with suppress(OSError):  # it goes only if it is empty: Subsidy/ would be reported as an unknown item
+    # Remove the folder if it is empty, or a folder such as Subsidy/ would be reported as an unknown item.
+    with suppress(OSError):
         path.parent.rmdir()
     shown = printable(str(target.with_name(mask_digits(target.name))))
     yield _(

@@ -65,7 +65,7 @@ _SECTIONS = {
 
 @dataclass(slots=True)
 class FolderReport:
-    """What is kept of the villages' reports: a county's five years would not fit in memory.
+    """A summary of the villages' reports. The whole reports of five years would not fit in memory.
 
     ``facts`` is the output of ``--format json``; it and ``findings`` are filled only if it starts non-empty.
     ``outcomes`` counts the files by what became of them.
@@ -83,7 +83,7 @@ class FolderReport:
     county_language: str = ""
 
     def add(self, report: ImportReport, files: Sequence[str] = ()) -> None:
-        """Take in the report of one village, which is about ``files``."""
+        """Add the report of one village, which is about ``files``."""
         self._count_files(report, files)
         self.hidden_names |= names_in_titles(report)
         if self.facts:
@@ -97,9 +97,12 @@ class FolderReport:
         """Count a village's errors and warnings, and list them by file."""
         findings = findings_to_print(report)
         broken = {file for file, finding in findings if finding.finding.is_error}
-        self.sections["waiting"] += _period_lines(
-            [table for table in report.placed if any(r.finding.code == WAITING for r in table.findings)]
-        )
+        waiting = [
+            table
+            for table in report.placed
+            if any(located.finding.code == WAITING for located in table.findings)
+        ]
+        self.sections["waiting"] += _period_lines(waiting)
         for file in dict.fromkeys(file for file, finding in findings if finding.finding.code != WAITING):
             lines = finding_lines_of([finding for source, finding in findings if source == file])
             self.sections["errors" if file in broken else "reminders"] += [file, *lines]
@@ -120,7 +123,7 @@ class FolderReport:
         self.sections["gaps"] += _gap_lines(report)
         self.sections["villages"] += _period_lines(valid)
         self.sections["villages"] += _period_lines(
-            [t for t in report.following if t.is_sound], is_following=True
+            [table for table in report.following if table.is_sound], is_following=True
         )
         self._add_register_entries(report, valid)
 
@@ -144,7 +147,7 @@ class FolderReport:
         imported_files = {file for table in tables if table.is_sound for file, _sheet in table.sheets}
         imported_files |= {empty.file for empty in report.nothing}
         table_sheets = {sheet for table in tables for sheet in table.sheets}
-        errors = {(file, r.sheet) for file, r in report.findings if r.finding.is_error}
+        errors = {(file, located.sheet) for file, located in report.findings if located.finding.is_error}
         # An error of the whole file is counted with its tables, if it has any.
         refused = errors - table_sheets - {(file, "") for file, _sheet in table_sheets}
         failed_files = {file for table in tables if not table.is_sound for file, _sheet in table.sheets}
@@ -156,10 +159,13 @@ class FolderReport:
         self.sections["empty"] += [
             file for file in files if file not in imported_files and file not in failed_files
         ]
-        self.outcomes.update(
-            "refused" if file not in imported_files else "partly" if file in failed_files else "taken"
-            for file in files
-        )
+        for file in files:
+            if file not in imported_files:
+                self.outcomes["refused"] += 1
+            elif file in failed_files:
+                self.outcomes["partly"] += 1
+            else:
+                self.outcomes["taken"] += 1
 
     def lines(self, *, is_dry: bool) -> Iterator[str]:
         """Yield what needs a person, the most pressing first, and then the totals."""
@@ -228,12 +234,16 @@ def import_folder(
         if not summary.facts and len(summary.readings) < MOST_READINGS:
             add_readings(report, run.config, run.as_of)
         summary.add(report, [entry.file.name for entry in batch])
-        summary.counts["lists"] += sum(t.is_sound and t.draft.item.is_private for t in report.placed)
+        summary.counts["lists"] += sum(
+            table.is_sound and table.draft.item.is_private for table in report.placed
+        )
         yield [entry.file for entry in batch], report
 
 
 def _outcome(table: ImportedTable) -> str:
-    return "held" if not table.is_sound else "same" if table.state == "same" else "written"
+    if not table.is_sound:
+        return "held"
+    return "same" if table.state == "same" else "written"
 
 
 def _shortened(names: Sequence[str]) -> list[str]:
@@ -259,17 +269,21 @@ def _period_lines(tables: Sequence[ImportedTable], *, is_following: bool = False
 
 def _gap_lines(report: ImportReport) -> Iterator[str]:
     """Yield the periods between a ledger's first and last that neither the folder nor the county has."""
-    ledgers = [t for t in report.placed if t.draft.item.has_check(Continuity) and t.draft.item.period_kind]
+    ledgers = [
+        table
+        for table in report.placed
+        if table.draft.item.has_check(Continuity) and table.draft.item.period_kind
+    ]
     for title, series in _by_series(ledgers).items():
         draft, folder = series[0].draft, series[0].target.path.parent
         known = {table.draft.period for table in series}
         known |= {
-            e.draft.period
-            for e in report.nothing
-            if (e.draft.village, e.draft.item) == (draft.village, draft.item)
+            empty.draft.period
+            for empty in report.nothing
+            if (empty.draft.village, empty.draft.item) == (draft.village, draft.item)
         }
-        period = min(known, key=lambda p: p.start)
-        last = max(p.start for p in known)
+        period = min(known, key=lambda other: other.start)
+        last = max(other.start for other in known)
         missing = []
         while (period := period.following).start < last:
             if period not in known and not stored_file(folder, period.text).exists():

@@ -392,11 +392,13 @@ def import_sheets(
     add_readings(report, config, day)
     text = _render_report(report, form, config.settings.language, is_dry=dry_run)
     write_report(without_names(text, names_in_titles(report)), output)
+    # Notes go to standard error if standard output is a report for a program.
+    print_note = say if form == "text" else warn
     for note in notes:
-        (warn if form != "text" else say)(note)
+        print_note(note)
     if mark is not None:
-        for written in write_annotated(files, report, mark, config.settings.language):
-            (warn if form != "text" else say)(_("The cells to fix are marked in {path}").format(path=written))
+        for written in write_annotated(names, report, mark, config.settings.language):
+            print_note(_("The cells to fix are marked in {path}").format(path=written))
     if not dry_run:
         commit_payees(report, config)
     if report.has_errors:
@@ -424,7 +426,7 @@ def _import_folders(
     ):
         unused.note(report)
         if mark:
-            for written in _annotated(
+            for written in write_annotated(
                 {file.path: file.name for file in batch}, report, mark, run.config.settings.language
             ):
                 warn(_("The cells to fix are marked in {path}").format(path=written))
@@ -499,7 +501,7 @@ def _given_mapping(mappings: Sequence[str], constants: Sequence[str]) -> ColumnM
 
 
 def require_outside(folder: Path, config: CountyConfig) -> None:
-    """Raise UsageError when copies would lie among the records: a clerk's sheet may hold anything."""
+    """Raise UsageError if ``folder`` is among the records, since a clerk's sheet may hold personal data."""
     settings = config.settings
     for base in (settings.content, settings.private_content):
         if base is not None and folder.resolve().is_relative_to(base.resolve()):
@@ -511,15 +513,9 @@ def require_outside(folder: Path, config: CountyConfig) -> None:
 
 
 def write_annotated(
-    files: Sequence[Path], report: ImportReport, folder: Path, language: str = ""
-) -> Iterator[Path]:
-    """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
-    return _annotated(distinct_names(files), report, folder, language)
-
-
-def _annotated(
     names: Mapping[Path, str], report: ImportReport, folder: Path, language: str
 ) -> Iterator[Path]:
+    """Write an annotated copy of each file that has findings and yield its path; overwrites nothing."""
     # Loaded here: only --mark needs openpyxl, which is slow to load.
     from generator.importer.excel_output.annotated_workbook import marked_copy
 

@@ -44,7 +44,7 @@ def files_in(paths: Sequence[Path]) -> tuple[Path, ...]:
 
 
 def folder_files(paths: Sequence[Path], files: Sequence[Path]) -> list[FolderFile]:
-    """Return ``files`` with the folders that they lie in, from the one that ``paths`` name downwards."""
+    """Return ``files``, each with its folders below the folder in ``paths`` that contains it."""
     names = distinct_names(files)
     folder_entries = []
     for file, name in names.items():

@@ -108,7 +108,7 @@ def blank_form(item: DisclosureItem) -> str:
 
 
 def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
-    """Return a blank form of what only its author knows; ``files`` are the village's."""
+    """Return a blank form without the columns that can be computed; ``files`` are the village's."""
     schema = item.schema
     if item.is_document:
         return "\n".join(_short_outline(item)) + "\n" if schema.short.ask else blank_form(item)
@@ -116,12 +116,16 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
         # Only the totals of a statement are derived, so its form needs the column of amounts.
         return blank_form(item)
     keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
-    # A number such as 2026-01 names its row in other papers.
+    # Only a plain row number can be left out. Other documents refer to a row by a number such as 2026-01.
     counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
     fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
     if not item.is_ledger:
         return format_csv([_names(fields, schema)])
-    least = [f for f in fields if f.role in _LEDGER_ROLES or (f.is_required and not f.default)]
+    least = []
+    for field in fields:
+        needs_value = field.is_required and not field.default
+        if needs_value or field.role in _LEDGER_ROLES:
+            least.append(field)
     ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
     latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else _names(least, schema)])

@@ -75,7 +75,11 @@ def register(
     """Write what the options state, and nothing else, into the record's newest line or a new one."""
     if correction and (nothing or note):
         raise click.UsageError(_("--correction cannot be used with --nothing or --note"))
-    kind = RegisterKind.CORRECTED if correction else RegisterKind.NOTHING_TO_REPORT if nothing else ""
+    kind = ""
+    if correction:
+        kind = RegisterKind.CORRECTED
+    elif nothing:
+        kind = RegisterKind.NOTHING_TO_REPORT
     statement = RegisterStatement(
         kind=kind,
         prepared_by=prepared_by,

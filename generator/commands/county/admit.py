@@ -1,4 +1,4 @@
-"""cunwu admit: the administrator admits a reviewer who has asked on the desk of one PC."""
+"""cunwu admit: the administrator approves a reviewer who applied at a single-computer desk."""
 
 from __future__ import annotations
 

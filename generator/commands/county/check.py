@@ -148,10 +148,11 @@ def check(
         if not is_pushed:
             file_findings = permission_findings(root, user, span, is_proposed=is_proposed, is_desk=is_desk)
         # A server's repository is bare, and accepts records that have errors.
-        if is_pushed or ((is_proposed or validates) and (root / SET_UP).is_dir()):
+        checks_records = is_pushed or ((is_proposed or validates) and (root / SET_UP).is_dir())
+        if checks_records:
             has_comment = is_proposed and (reports is not None or form == "markdown")
-            brought, review = _brought(root, span, as_of, workers, has_comment=has_comment)
-            file_findings += brought
+            introduced, review = _introduced_findings(root, span, as_of, workers, has_comment=has_comment)
+            file_findings += introduced
             count = sum(finding.is_error for finding in file_findings)
             summary = _("This change: {counts}").format(
                 counts=finding_counts(count, len(file_findings) - count)
@@ -361,10 +362,10 @@ def _ends(span: str) -> tuple[str, str]:
     return old, new
 
 
-def _brought(
+def _introduced_findings(
     root: Path, span: str, as_of: date | None, workers: int | None, *, has_comment: bool
 ) -> tuple[list[Finding], Review | None]:
-    """Return the findings that the commits A..B bring, and the rules that no pipeline holds them to.
+    """Return the findings that the commits A..B introduce, and the rules that no pipeline enforces.
 
     With ``has_comment``, also return what the comment shows of their changes.
     """
@@ -374,7 +375,8 @@ def _brought(
 
     pinned = None
     unenforced = []
-    with suppress(SetupError):  # it is among the findings
+    # Broken settings are reported among the findings below.
+    with suppress(SetupError):
         pinned = load_settings(root).check_as_of
         unenforced = list(unenforced_rules(root, is_proposed=True))
     day = effective_date(as_of, pinned)
@@ -409,7 +411,7 @@ def _check_staged(
     from generator.publish.builder.config_cache import load_county
 
     config, county = load_county(county_root)
-    folders = {f for path in paths for f in path.parents}
+    folders = {folder for path in paths for folder in path.parents}
     day = effective_date(as_of, config.settings.check_as_of)
     villages = [village for village in county.villages if config.settings.content / village.folder in folders]
     if not villages and not county.findings:
@@ -442,9 +444,9 @@ def _is_first_commit_of_empty_county(top: Path, root: Path, paths: list[Path]) -
     """
     from generator.core.git.run_git import try_git
 
-    if root / LOCK not in paths or any(
-        path.name == "village.yaml" or path.suffix == ".csv" for path in paths
-    ):
+    if root / LOCK not in paths:
+        return False
+    if any(path.name == "village.yaml" or path.suffix == ".csv" for path in paths):
         return False
     return try_git(top, "rev-parse", "--verify", "--quiet", "HEAD", in_hook=True).returncode != 0
 
@@ -531,7 +533,7 @@ def permission_summary(root: Path, span: str, findings: list[Finding]) -> str:
 
 
 def _repository_and_prefix(root: Path) -> tuple[Path, str]:
-    """Return the top of the repository around ``root``, and the path from there, with a slash behind it."""
+    """Return the top of the repository around ``root``, and the path from there with a trailing slash."""
     from generator.core.git.queries import find_top
 
     repo_root = find_top(root)

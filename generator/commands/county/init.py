@@ -288,7 +288,8 @@ def _wizard(start: date) -> CountyAnswers:
             say("   " + str(error))
             continue
         townships.append(township)
-        say(_("   {name}, code {code}, folder {folder}").format(**_township_placeholders(township)))
+        line = _("   {name}, code {code}, folder {folder}")
+        say(line.format(name=township.name, code=township.code, folder=township.folder))
     return CountyAnswers(code, name, tuple(townships), start)
 
 
@@ -300,10 +301,6 @@ def _with_usage_errors(read: Callable[[str], str]) -> Callable[[str], str]:
             raise click.UsageError(for_user(str(error))) from None
 
     return answer
-
-
-def _township_placeholders(township: TownshipAnswer) -> dict[str, str]:
-    return {"name": township.name, "code": township.code, "folder": township.folder}
 
 
 def _name(text: str) -> str:

@@ -66,19 +66,21 @@ def _named(entry: dict[str, Any], county_language: str) -> dict[str, Any]:
     return entry | {"title": for_user(translate_term(entry["title"])), "privacy": privacy}
 
 
-# This module kept its 0.1 name, so no former name is mapped for it: programs pass the config as ``promises``.
 def item_facts(item: DisclosureItem, config: CountyConfig) -> dict[str, Any]:
     """Return an item's description as plain values; ``due`` is the profile's rule, or ""."""
     rule = config.profile.rule_for(item.name, item.cadence)
+    due = f"+{rule.days_after_end}d ({rule.basis})" if rule is not None else ""
+    basis = {kind: list(keys) for kind, keys in item.basis.items() if keys}
+    privacy = {field.name: field.privacy for field in item.schema.fields if field.privacy}
     return {
         "name": item.name,
         "title": item.title,
         "category": item.category,
         "layout": item.layout,
         "cadence": item.cadence,
-        "due": f"+{rule.days_after_end}d ({rule.basis})" if rule is not None else "",
-        "basis": {kind: list(keys) for kind, keys in item.basis.items() if keys},
-        "privacy": {field.name: field.privacy for field in item.schema.fields if field.privacy},
+        "due": due,
+        "basis": basis,
+        "privacy": privacy,
         "checks": list(item.check_names),
         "institutions": [entry.row for entry in config.institutions if item.name in entry.items],
     }

@@ -42,13 +42,12 @@ _MARKUP = re.compile(r"([\\`*_{}\[\]#+!|])")
 
 def generated_parts(verbs: click.Group) -> dict[str, str]:
     """Return the Markdown of each ``<!-- generated: name -->`` of the manual, in the current language."""
-    parts = {"commands": commands_reference(verbs), "checks": checks_reference(), **findings_references()}
-    return parts | {"red-flags": red_flags_reference()}
-
-
-def red_flags_reference() -> str:
-    """Return a Markdown section for each red flag, from its class."""
-    return "\n\n".join(red_flag_section(kind) for kind in RED_FLAGS)
+    return {
+        "commands": "\n".join(_command_sections(verbs)),
+        "checks": checks_reference(),
+        **{name: "\n".join(_table(codes)) for name, codes in GROUPS.items()},
+        "red-flags": "\n\n".join(red_flag_section(kind) for kind in RED_FLAGS),
+    }
 
 
 def red_flag_section(kind: type[RedFlag]) -> str:
@@ -84,11 +83,6 @@ def _rule_notes(kind: type[RedFlag]) -> str:
     if kind.names_persons:
         notes.append(_("This rule runs only on machines that have the private content folder."))
     return "".join(notes)
-
-
-def commands_reference(verbs: click.Group) -> str:
-    """Return Markdown on each command below ``verbs``, those of groups too; hidden options are left out."""
-    return "\n".join(_command_sections(verbs))
 
 
 def commands_of(group: click.Group, path: str = PROGRAM) -> Iterator[tuple[str, click.Command]]:
@@ -142,11 +136,6 @@ def checks_reference() -> str:
             f"| `{check.name}` | {description} | {', '.join(options)} | `{check.name}: {check.example()}` |"
         )
     return "\n".join(lines)
-
-
-def findings_references() -> dict[str, str]:
-    """Return Markdown tables of all codes, by the name of their group."""
-    return {name: "\n".join(_table(codes)) for name, codes in GROUPS.items()}
 
 
 def _table(codes: Mapping[str, Wording]) -> Iterator[str]:

@@ -76,7 +76,8 @@ def new_village(
     first_month: datetime | None = None,
 ) -> None:
     """Write each new village's village.yaml and empty register, or none of them."""
-    if bool(township) if village_list else not code:
+    has_wrong_arguments = bool(township) if village_list else not code
+    if has_wrong_arguments:
         raise click.UsageError(_("Give either TOWNSHIP SLUG NAME CODE or --villages LIST"))
     require_owner(root)
     config = current_config(root)
@@ -102,8 +103,10 @@ def new_village(
         say(text.format(townships=len(plan.townships), villages=len(plan.villages)))
     for note in plan.notes:
         say(note)
-    # Scripts commit a single village themselves, and git fails where nothing is left to commit.
-    if paths and (village_list is not None if commits is None else commits):
+    if commits is None:
+        # Scripts commit a single village themselves, and git would fail if nothing was left to commit.
+        commits = village_list is not None
+    if paths and commits:
         count = len(plan.villages)
         with county_language(root):
             villages = ngettext(" {count} village or community", " {count} villages and communities", count)

@@ -95,11 +95,13 @@ def build_preview(
     if settings.lacks_lists:
         warn(_("The private repository is not available, so lists of people are neither checked nor shown"))
     sources = (settings.content, settings.private_content, *(root / name for name in SET_UP_PATHS))
+    existing_sources = tuple(folder for folder in sources if folder is not None and folder.exists())
+    has_villages = bool(report.built or report.unchanged or report.unbuilt)
     return BuiltCounty(
         paths.site,
-        tuple(folder for folder in sources if folder is not None and folder.exists()),
+        existing_sources,
         has_errors=bool(report.failures or report.errors),
-        is_blocked=bool(report.errors) and not (report.built or report.unchanged or report.unbuilt),
+        is_blocked=bool(report.errors) and not has_villages,
         unbuilt=report.unbuilt,
         slugs={manifest.parent.name for manifest in paths.site.glob(manifest_path("*"))},
         warnings=tuple(MkDocsFile(root).warnings),

@@ -288,7 +288,6 @@ def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
     if applies:
         for path, content in shortened.items():
             write_atomic(folder / path, content)
-    if applies:
         message = ngettext(
             "Cleared the calculated cells in {count} file. Run cunwu check, then git commit",
             "Cleared the calculated cells in {count} files. Run cunwu check, then git commit",
@@ -324,6 +323,8 @@ def _lines(plan: Upgrade, *, shows_diff: bool) -> Iterator[str]:
 
 
 def _diff(step: UpgradeStep) -> Iterator[str]:
-    old, new = ((c or b"").decode("utf-8", "replace").splitlines() for c in (step.before, step.after))
+    old, new = (
+        (content or b"").decode("utf-8", "replace").splitlines() for content in (step.before, step.after)
+    )
     for line in difflib.unified_diff(old, new, step.path, step.path, lineterm=""):
         yield f"    {line}"

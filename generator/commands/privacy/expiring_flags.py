@@ -1,4 +1,4 @@
-"""Finds the open red flags that rest on lists which are about to be deleted."""
+"""Finds the open red flags that cite lists which are about to be deleted."""
 
 from __future__ import annotations
 

@@ -180,14 +180,14 @@ def prepare_destination(repository: Path, destination: str) -> None:
             raise SetupError(_("{folder} contains other files. Choose an empty folder").format(folder=folder))
     if owner is not None and would_leave_root_files(repository):
         keys = backup_key(repository).parent
-        # An earlier version made none.
+        # Servers that an earlier version installed lack this folder.
         keys.mkdir(mode=0o700, exist_ok=True)
         is_writable = folder is not None and (not folder.exists() or os.access(folder, os.W_OK))
         give_folders(owner, (keys, folder) if folder and is_writable else (keys,))
 
 
 def become_owner(repository: Path) -> Path | None:
-    """Go on as the server's user, so that root leaves no file; return their home if it is the server's."""
+    """Switch to the server's user, so that root owns no file; return their home if it is the server's."""
     owner = owner_of(repository)
     if owner is None or owner.uid == 0:
         return None

@@ -1,4 +1,4 @@
-"""cunwu deploy: everything between a commit and the served page, for hooks, the night and pipelines."""
+"""cunwu deploy: scans, builds and publishes the committed records, for hooks, nightly runs and pipelines."""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ _PAUSES = "0 5 10 20 40 60 180"
 def deploy(target: Path, root: Path) -> None:
     """Publish the committed records below TARGET, and in a pipe end with a status line."""
     given = {name: value for name, value in os.environ.items() if value}
+    pauses = given.get("CUNWU_PAUSES", _PAUSES).split()
     job = DeployJob(
         root=root,
         target=target,
@@ -49,7 +50,7 @@ def deploy(target: Path, root: Path) -> None:
         host=host_run(given),
         needs_audit_site=given.get("CUNWU_AUDIT_SITE", "1") != "0",
         bucket=_bucket_in(given),
-        pauses=tuple(int(word) for word in given.get("CUNWU_PAUSES", _PAUSES).split() if word.isdecimal()),
+        pauses=tuple(int(word) for word in pauses if word.isdecimal()),
     )
     if is_watched():
         os.environ[QUIET] = "1"

@@ -84,7 +84,7 @@ def plan_desk(
     domain: str,
     county: Path,
 ) -> DeskPlan | None:
-    """Return the desk asked for by ``name``, else the one that is there; raises before anything changes."""
+    """Return the plan for the desk ``name``, or else for the installed desk. Nothing is changed yet."""
     before = installed_desk(repository)
     if not name and before is None:
         if port or certificate or administrator:

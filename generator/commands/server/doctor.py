@@ -109,7 +109,7 @@ def doctor(folder: Path, certificates: tuple[Path, ...], form: str, named_files:
 
 
 def _server_paths(folder: Path, certificates: tuple[Path, ...]) -> ServerPaths:
-    # From the file: a repository that git cannot open any more is a server's all the same.
+    # Read the configuration file directly, so that a server is recognised even if git cannot open it.
     work, target = (stored_setting(folder, name) for name in ("work", "target"))
     if not target and git_output(folder, "rev-parse", "--is-bare-repository") != "true":
         return ServerPaths(folder, certificates=certificates)

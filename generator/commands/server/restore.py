@@ -87,7 +87,7 @@ def restore(
                 folder=state.target
             )
         )
-    # Read while still root: these files are the operator's.
+    # Read these files before giving up root's rights, because the server's user may not have access.
     restic = Restic(full_destination(place), key.read_text("utf-8", "replace").strip()) if key else None
     given_log = _read_log_copy(kept) if kept else None
     if restic is not None and (folder := local_folder(restic.place)) and (folder / "config").is_file():
@@ -109,6 +109,6 @@ def restore(
 
 
 def _read_log_copy(kept: Path) -> LogFile:
-    """Return the log in the file or folder ``kept``, with the signatures and stamps that lie beside it."""
+    """Return the log in the file or folder ``kept``, with the signatures and timestamps beside it."""
     beside = log_files_in(kept if kept.is_dir() else kept.parent)
     return beside if kept.is_dir() or beside.log == kept.read_bytes() else LogFile(kept.read_bytes())

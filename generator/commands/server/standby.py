@@ -1,4 +1,4 @@
-"""What a server's standby loads: the code that checks and publishes an ordinary push.
+"""The modules that a server's standby process preloads: those that check and publish an ordinary push.
 
 While the desk runs, every hook runs in a fork of this process, so importing a module must not read a county
 or start a thread. The process belongs to the server's user, so the desk never has the key that signs the log.
@@ -15,17 +15,22 @@ from generator.core.system.lazy_regex import compile_all
 from generator.core.system.loaded_program import engine_state, require_unchanged_program
 from generator.core.values.finding import SetupError
 
-# With all that they import. None may start a thread or read a county.
+# Neither these modules nor any that they import may start a thread or read a county.
 _MODULES = (
-    *("commands.privacy.privacy", "privacy.scan.scan_git"),
-    *("commands.county.check", "publish.push.push_rules", "publish.push.pushed_setup"),
-    *("commands.server.deploy", "compare.versions.history_index", "read.formats.office.office_zip"),
-    *(
-        "publish.builder.build_county",
-        "publish.builder.village_builder",
-        "publish.builder.portal.portal_renderer",
-    ),
-    *("audit.build_step.county_audit", "audit.build_step.worklist_groups", "audit.flags.read_flags"),
+    "commands.privacy.privacy",
+    "privacy.scan.scan_git",
+    "commands.county.check",
+    "publish.push.push_rules",
+    "publish.push.pushed_setup",
+    "commands.server.deploy",
+    "compare.versions.history_index",
+    "read.formats.office.office_zip",
+    "publish.builder.build_county",
+    "publish.builder.village_builder",
+    "publish.builder.portal.portal_renderer",
+    "audit.build_step.county_audit",
+    "audit.build_step.worklist_groups",
+    "audit.flags.read_flags",
 )
 
 
