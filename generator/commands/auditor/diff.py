@@ -247,7 +247,8 @@ def _last_change(config: CountyConfig, before: str, after: str) -> tuple[str, ..
     is_logged = git_output(config.root, "rev-list", "-1", span, "--", LOG)
     if not is_logged or git_output(content, "rev-list", "-1", span, "--", "."):
         return ()
-    commits = git_output(content, "log", "-1", "--first-parent", "--format=%h %p", after, "--", ".")
+    options = ("-1", "--first-parent", "--format=%h %p")
+    commits = git_output(content, "log", *options, after, "--", ".")
     last = (commits or "").split()
     note = _(
         "This range contains only a publication log entry. "
