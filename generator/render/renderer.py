@@ -3,7 +3,7 @@
 A view is the data that one template reads. In templates, the filter ``said`` translates a term, ``anchor``
 makes a tel: link, ``spoken`` drops a row number's leading zeros, ``whole`` prevents line breaks in figures,
 ``aside`` sets a trailing note in small type and ``unit`` a figure's unit. ``rounded`` and ``exact`` write a
-value with its unit, and ``percent_of`` gives the length of its bar.
+value with its unit, and ``percent_of`` gives the length of its bar. ``followed_by`` joins two sentences.
 """
 
 from __future__ import annotations
@@ -31,6 +31,7 @@ from generator.render.parts.number_text import (
     exact_figure,
     has_bare_columns,
     in_unit,
+    join_sentences,
     ledger_figure,
     money_text,
     month_day,
@@ -41,7 +42,7 @@ from generator.render.parts.number_text import (
 )
 from generator.render.templating.built_in_templates import FOLDERS
 from generator.render.templating.county_theme import CountyTheme
-from generator.render.templating.escaping import figure_rows, no_break, small_suffix, small_unit
+from generator.render.templating.escaping import escape_html, figure_rows, no_break, small_suffix, small_unit
 from generator.render.templating.page_styles import page_style
 from generator.render.templating.template_compiler import (
     LocalisedBytecodeCache,
@@ -129,6 +130,7 @@ class Renderer:
         self._environment.filters["spoken"] = spoken_row
         self._environment.filters["whole"] = no_break
         self._environment.filters["figure_rows"] = figure_rows
+        self._environment.filters["followed_by"] = followed_by
         self._environment.filters["aside"] = small_suffix
         tests: dict[str, Any] = self._environment.tests
         tests["naming"] = names_somebody
@@ -239,6 +241,11 @@ def relative_link_function(url: str, prefix: str = "") -> Callable[[str], str]:
 def _is_page(target: str) -> bool:
     path = target.partition("#")[0]
     return not path or path.endswith("/")
+
+
+def followed_by(first: str, second: str) -> Markup:
+    """Return two sentences as HTML, joined as the current language joins them."""
+    return Markup(join_sentences(escape_html(first), escape_html(second)))  # noqa: S704 (escaped first)
 
 
 def tel_link(phone: str) -> Markup:

@@ -75,6 +75,7 @@ def standard_name(role: str, name: str) -> str:
     return kind.value
 
 
+@lru_cache(maxsize=1_024)
 def group_number(name: str) -> int | None:
     """Return the number of a group whose name says nothing else: 12 for 十二组, 第12村民小组 or Group 12."""
     match = re.fullmatch(f"第?({NUMERAL})(?:村民|居民)?小?[组社队]|group ?([0-9]{{1,3}})", name.lower())

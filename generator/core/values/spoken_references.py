@@ -6,6 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 
 from generator.core.values.item import TableSchema
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 
@@ -29,6 +30,7 @@ def reference_in(village: str, item: str, file_stem: str = "") -> str:
     return "-".join(words).replace("_", "-").replace("--", "-")
 
 
+@per_village
 def key_column(table: Table, schema: TableSchema) -> str:
     """Return the table's key if that is one short column and not about persons, else ""."""
     return _key_column(table.texts, schema)
@@ -45,7 +47,8 @@ def _key_column(columns: Mapping[str, Sequence[str]], schema: TableSchema) -> st
 
 def row_keys(table: Table, schema: TableSchema) -> Sequence[str]:
     """Return each row's number today: its cell in the key column, else its position from 1."""
-    return keys_of_cells(table.texts, len(table), schema)
+    column = key_column(table, schema)
+    return table.texts[column] if column else _positions(len(table))
 
 
 def row_references(table: Table) -> Sequence[str]:
@@ -57,6 +60,10 @@ def keys_of_cells(columns: Mapping[str, Sequence[str]], count: int, schema: Tabl
     """Return ``row_keys`` for the ``columns`` of a table of ``count`` rows."""
     if column := _key_column(columns, schema):
         return columns[column]
+    return _positions(count)
+
+
+def _positions(count: int) -> list[str]:
     if count <= len(_NUMBERS):
         return _NUMBERS[:count]
     return list(map(str, range(1, count + 1)))

@@ -35,17 +35,14 @@ def closed_files(
         if until_notice(village_data, closed)
     ]
     contents: dict[str, bytes] = {}
-    closings = []
-    for resource in lists:
-        closed = after_display(village_data, resource)
-        closings.append((resource, closed))
-        _totals, *commitment = publish_resource(closed, resource).files
-        contents |= {file.path: file.content for file in commitment}
+    closings = [(resource, after_display(village_data, resource)) for resource in lists]
     for language, site in sites:
         for resource, in_main_language in closings:
             closed = replace(in_main_language, prefix=site.top) if site.top else in_main_language
             with use_language(language):
                 published = publish_resource(closed, resource)
+                _totals, *commitment = published.files
+                contents |= {file.path: file.content for file in commitment}
                 with nullcontext() if site.top else own_terms(closed):
                     page = period_page(closed, renderer.below(site.top), resource, published)
                 page = with_language_prefix(page, closed.url, site.top)

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from generator.check.calendar.obligations import Obligation
 from generator.core.values.list_commitment import group_totals_of, standard_of, totals_of
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.formats.csv_text import format_csv
@@ -49,6 +50,7 @@ class Totals(NamedTuple):
     groups: Mapping[str, Decimal] = dataclasses.field(default_factory=dict)
 
 
+@per_village
 def totals_of_closed(resource: Resource) -> Totals:
     """Return the totals of a list; those of a deleted list come from its list commitment."""
     if resource.is_forgotten and resource.commitment is not None:

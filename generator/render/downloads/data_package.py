@@ -106,9 +106,11 @@ def _csv_in(table: Table, language: str) -> bytes:
     names = names_in(language, table.schema)
     if not names.is_english:
         return csv_bytes(table)
-    header = list(table.texts)
-    rows = (names.cells(header, row) for row in zip(*table.texts.values(), strict=True))
-    return format_csv([names.columns(header), *rows]).encode()
+    columns = []
+    for column, texts in table.texts.items():
+        english = {text: names.cell(column, text) for text in set(texts)}
+        columns.append([english[text] for text in texts])
+    return format_csv([names.columns(table.texts), *zip(*columns, strict=True)]).encode()
 
 
 def _csv_file(stem: str, content: bytes, download_set: DownloadSet) -> File:

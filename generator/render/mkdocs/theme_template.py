@@ -64,13 +64,13 @@ _MATERIAL_STYLE = re.compile(r'href="\./(assets/stylesheets/[^"]+)"')
 # Our styles replace all of Material's rules for these parts. Only a custom template may need those rules.
 _RESTYLED = re.compile(r"md-(?:header|footer|sidebar|overlay|dialog|grid)[\w-]*")
 # Only Material's script, which our pages do not load, reads these attributes and elements.
-_FOR_MATERIAL_SCRIPT = re.compile(
+_SCRIPT_ELEMENT = re.compile(
     r'<input [^>]*id="__search"[^>]*>\s*'
     r'|<div class="md-dialog".*?</div>\s*</div>\s*'
-    r'|<div data-md-component="\w+">\s*</div>\s*'
-    r'| data-md-component="\w+"',
+    r'|<div data-md-component="\w+">\s*</div>\s*',
     re.DOTALL,
 )
+_SCRIPT_ATTRIBUTE = re.compile(r' data-md-component="\w+"')
 _MAIN = "main.html"
 
 
@@ -122,7 +122,7 @@ class ThemeTemplate:
             return without_outside_requests(html, self.config.site_url or "")
         if self.config.theme["has_templates"]:
             return html
-        return _FOR_MATERIAL_SCRIPT.sub("", html)
+        return _SCRIPT_ATTRIBUTE.sub("", _SCRIPT_ELEMENT.sub("", html))
 
     def _render_main(
         self, environment: jinja2.Environment, custom: CountyTheme, context: Mapping[str, object]

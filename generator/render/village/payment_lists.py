@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cache, partial
@@ -15,6 +16,7 @@ from generator.core.language.translate import cached_per_language
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.book_names import book_name
 from generator.core.values.list_commitment import NO_UNIT
+from generator.core.values.per_village import per_village
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.site import File
@@ -298,15 +300,25 @@ def _column(table: Table, role: str) -> Sequence[Any]:
 
 
 def _sums(table: Table, role: str) -> list[tuple[str, int, Decimal]]:
-    amounts: dict[str, list[Decimal]] = {}
+    """Return each translated word in the column of ``role``, with its number of rows and their sum."""
     translate = book_name if role == "group" else translate_term
-    names = {key: translate(str(key)) if key else _("Not stated") for key in set(_column(table, role))}
-    for key, paid in _cells(table, role, "amount"):
-        amounts.setdefault(names[key], []).append(paid or ZERO)
-    return [(key, len(paid), sum(paid, ZERO)) for key, paid in amounts.items()]
+    amounts: dict[str, list[Decimal]] = {}
+    for word, paid in _amounts_by_word(table, role).items():
+        name = translate(str(word)) if word else _("Not stated")
+        amounts.setdefault(name, []).extend(paid)
+    return [(name, len(paid), sum(paid, ZERO)) for name, paid in amounts.items()]
 
 
-def _rates(table: Table) -> dict[str, list[Decimal]]:
+@per_village
+def _amounts_by_word(table: Table, role: str) -> Mapping[object, Sequence[Decimal]]:
+    amounts = defaultdict(list)
+    for word, paid in _cells(table, role, "amount"):
+        amounts[word].append(paid or ZERO)
+    return amounts
+
+
+@per_village
+def _rates(table: Table) -> Mapping[str, list[Decimal]]:
     """Return the rows' rates by measure; none unless every row states its own, in 元."""
     rates: dict[str, list[Decimal]] = {}
     if _states_all_rates(table):
@@ -315,6 +327,7 @@ def _rates(table: Table) -> dict[str, list[Decimal]]:
     return rates
 
 
+@per_village
 def _states_all_rates(table: Table) -> bool:
     """Return whether a list has rows, each with a rate in 元 and a quantity that is not masked."""
     rates, measures, quantities = (_column(table, role) for role in ("standard", "measure", "quantity"))

@@ -14,6 +14,7 @@ from decimal import Decimal
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.english_names import scheme_in_english
 from generator.core.values.list_commitment import standard_of, usual_rates_of
+from generator.core.values.per_village import per_village
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
@@ -119,6 +120,7 @@ def batches_of(resource: Resource, listed: Mapping[str, str]) -> list[Batch]:
     return []
 
 
+@per_village
 def list_amount(resource: Resource) -> Decimal | None:
     """Return the total of a list of recipients; None unless it is reliable, public and in yuan."""
     money = _money_column(resource)

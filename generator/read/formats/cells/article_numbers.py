@@ -134,6 +134,7 @@ def is_article(text: str) -> bool:
     return bool(style_of(text) or CHAPTER.fullmatch(text))
 
 
+@lru_cache(maxsize=1_024)
 def usual_label(number: int) -> str:
     """Return 第十二条 for 12."""
     numeral = chinese_number(Decimal(number), "1").replace("〇", "零")

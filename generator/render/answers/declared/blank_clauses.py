@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from generator.core.language import _, translate_term
+from generator.core.language.translate import cached_per_language
 from generator.core.values.answer_rule import pieces_of
 from generator.render.answers.figures import Rows
 from generator.render.answers.remainders import due_columns
@@ -24,6 +25,7 @@ def differing_columns(wording: str, rows: Rows) -> list[str]:
     ]
 
 
+@cached_per_language(1_024)
 def beside_figure(wording: str, figure: str, heading: str) -> str:
     """Return ``wording`` without the clause on ``figure``, unless that names more than ``heading`` does."""
     headed = {None, *(name for _words, name, _form in pieces_of(heading + figure))}
