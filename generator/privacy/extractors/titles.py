@@ -36,7 +36,8 @@ def has_telling_name(path: str, text: str) -> bool:
 
 def table_titles(path: str, text: str = "") -> tuple[str, ...]:
     """Return the titles of a CSV file: its name, and the cells above the heading in ``text``."""
-    _separator, rows, position = split_table(text) or (",", [], -1)
+    table = split_table(text) if text else None
+    _separator, rows, position = table or (",", [], -1)
     return titles_above(path, rows, position)
 
 
