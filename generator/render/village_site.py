@@ -198,7 +198,10 @@ def in_each_language(
     def make_below(prefix: str) -> Site:
         if not prefix:
             return make(village_data, renderer)
-        return make(replace(village_data, prefix=prefix), renderer.below(prefix))
+        translated_data = replace(village_data, prefix=prefix)
+        site = make(translated_data, renderer.below(prefix))
+        translated_data.forget()
+        return site
 
     return build_per_language(village_data.config.languages, make_below)
 

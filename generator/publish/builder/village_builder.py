@@ -204,6 +204,7 @@ class VillageBuilder:
 
         # The files are on disk now, so the audit can reuse their memory.
         site.files.clear()
+        village_data.forget()
         flags = None
         # The build after the expected log entry would otherwise read the village again only for its flags.
         if context.has_audit_site or (context.is_audit_next and entry.first_line.certain_digest):

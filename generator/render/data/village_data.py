@@ -164,6 +164,14 @@ class VillageData:
             result = self._computed[key] = compute(self, *facts)
         return result
 
+    def forget(self) -> None:
+        """Clear the cache of ``once``.
+
+        Its values refer back to this object, so only the garbage collector could free the village's tables,
+        and that takes several times as long.
+        """
+        self._computed.clear()
+
     @property
     def village(self) -> Village:
         """Return the village itself."""

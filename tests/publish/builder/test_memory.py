@@ -23,6 +23,7 @@ from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.publish.builder.built_sites import BuiltSite
 from generator.publish.builder.config_cache import read_config
 from generator.publish.builder.jobs import BuildContext, BuildResult, Result, VillageJob
+from generator.render.data.village_data import VillageData
 from generator.render.village_summaries import SummaryCache, VillageSummary
 from tests.support import counties
 from tests.support.build import furnished
@@ -180,3 +181,22 @@ def test_processes_that_are_begun_afresh_do_what_one_process_does(
         == []
     )
     assert furnished.pages(copied) == before
+
+
+def test_a_built_village_is_freed_without_the_garbage_collector(copied: Path):
+    shutil.rmtree(copied / "site")
+    gc.collect()
+    gc.set_debug(gc.DEBUG_SAVEALL)
+    try:
+        report = run_build(
+            copied, BuildPaths.below(copied), as_of=counties.AS_OF, audit_step=AUDIT_STEP, workers=1
+        )
+        gc.collect()
+        uncollected = [garbage.village.slug for garbage in gc.garbage if type(garbage) is VillageData]
+    finally:
+        gc.set_debug(0)
+        gc.garbage.clear()
+
+    assert report.failures == []
+    assert report.pages > 0
+    assert uncollected == []
