@@ -297,7 +297,9 @@ class _Build:
         report.errors += [error for withheld in report.withheld for error in withheld.errors]
         # Skip the cached findings of a village that could not be built: they may have been fixed since.
         stale = report.unbuilt
-        for village in (village for village in self._county.villages if village.slug not in stale):
+        for village in self._county.villages:
+            if village.slug in stale:
+                continue
             site = self._sites.get(village.slug)
             report.errors += site.errors
             report.warnings += site.warnings

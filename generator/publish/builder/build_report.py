@@ -13,25 +13,25 @@ from generator.publish.builder.jobs import BlockedByPrivacy, BuildFailure, Resul
 
 @dataclass(slots=True)
 class BuildReport:
-    """The outcome of a build: counts of villages, pages and files, with the failures and findings.
+    """The outcome of a build: counts of villages, pages and files, with the failures and findings."""
 
-    ``withheld`` are the villages that were not built because of personal data. ``staged`` counts the objects
-    uploaded to a bucket but not yet published. ``errors`` covers the whole county, with personal data masked.
-    Warnings are only counted, so that memory does not grow with the county; ``reminders`` are the few that a
-    build prints. ``notes`` explain what the site lacks; a later build does not repeat them.
-    """
-
-    built: int = 0
-    unchanged: int = 0
+    built: int = 0  # villages
+    unchanged: int = 0  # villages
     pages: int = 0
-    changed: int = 0
-    removed: int = 0
+    changed: int = 0  # files
+    removed: int = 0  # files
     failures: list[BuildFailure] = field(default_factory=list)
+    # The villages that were not built because of personal data.
     withheld: list[BlockedByPrivacy] = field(default_factory=list)
+    # The errors of the whole county, with personal data masked.
     errors: list[Finding] = field(default_factory=list)
+    # Warnings are only counted, so that memory does not grow with the county.
     warnings: int = 0
+    # The number of objects that were uploaded to a bucket but not yet published.
     staged: int = 0
+    # The few warnings that a build prints.
     reminders: list[Finding] = field(default_factory=list)
+    # Explanations of what the site lacks. A later build does not repeat them.
     notes: list[str] = field(default_factory=list)
 
     @property

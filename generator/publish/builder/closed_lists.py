@@ -30,9 +30,9 @@ def closed_files(
 ) -> list[File]:
     """Return the replacement pages in each language, and the lists' salted hashes that they link to."""
     lists = [
-        closed
-        for closed in village_data.checked_village.package.resources
-        if until_notice(village_data, closed)
+        resource
+        for resource in village_data.checked_village.package.resources
+        if until_notice(village_data, resource)
     ]
     contents: dict[str, bytes] = {}
     closings = [(resource, after_display(village_data, resource)) for resource in lists]

@@ -70,8 +70,8 @@ def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig
     require_valid_checks(config.catalogue)
     mkdocs_file = MkDocsFile(root)
     warnings = tuple(mkdocs_file.warnings)
-    # Unused draft pages are reported here rather than among ``own.warnings``, so that they do not fail
-    # ``mkdocs build --strict``.
+    # Unused draft pages are reported here rather than among ``mkdocs_file.warnings``, so that they do not
+    # fail ``mkdocs build --strict``.
     if mkdocs_file.left_out:
         notice = _(
             "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
@@ -183,9 +183,10 @@ def _layout(root: str, before: int, village_file: str) -> Iterator[object]:
         if top_folder.name == ".git":
             continue
         yield top_folder.path
-        for entry in (
+        entries = (
             sorted_entries(top_folder.path) if top_folder.is_dir(follow_symlinks=False) else [top_folder]
-        ):
+        )
+        for entry in entries:
             yield entry.name
             if not entry.is_dir(follow_symlinks=False):
                 yield file_stat_digest(entry.path, before)
@@ -198,7 +199,9 @@ def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
     if loaded is None:
         return None
     roots = (loaded.config.settings.content, loaded.config.settings.private_content)
-    return loaded if all(root is None or root.is_dir() for root in roots) else None
+    if any(root is not None and not root.is_dir() for root in roots):
+        return None
+    return loaded
 
 
 def _config_key(root: Path, before: int, program: ProgramState) -> str:
@@ -250,10 +253,10 @@ class _ValuesUnpickler(pickle.Unpickler):
         """Return a class of plain values, or raise UnpicklingError."""
         kind = super().find_class(module, name) if module.partition(".")[0] in _VALUE_MODULES else None
         if isinstance(kind, type):
+            if kind in _VALUE_TYPES:
+                return kind
             is_ours = module.startswith("generator.")
-            if kind in _VALUE_TYPES or (
-                is_ours and (is_dataclass(kind) or issubclass(kind, Enum | tuple | LazyText))
-            ):
+            if is_ours and (is_dataclass(kind) or issubclass(kind, Enum | tuple | LazyText)):
                 return kind
         raise pickle.UnpicklingError(f"{module}.{name}")
 

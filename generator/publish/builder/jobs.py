@@ -22,23 +22,22 @@ from generator.render.village.related_villages import VillageLink
 
 @dataclass(frozen=True, slots=True)
 class BuildContext:
-    """Everything that all villages of one build have in common; ``setup`` is the configuration's digest.
-
-    ``writer`` is a unique name for this process if others might write the same files, and otherwise "".
-    ``today`` is the real date if it differs from ``as_of``; a list of persons that has expired by then is not
-    published. If ``has_audit_site`` is False, red flags are left to a later build. ``is_audit_next`` says
-    that such a build follows the publication, and can use flags that were computed in advance.
-    """
+    """Everything that all villages of one build have in common."""
 
     config: CountyConfig
+    # The digest of the configuration.
     setup: str
     as_of: date
     output: Path
     states: Path
     townships: tuple[Township, ...] = ()
+    # A unique name for this process if others might write the same files, and otherwise "".
     writer: str = ""
+    # The real date if it differs from ``as_of``. A list of persons that has expired by then is not published.
     today: date | None = None
+    # If False, red flags are left to a later build.
     has_audit_site: bool = True
+    # Whether such a build follows the publication, and can use flags that were computed in advance.
     is_audit_next: bool = field(default=False, kw_only=True)
     # True if the pages on disk were just verified against their manifests, and need no second hashing.
     are_pages_hashed: bool = field(default=False, kw_only=True)
@@ -63,19 +62,15 @@ class BuildContext:
 
 @dataclass(frozen=True, slots=True)
 class VillageJob:
-    """One village to build. For a township office, ``villages`` are those that its home page lists.
-
-    ``former`` is the site's cache entry, ``inputs`` the input digest to cache after the build, and ``past``
-    the village's history. If ``is_current``, the pages are up to date and only the red flags are needed.
-    """
+    """One village to build."""
 
     village: Village
-    inputs: str
-    villages: tuple[VillageLink, ...]
+    inputs: str  # the input digest to cache after the build
+    villages: tuple[VillageLink, ...]  # those that a township office lists on its home page
     past: PackedHistory
-    former: BuiltSite = NEVER_BUILT
+    former: BuiltSite = NEVER_BUILT  # the site's cache entry
     superiors: Superiors = NO_SUPERIORS
-    is_current: bool = False
+    is_current: bool = False  # whether the pages are up to date, so that only the red flags are needed
 
 
 @dataclass(frozen=True, slots=True)

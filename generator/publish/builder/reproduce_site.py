@@ -164,7 +164,8 @@ def _borrow_private_history(current: Settings, copy: Path, temp_folder: Path) ->
     for _part in current.private_content.resolve().relative_to(top).parts:
         clone = clone.parent
     if clone.is_relative_to(temp_folder) and not clone.exists():
-        run_git(top, "clone", "--quiet", "--shared", "--no-checkout", ".", str(clone))
+        options = ("--quiet", "--shared", "--no-checkout")
+        run_git(top, "clone", *options, ".", str(clone))
         run_git(clone, "remote", "remove", "origin")
         run_git(clone, "reset", "--quiet")
 
@@ -179,9 +180,11 @@ def _is_caused_by_list(mismatch: SiteMismatch, lists: set[str], site: Path, rebu
     """Return whether a mismatch is caused by a list of persons, which expires after its display."""
     if is_list_file(mismatch.path, lists):
         return True
-    if mismatch.kind == MismatchKind.DIFFERENT and mismatch.path.endswith(f"/{SHOWN}"):
+    if mismatch.kind != MismatchKind.DIFFERENT:
+        return False
+    if mismatch.path.endswith(f"/{SHOWN}"):
         return _public_page_summaries(site / mismatch.path) == _public_page_summaries(rebuilt / mismatch.path)
-    return mismatch.kind == MismatchKind.DIFFERENT and differs_by_lists(
+    return differs_by_lists(
         mismatch.path,
         lists,
         lambda path: (site / path).read_bytes(),
@@ -219,12 +222,12 @@ def _read(path: Path, display_path: str) -> Manifest:
         ) from None
 
 
-def compare_sites(published: Mapping[str, str], anew: Mapping[str, str]) -> Iterator[SiteMismatch]:
+def compare_sites(published: Mapping[str, str], rebuilt: Mapping[str, str]) -> Iterator[SiteMismatch]:
     """Yield where two sites differ, each given as the SHA-256 of its files by path, in order of path."""
-    for path in sorted({*published, *anew}):
-        if path not in anew:
+    for path in sorted({*published, *rebuilt}):
+        if path not in rebuilt:
             yield SiteMismatch(path, MismatchKind.MISSING)
         elif path not in published:
             yield SiteMismatch(path, MismatchKind.EXTRA)
-        elif published[path] != anew[path]:
+        elif published[path] != rebuilt[path]:
             yield SiteMismatch(path, MismatchKind.DIFFERENT)

@@ -27,10 +27,11 @@ def has_stray_folders(config: CountyConfig, county: County) -> bool:
     No digest covers the files in such a folder, so the result of scanning them must not be cached.
     """
     folders = {village.folder for village in county.villages}
-    return any(
-        entry.is_dir() and f"{top_folder.name}/{entry.name}" not in folders
-        for root in filter(None, (config.settings.content, config.settings.private_content))
-        for top_folder in sorted_entries(root)
-        if top_folder.is_dir() and top_folder.name != ".git" and top_folder.name not in folders
-        for entry in sorted_entries(top_folder.path)
-    )
+    for root in filter(None, (config.settings.content, config.settings.private_content)):
+        for top_folder in sorted_entries(root):
+            if not top_folder.is_dir() or top_folder.name == ".git" or top_folder.name in folders:
+                continue
+            for entry in sorted_entries(top_folder.path):
+                if entry.is_dir() and f"{top_folder.name}/{entry.name}" not in folders:
+                    return True
+    return False

@@ -111,6 +111,12 @@ def obligation_details(checked_village: CheckedVillage, corrections: int) -> Sum
     counts = {state.value: 0 for state in ObligationStatus}
     for obligation in obligations:
         counts[obligation.state.value] += 1
+    undated = sum(
+        duty.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
+        and duty.due is not None
+        and duty.due.is_binding
+        for duty in obligations
+    )
     return SummaryDetails(
         counts=counts,
         held=sum(resource.is_held_back for resource in checked_village.package.resources),
@@ -118,12 +124,7 @@ def obligation_details(checked_village: CheckedVillage, corrections: int) -> Sum
         corrected=corrections,
         late=[_late_record(obligation) for obligation in obligations if obligation.days_late],
         newest=_newest(checked_village),
-        undated=sum(
-            duty.state in (ObligationStatus.UNPOSTED, ObligationStatus.POSTED)
-            and duty.due is not None
-            and duty.due.is_binding
-            for duty in obligations
-        ),
+        undated=undated,
     )
 
 

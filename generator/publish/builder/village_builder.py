@@ -65,7 +65,7 @@ from generator.render.village_summaries import SummaryDetails, pack_summary
 
 # A build prints only the number of warnings, except for these, which explain why something is missing from
 # the site.
-_TOLD_WARNINGS = ("display-endless", "shown-withdrawn", "list-waiting")
+_PRINTED_WARNINGS = ("display-endless", "shown-withdrawn", "list-waiting")
 # With these findings, pages depend on the private repository's history. No digest covers that history, and a
 # purge or a deeper fetch can change it without changing a file.
 _NEED_PRIVATE_HISTORY = ("list-waiting", "seal-stale")
@@ -268,7 +268,7 @@ def _built_site(
         summary=pack_summary(village_data.village, details, village_data.checked_village.as_of),
         errors=[masked(finding) for finding in findings if finding.is_error],
         warnings=leaks + sum(not finding.is_error for finding in findings),
-        reminders=[masked(finding) for finding in findings if finding.code in _TOLD_WARNINGS],
+        reminders=[masked(finding) for finding in findings if finding.code in _PRINTED_WARNINGS],
         privacy_warnings=leaks,
         receipts=digest.receipts,
         root=root_hash,

@@ -127,7 +127,8 @@ def require_own_output(root: Path, folders: Iterable[Path]) -> None:
     privacy scan. A symbolic link could make the build overwrite or publish the file that it points to.
     """
     inside = [folder.relative_to(root).as_posix() for folder in folders if folder.is_relative_to(root)]
-    listed = git_output(root, "ls-files", "--stage", "-z", "--", *inside, *WITHOUT_LINKS, _LOGS) or ""
+    paths = (*inside, *WITHOUT_LINKS, _LOGS)
+    listed = git_output(root, "ls-files", "--stage", "-z", "--", *paths) or ""
     for entry in filter(None, listed.split("\0")):
         metadata, _tab, path = entry.partition("\t")
         if is_below(path, inside):

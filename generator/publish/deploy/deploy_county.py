@@ -97,7 +97,7 @@ _UNREACHED = N_(
 def deploy_county(
     job: DeployJob, *, audit_step: AuditWithWorklist, clock: Clock, console: Console
 ) -> DeployResult:
-    """Publish the county's commits and say how it goes; every failure, even a crash, is in the result."""
+    """Publish the county's commits and print the progress. Every failure, even a crash, is in the result."""
     run = _Deployment(JobSteps(job, audit_step, clock, console))
     with run.noting(Outcome.NOT_PUBLISHED), run.step(_("preparation failed; see above")):
         clone = _open_clone(job)
@@ -124,7 +124,7 @@ def deploy_county(
                 run.update_mirrors()
             finally:
                 run.finish_build()
-                # What was erased must go, whether or not anything is published.
+                # Erased data must be removed, whether or not anything was published.
                 run.sweep(clone)
                 run.discard_partial_release()
     if job.is_staged and run.has_republished:
@@ -135,7 +135,7 @@ def deploy_county(
 
 
 def _open_clone(job: DeployJob) -> WorkClone:
-    # A code host throws its machine away, with any files of root's.
+    # A pipeline's machine is discarded after the job, so it does not matter who owns its files.
     if not job.is_pipeline:
         for folder in (job.root, job.target):
             require_own(folder)
@@ -167,7 +167,7 @@ class _Deployment(JobRun):
         self._pipeline: PipelineSite | None = None
 
     def publish(self, clone: WorkClone) -> None:
-        """Run the steps in their order; raises StepError only while the site is as it was."""
+        """Run the steps in order. StepError is raised only as long as the live site is unchanged."""
         job = self.job
         if not is_on_main(clone, job.branch):
             raise StepError(off_main_problem(clone, job.branch))
@@ -191,8 +191,9 @@ class _Deployment(JobRun):
         with self.step(_("the settings are wrong; see above")):
             self._report(_hold_lists(job, "HEAD"))
         self._fetch_receipts(clone, examined)
-        # Receipts are in no commit, and on a code host no guard has seen them.
-        self._scan("" if job.is_pipeline and examined and clone.names_new_receipts(examined) else examined)
+        # Receipts are not in any commit, and on a code host no hook has scanned them, so scan everything.
+        has_new_receipts = job.is_pipeline and examined and clone.names_new_receipts(examined)
+        self._scan("" if has_new_receipts else examined)
         self._build()
         if job.is_pipeline:
             self._name_unenforced_rules()
@@ -233,13 +234,13 @@ class _Deployment(JobRun):
         if not self.job.is_pipeline:
             return
         site = self.job.root / "site"
-        # A folder that is not the program's own has been reported, and nothing was built in it.
+        # If the folder is not the program's own, that was reported earlier and nothing was built in it.
         with suppress(StepError), self.step(""), suppress(SetupError):
             require_own_output(self.job.root, (site,))
             remove_file(site)
 
     def take_down_expired_lists(self, clone: WorkClone) -> None:
-        """After a refusal, publish the last published commit again if a list is due; else say that one is."""
+        """After a refusal, republish the last published commit if a list has expired, or warn about it."""
         job = self.job
         served = None if job.is_staged else current_release(job.target)
         if served is None and not job.is_staged:
@@ -365,7 +366,7 @@ class _Deployment(JobRun):
             self.job.add_to_summary(for_user(notice))
 
     def _open_cache(self, clone: WorkClone) -> str:
-        """Return the commit up to which a pipeline's earlier runs examined all under today's rules, or ""."""
+        """Return the last commit that a pipeline's earlier runs examined under today's rules, or ""."""
         job = self.job
         with self.step(_("the settings are wrong; see above")):
             self._cache = cache = SealedCache(job.root)
@@ -401,7 +402,7 @@ class _Deployment(JobRun):
 
     def _fetch_receipts(self, clone: WorkClone, examined: str) -> None:
         job = self.job
-        # A runner may keep .git and clean all else; commits made during an outage may name new receipts.
+        # Fetch again: a runner may keep only .git, and commits made during an outage may cite new receipts.
         if job.is_pipeline or self._lists_problem:
             clone.write_note("cunwu-receipts", "")
         if not job.lists_address or self._lists_problem:
@@ -431,7 +432,7 @@ class _Deployment(JobRun):
         ):
             is_clean = self.steps.scan(examined)
             if not is_clean and examined and self.job.is_pipeline:
-                # As without a cache, the files decide: a later commit may have taken the value out.
+                # Judge by the current files, as without a cache: a later commit may have removed the value.
                 is_clean = self.steps.scan("")
             if not is_clean:
                 raise StepError(_("there is personal data that must not be published; see above"))
@@ -470,12 +471,12 @@ class _Deployment(JobRun):
             self.step(_("verification did not finish; see above"), title=_("Verify")),
             redirect_stdout(sys.stderr),
         ):
-            # A list that breaks its commitment is held back already; it must not keep a purged site online.
+            # Skip the lists: one that breaks its commitment is already withheld, and must not block a purge.
             if self.steps.verify(None, skips_lists=True):
                 raise StepError(_("the publication log does not match the history; see above"))
 
     def _switch(self) -> None:
-        """Serve the built site unless it is served already; the link decides whether that happened."""
+        """Serve the built site unless it is served already. After an error, the symlink shows if it is."""
         before = current_release(self.job.target)
         try:
             with self.step(_("the publishing step stopped; see above"), title=_("Publishing")):
@@ -510,12 +511,12 @@ class _Deployment(JobRun):
         return ReleaseProblems()
 
     def _verify_served(self, advice: str) -> bool:
-        """Return whether every served file was sound; publish anew if some were damaged."""
+        """Return whether every served file was intact, and publish again if some were damaged."""
         site = str(self.job.target / CURRENT)
         mismatches = self.steps.verify(site)
         if not mismatches:
             return True
-        # Publishing anew would end a rollback.
+        # Do not repair a site that was rolled back, because publishing again would end the rollback.
         if (mismatches & _DAMAGE or _has_cut_log(self.job.target)) and not _is_rolled_back(self.job):
             self._build(is_whole=True)
             if not self._release(is_whole=True) and not self.steps.verify(site):
@@ -532,7 +533,7 @@ class _Deployment(JobRun):
         return False
 
     def _close_cache(self, cache: SealedCache) -> str:
-        """Return its seal, with the lists taken out: others can read a cache, and beyond their display."""
+        """Remove the lists from the cache, and return its seal. Others can read a cache, at any time."""
         job = self.job
         site = job.root / "site"
         with suppress(StepError), self.step(""):
@@ -546,21 +547,20 @@ class _Deployment(JobRun):
         self._has_committed = True
         with self.step(_("the publication log was not committed"), title=_("Register")):
             number = (clone.root / LOG).read_bytes().count(b"\n")
-            # What a person publishes into a folder, the code host has yet to publish.
+            # After a person publishes to a folder, the code host's pipeline must still run for the commit.
             mark = skip_mark(clone.root) if job.is_pipeline or job.is_server else ""
             trailers = {**trailers, **size_trailers(job, self._usage), **push_trailers(job.host, job.day)}
             commit_lines(clone.root, number, seal, trailers, mark=mark)
             advance_main(clone, job.branch)
-        failure = (
-            _(
+        if job.is_staged:
+            failure = _(
                 "the publication log was not pushed to the main branch. Replace an expired token; if the "
                 "branch is protected, allow the push as the manual's guide to hosting says. Then run it again"
             )
-            if job.is_staged
-            else _("the publication log was not pushed; the administrator must push in {folder}").format(
+        else:
+            failure = _("the publication log was not pushed; the administrator must push in {folder}").format(
                 folder=job.root
             )
-        )
         if clone.origin:
             main = f"refs/heads/{job.branch}"
             with self.step(_("the publication log was not pushed; see above")):
@@ -589,7 +589,7 @@ class _Deployment(JobRun):
             deploy_mirrors(self)
 
     def finish_build(self) -> None:
-        """Build what no reader waits for, and what the next publication would have to wait for."""
+        """Build the audit site and fill the cache, which was postponed so that the pages go live first."""
         try:
             with self.step(_("The audit pages were not updated; see above")):
                 failures = self.steps.finish_build().failures if self._owes_audit_site else []
@@ -626,7 +626,7 @@ def _hold_lists(job: DeployJob, tip: str) -> list[str]:
 
 
 def _erasures_digest(root: Path) -> str:
-    """Return a digest of the files that tell of erased records, lists and receipts; "" if there are none."""
+    """Return a digest of the files that record purges and erased receipts; "" if there are none."""
     lists = named_lists_folder(root)
     folders = (root, lists, lists.parent) if lists else (root,)
     files = [
@@ -638,7 +638,7 @@ def _erasures_digest(root: Path) -> str:
 
 
 def _has_cut_log(target: Path) -> bool:
-    """Return whether the served log ends before the line of its own release does."""
+    """Return whether the served log ends before the entry of its own release."""
     served = current_release(target)
     if served is None:
         return False

@@ -1,4 +1,4 @@
-"""A job of publishing, and how its failures become an outcome, a message and an exit code."""
+"""The options of a deployment, and how its failures become an outcome, a message and an exit code."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.core.system.disk_errors import problem_text
 from generator.publish.deploy.host_schedule import HostRun
 from generator.publish.mirrors.known_mirrors import KnownMirror
 
-# Below a county's root: what turns a pipeline red in its last step, once the site is deployed.
+# A file below the county's root. If it exists, the pipeline's last step fails after the site is deployed.
 PROBLEMS_NOTE = "build/problems"
 
 
@@ -36,15 +36,15 @@ class DeployJob(NamedTuple):
     summary: Path | None = None  # the file that a code host shows as the summary of the run
     is_takedown: bool = False  # the last publication is repeated without its expired lists
     check_format: str = "text"
-    is_server: bool = False  # whose guard has scanned each commit
-    is_night: bool = False  # nobody reads along, so whatever needs a person fails the run
+    is_server: bool = False  # on the county's server, whose hook has scanned each commit
+    is_night: bool = False  # nobody watches the output, so any problem that needs a person fails the run
     is_pipeline: bool = False
     is_staged: bool = False  # a code host serves ``target`` later, and only after exit code 0
     is_scheduled: bool = False
     host: HostRun | None = None  # on a code host whose nightly run may stop, or never start
     needs_audit_site: bool = True  # False in a pipeline that only deletes it
     bucket: KnownMirror | None = None  # in a staged job, it takes the place of the code host's Pages
-    pauses: tuple[int, ...] = ()  # seconds before each further look at a bucket's site that is still old
+    pauses: tuple[int, ...] = ()  # the seconds to wait before each recheck of a bucket that serves old files
 
     @property
     def builds_audit_site_at_once(self) -> bool:
@@ -64,14 +64,14 @@ class DeployJob(NamedTuple):
     def add_to_summary(self, line: str) -> None:
         """Repeat a line of the run's output in the summary that a code host shows."""
         if self.summary:
-            # A summary is not worth a failed publication.
+            # A failure to write the summary must not fail the publication.
             with suppress(OSError), self.summary.open("a", encoding="utf-8") as summary:
                 summary.write(f"{line}\n\n")
 
 
 @dataclass(frozen=True, slots=True)
 class DeployResult:
-    """What is served, and the exit code: not 0 if somebody must look."""
+    """The outcome of a deployment, and its exit code, which is not 0 if a person must investigate."""
 
     outcome: Outcome
     exit_code: int
@@ -85,7 +85,8 @@ class JobRun:
     """One run of a job, and its outcome so far."""
 
     def __init__(self, job: DeployJob, console: Console) -> None:
-        self.job, self.console = job, console
+        self.job = job
+        self.console = console
         self.outcome = Outcome.STARTED
         self.exit_code = 0
 
@@ -109,7 +110,7 @@ class JobRun:
 
     @contextmanager
     def noting(self, outcome: Outcome) -> Iterator[None]:
-        """Go on with ``outcome`` if a step in the block fails."""
+        """Record ``outcome`` and continue if a step in the block fails."""
         try:
             yield
         except StepError as error:
@@ -118,11 +119,10 @@ class JobRun:
     def note(self, outcome: Outcome, reason: str) -> None:
         """Set a bad outcome, and the message and exit code that agree with it."""
         self.outcome = outcome
-        message = (
-            _("Published, but {reason}")
-            if outcome.is_served
-            else _("Not published; the site is unchanged: {reason}")
-        )
+        if outcome.is_served:
+            message = _("Published, but {reason}")
+        else:
+            message = _("Not published; the site is unchanged: {reason}")
         self.console.warn(message.format(reason=reason))
         if self.job.is_night or outcome in (Outcome.NOT_PUBLISHED, Outcome.UNLOGGED):
             self._fail()

@@ -55,7 +55,7 @@ def deploy_mirrors(run: JobRun) -> None:
         else:
             run.console.warn(str(error))
         if run.job.bucket and not run.job.is_scheduled:
-            # Villagers read a pipeline's bucket, so the run of a push turns red too.
+            # A pipeline's bucket is the site that villagers read, so a run for a push must fail too.
             run.fail_after_deploying(str(error))
 
 

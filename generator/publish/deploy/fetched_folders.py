@@ -20,10 +20,10 @@ _LIST = "cunwu-fetched"
 
 @contextmanager
 def claimed_folder(root: Path, folder: Path) -> Iterator[bool]:
-    """Have what a block fetches into ``folder`` deleted after the job in the checkout ``root``.
+    """Mark ``folder`` so that what the block fetches into it is deleted after the job in ``root``.
 
     Yields False for a folder that has files but no mark, which belongs to somebody else. If the block fetches
-    nothing, the folder is left as it was: the build treats a missing and an empty folder in their own ways.
+    nothing, the folder is left as it was, because the build treats missing and empty folders differently.
     """
     existed = folder.exists()
     is_claimed = _claim(root, folder)

@@ -1,4 +1,4 @@
-"""Decides which lists show no names in this run, because no nightly run may be there to remove them."""
+"""Decides which lists must show no names, because no nightly run may come to remove the names in time."""
 
 from __future__ import annotations
 

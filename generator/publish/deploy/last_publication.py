@@ -1,4 +1,4 @@
-"""The commit that was published last, in a clone of its own: lists must expire while later ones are refused.
+"""Checks out the last published commit in a temporary clone, to expire its lists if newer ones are refused.
 
 A served manifest names that commit. A code host has only the log, so there the log's commit names it.
 """
@@ -79,11 +79,12 @@ class LastPublication(NamedTuple):
     def restore_lists(self, address: str, branch: str) -> bool:
         """Check the lists out as they were published, and return whether that worked.
 
-        Today's may belong to refused commits. Without any, villages keep their served pages or show totals.
+        The current lists may belong to refused commits. Without lists, villages keep their served pages or
+        show only totals.
         """
         lists = named_lists_folder(self.root)
         commit = self.trailers.get(LISTS)
-        # A folder that is named by its full path is not this clone's.
+        # Leave a folder with an absolute path alone, because it is outside the temporary clone.
         if lists and lists.resolve().is_relative_to(self.scratch):
             with suppress(SetupError):
                 if commit and address and self.served is None:
@@ -110,9 +111,10 @@ def last_publication(root: Path, tip: str, served: Path | None) -> Iterator[Last
     trailers = dict(_TRAILER.findall(git_output(root, "log", "-1", "--format=%B", logged) or ""))
     top, tip = git_text(root, "rev-parse", "--show-toplevel", tip).split("\n")
     with tempfile.TemporaryDirectory() as scratch:
-        # As deep as the original, so that a setting which begins with ../ stays inside.
+        # Repeat the original's whole path, so that a setting that begins with ../ stays inside the scratch.
         clone, copy = (Path(scratch, *Path(folder).parts[1:]).resolve() for folder in (top, root))
-        run_git(root, "clone", "--shared", "--no-checkout", "-c", "core.symlinks=false", top, str(clone))
+        options = ("--shared", "--no-checkout", "-c", "core.symlinks=false")
+        run_git(root, "clone", *options, top, str(clone))
         run_git(clone, "checkout", "--detach", logged or tip)
         log = open_log(copy, served)
         # The parent is right unless the log's commit was rebased. A rollback's manifest is an older one.
@@ -128,16 +130,16 @@ def last_publication(root: Path, tip: str, served: Path | None) -> Iterator[Last
 
 
 def _log_commit(root: Path, tip: str) -> str:
-    """Return the last commit of the log, passing over those by hand that added no line to it."""
-    commits = (
-        git_output(root, "rev-list", "-1", *only, tip, "--", LOG) or ""
-        for only in (("--fixed-strings", f"--grep={SKIP_CI}", f"--grep={ENTRY_TRAILER}"), ())
-    )
-    return max(
-        filter(None, commits),
-        key=lambda commit: len(read_log(try_git(root, "cat-file", "blob", f"{commit}:./{LOG}").stdout)[0]),
-        default="",
-    )
+    """Return the last commit of the log, skipping manual commits that added no entry to it."""
+
+    def entry_count(commit: str) -> int:
+        log = try_git(root, "cat-file", "blob", f"{commit}:./{LOG}").stdout
+        return len(read_log(log)[0])
+
+    ours = ("--fixed-strings", f"--grep={SKIP_CI}", f"--grep={ENTRY_TRAILER}")
+    newest = ("-1", tip, "--", LOG)
+    commits = (git_output(root, "rev-list", *only, *newest) for only in (ours, ()))
+    return max(filter(None, commits), key=entry_count, default="")
 
 
 def _commits_by_digest(root: Path, *tips: str) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""The clone of the lists' repository that lies beside the clone which publishes."""
+"""Keeps the clone of the private repository, beside the publishing clone, up to date."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.core.values.publication_log import PURGES
 from generator.publish.deploy.fetched_folders import MARK, claimed_folder
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 
-# What was pushed is plain files: it makes no link and runs no hook.
+# Check out pushed content as plain files, so that it can neither create a symlink nor run a hook.
 _PLAIN = ("-c", "core.symlinks=false", "-c", "core.hooksPath=/dev/null")
 _SHA1_DIGITS = 40
 
@@ -41,11 +41,9 @@ def fetch_lists(
         top.chmod(0o700)
         # A clone that was made by hand follows its own remote too, as does a pipeline's shallow checkout.
         follows_own = is_server or (not address and (top / ".git/shallow").is_file())
-        own_address = (
-            git_output(top, "remote", "get-url", "origin")
-            if follows_own and (top / ".git").is_dir()
-            else None
-        )
+        own_address = None
+        if follows_own and (top / ".git").is_dir():
+            own_address = git_output(top, "remote", "get-url", "origin")
         if own_address and own_address != address:
             try:
                 _follow(top, "origin", branch)
@@ -71,13 +69,13 @@ def fetch_lists(
             "Write private_content as ../name-private/content"
         )
         yield notice.format(folder=lists)
-    # Until a server has received lists the folder stays empty, or git clone would not take it.
+    # Keep the folder empty until a server has received lists, because git clones only into an empty folder.
     if not is_server or any(top.iterdir()):
         lists.mkdir(exist_ok=True)
 
 
 def _is_for_lists(top: Path, root: Path, name: str, *, is_server: bool) -> bool:
-    """Return whether ``top`` may become the clone: pushed settings name it, so it must hold nothing else."""
+    """Return whether ``top`` may become the clone. Pushed settings name it, so it must have nothing else."""
     if root.is_relative_to(top):
         return False
     if (top / ".git").is_dir():
@@ -101,17 +99,19 @@ def _follow(top: Path, source: str, branch: str) -> None:
         kind = "sha1" if len(heads[0]) == _SHA1_DIGITS else "sha256"
         git("init", "--quiet", f"--initial-branch={branch}", f"--object-format={kind}")
     new = f"refs/remotes/origin/{branch}"
+    fetch = ("fetch", "--quiet", "--no-tags")
     if (top / ".git/shallow").is_file():
         # The published version of a list is an older commit while its correction waits for review.
-        git("fetch", "--quiet", "--no-tags", "--unshallow", "--", source, heads[1])
+        git(*fetch, "--unshallow", "--", source, heads[1])
     if git_output(top, "rev-parse", "HEAD", new) == f"{heads[0]}\n{heads[0]}":
         return
-    git("fetch", "--quiet", "--no-tags", "--", source, f"+{heads[1]}:{new}")
+    git(*fetch, "--", source, f"+{heads[1]}:{new}")
     if git_output(top, "rev-parse", "--verify", "--quiet", "HEAD"):
         merge = try_git(top, *_PLAIN, "merge", "--quiet", "--ff-only", new)
         if not merge.returncode:
             return
         # Only a purge may have replaced the history.
-        if not git("diff", "--name-only", "--diff-filter=A", "HEAD", new, "--", PURGES):
+        added_files = ("--name-only", "--diff-filter=A")
+        if not git("diff", *added_files, "HEAD", new, "--", PURGES):
             raise git_failure(merge.returncode, merge.stderr)
     git("reset", "--quiet", "--hard", new)

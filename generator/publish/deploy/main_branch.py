@@ -129,7 +129,8 @@ def checked_out(clone: WorkClone, commit: str) -> Iterator[WorkClone]:
     prefix = git_text(clone.root, "rev-parse", "--show-prefix")
     with TemporaryDirectory() as scratch:
         top = Path(scratch, "main")
-        run_git(clone.root, "-c", "core.symlinks=false", "worktree", "add", "--detach", str(top), commit)
+        without_links = ("-c", "core.symlinks=false")
+        run_git(clone.root, *without_links, "worktree", "add", "--detach", str(top), commit)
         try:
             yield clone._replace(root=top / prefix)
         finally:

@@ -1,4 +1,4 @@
-"""Lets a publication use site/ and build/state only as far as an earlier publication vouches for them.
+"""Lets a publication reuse site/ and build/state only if they match what an earlier publication sealed.
 
 A "seal" is a SHA-256 that is kept outside the cache: in the commit of the log's last line for a pipeline,
 in the clone's git folder for a server. It covers the build's database, which has the hash of every page.
@@ -49,7 +49,7 @@ _NOTE = "cunwu-cache"
 
 @contextmanager
 def sealed_in_place(clone: WorkClone) -> Iterator[None]:
-    """Start a server's build from nothing unless its cache is as the last such block left it."""
+    """Discard a server's build cache if it has changed since the last such block, and seal it afterwards."""
     paths = BuildPaths.below(clone.root)
     if paths.states.exists() and clone.note(_NOTE) != _seal_in_place(paths):
         with build_lock(paths.states):
@@ -74,7 +74,7 @@ def _seal_in_place(paths: BuildPaths) -> str:
 
 
 class SealedCache:
-    """A pipeline's cache, less all that the log does not prove; raises SetupError."""
+    """A pipeline's cache, without the files that do not match the log; raises SetupError."""
 
     def __init__(self, root: Path) -> None:
         self._paths = paths = BuildPaths.below(root)

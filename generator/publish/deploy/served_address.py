@@ -20,7 +20,7 @@ def commit_address(root: Path, address: str, branch: str) -> None:
     known, file = find_address(root)
     if file != SERVED_AT or known == address:
         return
-    # An account on a code host may be named after its owner's telephone.
+    # An account on a code host may be named after its owner's phone number.
     if any(leak.is_error for leak in scan_message(address)):
         raise HaltError(
             _("The site's address seems to hold personal data; use another account name or domain")

@@ -78,14 +78,17 @@ def _lacks_receipts(config: CountyConfig, shown: Mapping[str, Mapping[str, str]]
     commit = git_output(config.root, "rev-list", "-1", "HEAD", "--", LOG) or "HEAD"
     named = named_digests(content, with_proposals=False, commit=commit)
     absent = {digest for digest in named if not look_up(store, digest).is_sound}
-    return bool(absent) and any(
-        _showed_any(reader.read_package(village), records, absent)
-        for village in walk_county(config).villages
-        if (records := shown.get(config.display_path(content / village.folder)))
-    )
+    if not absent:
+        return False
+    for village in walk_county(config).villages:
+        records = shown.get(config.display_path(content / village.folder))
+        if records and _showed_any(reader.read_package(village), records, absent):
+            return True
+    return False
 
 
 def _showed_any(package: Package, records: Mapping[str, str], digests: Collection[str]) -> bool:
+    """Return whether a published page showed one of the receipts ``digests``, according to the log."""
     for resource in package.resources:
         aspects = read_aspects(records.get(record_name(resource), ""))
         if (
@@ -100,8 +103,7 @@ def _showed_any(package: Package, records: Mapping[str, str], digests: Collectio
             for publication in package.publications
             if (publication.item, publication.stem) == (resource.item.name, resource.stem)
         ]
-        if len(named_receipts(resource, lines, digests)) > int(
-            aspects.get("receipts", "0").partition("/")[0]
-        ):
+        logged_as_missing = int(aspects.get("receipts", "0").partition("/")[0])
+        if len(named_receipts(resource, lines, digests)) > logged_as_missing:
             return True
     return False

@@ -93,7 +93,7 @@ def share_of(paths: Sequence[str], list_pattern: str, day: date) -> list[str]:
 def require_pages_removed(root: Path, release: Path) -> None:
     """Raise HaltError if the code host's Pages still serves the site from before the move to a bucket."""
     former_log = b""
-    # An address that does not answer is what we hope for.
+    # If the old address does not answer, the site is gone, as it should be.
     with suppress(SetupError, OSError, HTTPException):
         address = load_section(root / SERVED_AT, root).text("site_url", "")
         if is_address(address):
@@ -108,7 +108,7 @@ def require_pages_removed(root: Path, release: Path) -> None:
 
 
 def _differing(release: Path, read: Callable[[str], bytes | None], paths: Sequence[str]) -> list[str]:
-    """Return the paths that ``read`` does not give as the release has them, or gives although deleted."""
+    """Return the paths for which ``read`` differs from the release, including deleted files that remain."""
 
     def is_same(path: str) -> bool:
         file = release / path

@@ -43,7 +43,7 @@ def require_own(folder: Path) -> None:
 class WorkClone(NamedTuple):
     """The county at ``root``, with its git folder ``store`` and the address of its ``origin``, or "".
 
-    Its notes lie in ``store`` and in no cache, so that whoever can change a cache cannot skip a check.
+    Notes are stored in ``store`` and not in a cache, so that tampering with a cache cannot skip a check.
     """
 
     root: Path
@@ -80,7 +80,7 @@ class WorkClone(NamedTuple):
         try_git(self.root, "pull", "--quiet", "--ff-only", "origin", branch, extra=with_prompts())
 
     def require_restored(self) -> None:
-        """Raise HaltError on a new server that may lack lines which the old one published."""
+        """Raise HaltError on a new server that may lack log entries which the old server published."""
         if (self.root / self.origin / _RESTORING).exists():
             raise HaltError(_("The restore is not finished: the administrator must run cunwu restore again"))
         log = self.root / LOG
@@ -134,7 +134,7 @@ class WorkClone(NamedTuple):
         return path.read_text("utf-8", "replace").strip() if path.is_file() else ""
 
     def write_note(self, name: str, text: str) -> None:
-        """Note work that is done; on a full disk it is merely done again."""
+        """Record finished work. If the disk is full, the note is lost and the work is repeated later."""
         with suppress(OSError):
             write_atomic(self.store / name, f"{text}\n".encode())
 

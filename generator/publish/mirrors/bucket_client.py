@@ -53,10 +53,11 @@ _PROBE = f"{BOOKKEEPING}probe"
 class Bucket:
     """The bucket at "s3://name/prefix"; without ``keys``, those of the environment or ~/.aws are used.
 
-    ``endpoint`` is the address of a service other than Amazon's. After the address, "?style=host" or
-    "?style=path" says where requests name the bucket, "?style=domain" that ``endpoint`` is its own domain.
-    A request times out after ``patience`` seconds and is tried ``attempts`` times in all. Raises SetupError
-    for an address that names no bucket, and where boto3 is not installed.
+    ``endpoint`` is the address of a service other than Amazon's. A suffix of "?style=host" or "?style=path"
+    on the address sets where requests name the bucket; "?style=domain" means that ``endpoint`` is its own
+    domain. A request times out after ``patience`` seconds and is tried ``attempts`` times in all.
+
+    Raises SetupError if the address names no bucket, or if boto3 is not installed.
     """
 
     def __init__(
@@ -119,7 +120,7 @@ class Bucket:
             except ClientError as error:
                 if error.response.get("ResponseMetadata", {}).get("HTTPStatusCode") not in _NOT_ALLOWED:
                     raise
-            # Reading the setting is a separate right, but the answer to any upload has the version id.
+            # Reading the setting needs its own permission, but any upload's response reveals versioning.
             upload = self._client.put_object(Bucket=self._name, Key=self._prefix + _PROBE, Body=b"")
         self.remove([_PROBE])
         return _has_version_id(upload)
@@ -162,7 +163,7 @@ class Bucket:
     def keys(self, below: str = "") -> list[str]:
         """Return the keys of all objects below the prefix, in order; raises SetupError.
 
-        With ``below`` only those that begin with it.
+        With ``below``, only the keys that begin with it are returned.
         """
         with self._errors_as_messages():
             # Not every service has version 2 of this request, and one that lacks it stops at 1,000 keys.
@@ -284,7 +285,7 @@ def _new_session() -> Iterator[Any]:
             session.get_component("credential_provider").remove(name)
         yield session
     except (BotoCoreError, ValueError) as error:
-        # The error's own text may quote a secret that was put into the wrong variable.
+        # Report only the error's type, because its message may quote a secret from the wrong variable.
         if type(error).__name__ in _NO_KEYS_ERRORS:
             raise SetupError(
                 _("No keys were found. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")

@@ -108,8 +108,12 @@ def by_parts(
     villages: dict[str, dict[str, str]] = {part: {} for part in parts}
     portal: dict[str, str] = {}
     for key, digest in key_digests.items():
-        if not key.startswith(BOOKKEEPING):
-            (villages[part_of[key]] if key in part_of else portal)[key] = digest
+        if key.startswith(BOOKKEEPING):
+            continue
+        if key in part_of:
+            villages[part_of[key]][key] = digest
+        else:
+            portal[key] = digest
     return portal, villages
 
 

@@ -44,7 +44,7 @@ class KnownMirror:
 
     @property
     def identity(self) -> tuple[str, str]:
-        """Return what tells mirrors apart; the SSH port, key or token of one mirror may change."""
+        """Return what identifies the mirror, leaving out its SSH port, key or token, which may change."""
         return (self.name, self.endpoint)
 
 

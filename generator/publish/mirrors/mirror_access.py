@@ -13,7 +13,7 @@ from generator.publish.mirrors.bucket_ownership import require_usable
 from generator.publish.mirrors.known_mirrors import KnownMirror
 from generator.publish.mirrors.rsync import can_log_in
 
-# The first requests give up early, because the next publication waits for this one.
+# The first requests time out early, because the next publication is waiting for this one.
 _PROBE_ATTEMPTS = 2
 _PROBE_SECONDS = 10
 # A hook or a nightly job has no SSH agent, and nobody to ask for a passphrase.

@@ -77,7 +77,7 @@ def rsync_release(folder: Path, address: str, name: str, ssh: str) -> RsyncResul
     _run_remotely(ssh_command, host, _PREPARE_SCRIPT.format(**quoted))
     options = [
         "-rlts",
-        "--copy-unsafe-links",  # villages lie outside of the folder
+        "--copy-unsafe-links",  # the villages' files are outside the release's folder
         "--delete",
         # Since its fixes of 2025, some builds of rsync fail to patch a file from a linked --link-dest.
         "--whole-file",

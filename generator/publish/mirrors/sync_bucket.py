@@ -46,18 +46,14 @@ from generator.publish.storage.release_folders import own_files_below
 
 @dataclass(frozen=True, slots=True)
 class SyncResult:
-    """How many objects were uploaded, deleted and left unchanged, and how many bytes were sent.
-
-    ``staged`` of the uploads had been staged by workers, and were only copied within the bucket.
-    ``touched`` are the keys that were uploaded or deleted.
-    """
+    """What an upload did to a bucket's objects."""
 
     put: int
     gone: int
     same: int
-    sent: int
-    staged: int
-    touched: tuple[str, ...] = field(default=(), compare=False, repr=False)
+    sent: int  # bytes
+    staged: int  # the uploads that workers had staged, and that were only copied within the bucket
+    touched: tuple[str, ...] = field(default=(), compare=False, repr=False)  # the uploaded and deleted keys
 
 
 def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[str] = ()) -> SyncResult:
@@ -86,9 +82,8 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[
     with _uploader_for(bucket, staged_keys) as uploader:
         if is_current and not (changed or vanished or todo.gone or any(todo.steps)):
             bucket.remove(sorted(staged_keys))
-            return SyncResult(
-                0, 0, todo.same + sum(indexed.count for indexed in bucket_index.parts.values()), 0, 0
-            )
+            same = todo.same + sum(indexed.count for indexed in bucket_index.parts.values())
+            return SyncResult(put=0, gone=0, same=same, sent=0, staged=0)
         _put_index(bucket, INDEX, _marked_uncertain(bucket_index, todo, [*changed, *vanished]).content())
         uploader.put(todo.steps[0])
         stray = set(todo.gone)
@@ -116,11 +111,8 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[
         manifest_path: counts.get(manifest_path) or bucket_index.parts[manifest_path]
         for manifest_path in village_digests
     }
-    _put_index(
-        bucket,
-        INDEX,
-        BucketIndex({key: entry.upload_digest for key, entry in portal.items()}, indexed).content(),
-    )
+    portal_digests = {key: entry.upload_digest for key, entry in portal.items()}
+    _put_index(bucket, INDEX, BucketIndex(portal_digests, indexed).content())
     bucket.remove(sorted(staged_keys))
     same = todo.same + sum(entry.same for entry in villages)
     same += sum(entry.count for manifest_path, entry in indexed.items() if manifest_path not in counts)

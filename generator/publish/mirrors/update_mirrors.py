@@ -1,4 +1,4 @@
-"""Brings the mirrors of a publishing folder up to its served release; one that fails stops no other."""
+"""Updates all mirrors of a publishing folder to its served release, even if some of them fail."""
 
 from __future__ import annotations
 
@@ -119,13 +119,13 @@ class MirrorUpdater:
         return message + "\n  " + _("If you no longer use this copy: {command}").format(command=command)
 
     def _update_bucket(self, mirror: KnownMirror) -> MirrorUpdate:
-        # The environment's keys were given for the named bucket. Another bucket prefers its own.
+        # The environment's keys are meant for the named bucket, so other buckets prefer their stored keys.
         given = environment_keys() if mirror in self._named else None
         bucket = open_bucket(mirror, given or stored_keys(self._root, mirror))
         if find_mirror(self._target, mirror) is None:
             # An upload that fails halfway leaves lists in the bucket, so later runs must know about it.
             note_mirror(self._target, mirror, 0)
-        # A bucket that has begun to keep versions gets no more names, but its expired lists must still go.
+        # Upload no lists to a bucket that has begun to keep versions, but still delete its expired lists.
         keeps_versions = bucket.keeps_versions()
         withheld = self._list_files() if keeps_versions else frozenset()
         result = copy_to_bucket(self._release, bucket, self._lists.pattern, self._console, withheld)

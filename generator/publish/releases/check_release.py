@@ -117,11 +117,9 @@ def check_tree(
     if manifest is None or manifest.root != root:
         return ReleaseProblems((Finding.of("site-part-changed", Place(manifest_path)),))
     # If the village's previous files passed the same privacy rules, scan only the files that differ.
-    scanned = (
-        names_in(former.files / manifest_path)
-        if rules_digest and former and former.metadata.rules_digest == rules_digest
-        else {}
-    )
+    scanned = _NO_FILES
+    if rules_digest and former and former.metadata.rules_digest == rules_digest:
+        scanned = names_in(former.files / manifest_path)
     new = {path for path, digest in manifest.files.items() if scanned.get(path) != digest}
     leaks = _errors(scan(tree.files, {path: contents.get(path) for path in (manifest_path, *new)}))
     return ReleaseProblems(tuple(_mismatches(tree.files, manifest.files, contents)), tuple(leaks))

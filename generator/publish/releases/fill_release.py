@@ -67,7 +67,8 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
 
 class _TreeFiller:
     def __init__(self, site: Path, rules: ReleaseRules) -> None:
-        self._site, self._rules = site, rules
+        self._site = site
+        self._rules = rules
         self._items = temporary_lists(rules.config)
         self._registers = PublicationRegisters(rules.config, county=rules.county)
 

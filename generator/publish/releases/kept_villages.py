@@ -136,9 +136,8 @@ class SiteChange:
             if self.served is None or self.built.parts.get(manifest_name) == root_hash or slug in unbuilt:
                 continue
             folder = self._served_folder(slug, folders.get(slug, ""))
-            if (current_folder := folders.get(slug, folder)) != folder and not self._has_moved(
-                folder, current_folder
-            ):
+            current_folder = folders.get(slug, folder)
+            if current_folder != folder and not self._has_moved(folder, current_folder):
                 yield KeptVillage(slug, folder, KeepReason.TAKEN)
                 continue
             lost = self._pages_of(self.served, slug) - self.built_pages(slug)
@@ -191,7 +190,8 @@ class SiteChange:
                     or (exists and not self._is_in_built_site(path))
                 ):
                     records.pop(path, None)
-                    records.update({path: self.logged[path]} if path in self.logged else {})
+                    if path in self.logged:
+                        records[path] = self.logged[path]
         return records
 
     def is_rearranged(self, path: str) -> bool:
@@ -244,10 +244,11 @@ class SiteChange:
             return False
         twins = {f"{record_key(path)}.{suffix}" for suffix in FORMATS} - {path}
         twins.add(in_other_folder(path, self.config))
-        if any(twin in self.records or twin in self.logged for twin in twins) and (
-            village := _read_page_states(self.site, slug)
-        ):
-            return path.removeprefix(f"{village.folder}/") in village.records
+        if any(twin in self.records or twin in self.logged for twin in twins):
+            # Several files may have this address, so ask the built site which one it shows.
+            village = _read_page_states(self.site, slug)
+            if village:
+                return path.removeprefix(f"{village.folder}/") in village.records
         return path.rpartition("/")[2] in _VILLAGE_FILES or self._address(path) in self.built_pages(slug)
 
     def _address(self, path: str) -> str:
@@ -272,15 +273,17 @@ class SiteChange:
 
     def _is_withdrawn(self, path: str) -> bool:
         """Return whether a record was deleted on purpose, and not replaced by a new file that got no page."""
+        if path in self.records:
+            return False
         item, name = path.split("/")[-2:]
+        village_name = self.folder_of(path).rpartition("/")[2]
         added = (other for paths in self.changes.values() for other in paths if other not in self.logged)
-        home = self.folder_of(path)
-        return path not in self.records and not any(
-            other.endswith(f"/{name}") or f"/{item}/" in other
-            for other in added
-            if self.folder_of(other).rpartition("/")[2] == home.rpartition("/")[2]
-            and not self._is_in_built_site(other)
-        )
+        for other in added:
+            if self.folder_of(other).rpartition("/")[2] != village_name or self._is_in_built_site(other):
+                continue
+            if other.endswith(f"/{name}") or f"/{item}/" in other:
+                return False
+        return True
 
 
 def _read_page_states(site: Path | None, slug: str) -> ShownVillage | None:

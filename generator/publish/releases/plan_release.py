@@ -47,20 +47,21 @@ _ASSETS = "assets/"
 
 
 class ReleaseNotice(NamedTuple):
-    """The warnings that a publication prints in addition to its file counts.
+    """The warnings that a publication prints in addition to its file counts."""
 
-    ``kept`` villages keep their old pages, and ``lost`` villages could not keep them. ``stand_ins`` are
-    unreadable files whose earlier version is used. ``withdrawn`` are published records that were deleted, and
-    ``hidden`` those that an error now holds back. A rollback ends for the ``released`` villages, or for all
-    with ``ends_rollback``.
-    """
-
+    # The villages that keep their old pages.
     kept: tuple[KeptVillage, ...] = ()
+    # The villages that should have kept their old pages, but could not.
     lost: tuple[KeptVillage, ...] = ()
+    # The unreadable files whose earlier version is used.
     stand_ins: tuple[str, ...] = ()
+    # The published records that were deleted.
     withdrawn: tuple[str, ...] = ()
+    # Whether a rollback ends for all villages.
     ends_rollback: bool = False
+    # The villages for which a rollback ends.
     released: tuple[str, ...] = ()
+    # The published records that an error now keeps off the site.
     hidden: tuple[str, ...] = ()
     # The slugs of the villages in ``kept`` that have no old pages, and so are not on the site at all.
     absent: tuple[str, ...] = ()
@@ -117,8 +118,10 @@ def plan_release(
     kept: list[KeptVillage] = []
     lost: list[KeptVillage] = []
     for village in wanted.values():
-        is_dropped = village.slug in dropped
-        (kept if may_keep and not is_dropped else lost).append(village)
+        if may_keep and village.slug not in dropped:
+            kept.append(village)
+        else:
+            lost.append(village)
     # For a village that failed to build, the build folder can hold only outdated pages. Never publish those.
     left_out = [*kept, *(village for village in lost if village.reason is KeepReason.UNBUILT)]
     roots = _built_roots(change, left_out)
@@ -128,14 +131,13 @@ def plan_release(
     roots |= kept_roots
     files, carried = _portal_files(change, kept, is_back=bool(rolled_back))
     records = change.served_records(left_out)
+    new_parts = [manifest_path for manifest_path in roots if manifest_path not in kept_roots]
     notice = ReleaseNotice(
         kept=tuple(kept),
         lost=tuple(village for village in lost if village.part in change.former.parts),
         stand_ins=change.county.stand_ins,
         withdrawn=tuple(_withdrawn(change, records)),
-        hidden=tuple(
-            change.newly_held(manifest_path for manifest_path in roots if manifest_path not in kept_roots)
-        ),
+        hidden=tuple(change.newly_held(new_parts)),
         absent=tuple(village.slug for village in kept if village.part not in kept_roots),
         waiting=tuple(path_on_disk(change.config.root, path) for path in sorted(change.waiting)),
         ends_rollback=bool(was_held) and not rolled_back,
@@ -213,7 +215,9 @@ def _kept_roots(
 ) -> dict[str, str]:
     """Return the root hashes of the ``kept`` villages' live files, after removing expired lists."""
     served = change.served
-    trees = [tree for village in kept if served is not None and (tree := tree_in(served, village.part))]
+    if served is None:
+        return {}
+    trees = [tree for village in kept if (tree := tree_in(served, village.part))]
     if not trees:
         return {}
     for location in (RELEASES, TREES):

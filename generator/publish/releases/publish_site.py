@@ -93,63 +93,58 @@ from generator.read.folders.stored_files import COMMITMENT_SUFFIX
 
 
 class PublishOptions(NamedTuple):
-    """How a site is published.
+    """How a site is published."""
 
-    ``signer`` signs the new log entry, and the authority at ``tsa_url`` time-stamps it. ``pushes`` say which
-    account pushed which commits. ``day`` is today, and decides which lists of persons have expired.
-
-    ``scan`` finds personal data, and ``rules_digest`` identifies its rules. Unless that digest is "", files
-    that passed the same rules, or those of ``stricter_digest``, are not scanned again. A ``pipeline`` has no
-    earlier release on disk, so it says which files those are; the manifest then records the digest.
-
-    ``keep`` is the number of releases kept for rollbacks. ``is_whole`` reuses nothing from earlier releases.
-    With ``only_changes``, a site that equals the live one is not published. The villages ``dropped`` (slugs)
-    may lose published pages.
-
-    ``waiting`` is called if another publisher holds the lock. ``county`` saves reading the villages again.
-    ``outdated`` returns the folders whose records changed after the build, or None if that is unknown.
-
-    ``pages_host`` is the code host whose Pages will serve the site. A site beyond that host's size limit, or
-    the county's, is refused unless it ``is_takedown``: a publication that only removes expired lists.
-    ``has_compressed_copies`` is False for a host that would not serve the assets' .gz and .br files.
-    """
-
+    # Finds personal data.
     scan: Scan
+    # Today's date, which decides which lists of persons have expired.
     day: date
+    # Identifies the rules of ``scan``. Unless it is "", files that passed these rules are not scanned again.
     rules_digest: str = ""
+    # Signs the new log entry.
     signer: Signer | None = None
+    # The authority that time-stamps the new log entry.
     tsa_url: str = ""
+    # The number of releases kept for rollbacks.
     keep: int = KEEP
+    # Whether to reuse nothing from earlier releases.
     is_whole: bool = False
+    # Whether to skip the publication if the site equals the live one.
     only_changes: bool = False
+    # Called if another publisher holds the lock.
     waiting: Callable[[], None] = lambda: None
+    # Saves reading the villages again.
     county: County | None = None
+    # Which account pushed which commits.
     pushes: Sequence[Push] = ()
+    # The slugs of the villages that may lose published pages.
     dropped: tuple[str, ...] = ()
+    # Returns the folders whose records changed after the build, or None if that is unknown.
     outdated: Callable[[SiteChange], list[str] | None] = lambda change: None
+    # Which files have already passed the scan, in a pipeline, which has no earlier release on disk.
+    # If it is given, the manifest records ``rules_digest``.
     pipeline: PipelineSite | None = None
+    # Identifies stricter rules; files that passed those are not scanned again either.
     stricter_digest: str | None = None
+    # The code host whose Pages will serve the site. A site beyond its size limit is refused.
     pages_host: str = ""
+    # Whether the publication only removes expired lists, and so ignores all size limits.
     is_takedown: bool = False
+    # False for a host that would not serve the assets' .gz and .br files.
     has_compressed_copies: bool = True
 
 
 class PublishResult(NamedTuple):
-    """A finished publication: its log entry, what changed, and the folder of the release.
-
-    ``signer`` names who signed the entry, "" if unsigned. ``timestamp_error`` says why a requested time stamp
-    is missing. ``is_early`` is true if the previous log entry has a later time. ``usage`` is None for a
-    site without a size limit.
-    """
+    """A finished publication: its log entry, what changed, and the folder of the release."""
 
     entry: LogEntry
     change: ReleaseDiff
     folder: Path
-    signer: str = ""
-    timestamp_error: str = ""
-    is_early: bool = False
+    signer: str = ""  # "" if the entry is unsigned
+    timestamp_error: str = ""  # why a requested time stamp is missing
+    is_early: bool = False  # whether the previous log entry has a later time
     notice: ReleaseNotice = NO_NOTICE
-    usage: HostUsage | None = None
+    usage: HostUsage | None = None  # None for a site without a size limit
 
     @property
     def number(self) -> int:
@@ -442,7 +437,9 @@ def outdated_site(change: SiteChange, folders: Sequence[str] | None) -> ReleaseP
     else:
         is_outdated = bool(commit) and has_other_config(config, commit)
     display_path = config.display_path(config.settings.content)
-    village_paths = [f"{display_path}/{folder}" for folder in folders or ()] or [MANIFEST] * is_outdated
+    village_paths = [f"{display_path}/{folder}" for folder in folders or ()]
+    if is_outdated and not village_paths:
+        village_paths = [MANIFEST]
     return ReleaseProblems(
         tuple(Finding.of("site-outdated", Place(village_path)) for village_path in village_paths)
     )
@@ -478,13 +475,10 @@ def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
     if private is None or not log.last_purge:
         return
     top_folder = purged_lists(config.root, private)
-    redone = (
-        (top_folder / REDONE).read_bytes()
-        if top_folder is not None and (top_folder / REDONE).is_file()
-        else b""
-    )
+    redone = b""
+    if top_folder is not None and (top_folder / REDONE).is_file():
+        redone = (top_folder / REDONE).read_bytes()
     known_purges = {note.digest for note in county_erasures(config.root, private)}
-    if (problem := stale_lists_problem(log.entries, known_purges, redone)) and any(
-        private.rglob("*.[cC][sS][vV]")
-    ):
+    problem = stale_lists_problem(log.entries, known_purges, redone)
+    if problem and any(private.rglob("*.[cC][sS][vV]")):
         raise SetupError(_("Not published: {problem}").format(problem=problem))

@@ -73,10 +73,9 @@ def hashes_from_log(
     except (OSError, ValueError, TypeError):
         return None
     content = config.settings.content
+    command = ("diff-tree", "-r", "-z", "--name-only", "--no-renames")
     # In a subfolder git would compare only the paths below that subfolder's name: ":/" asks for all.
-    diff = try_git(
-        content, "diff-tree", "-r", "-z", "--name-only", "--no-renames", logged_tree, tree, "--", ":/"
-    )
+    diff = try_git(content, *command, logged_tree, tree, "--", ":/")
     if diff.returncode:
         return None
     display_path = config.display_path(content)

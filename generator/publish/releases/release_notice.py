@@ -74,17 +74,19 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
 
 def kept_notes(manifest: Manifest | None, entries: Sequence[LogEntry] = ()) -> Iterator[str]:
     """Yield messages about the pages of a published site that are older than the commit in its manifest."""
-    if manifest is not None and (names := manifest.named(KEPT)):
+    kept = manifest.named(KEPT) if manifest is not None else ()
+    held = manifest.named(HELD) if manifest is not None else ()
+    if kept:
         yield _(
             "Because of errors, the site still shows earlier versions of these, "
             "not the versions now in the repository: {names}"
-        ).format(names=_listed(names))
-    if manifest is not None and (names := manifest.named(HELD)):
+        ).format(names=_listed(kept))
+    if held:
         yield _(
             "These villages and the county's portal are still rolled back, "
             "and do not reflect the current repository: {names}"
-        ).format(names=_listed(names))
-    if (entries and entries[-1].kind == LogKind.ROLLBACK) or (manifest is not None and manifest.named(HELD)):
+        ).format(names=_listed(held))
+    if held or (entries and entries[-1].kind == LogKind.ROLLBACK):
         yield _(
             "The pages that were rolled back were built earlier, and do not yet list the later corrections: "
             "see cunwu diff --corrections"
@@ -126,8 +128,6 @@ def _why(village: KeptVillage) -> str:
 
 def _listed(names: Sequence[str]) -> str:
     text = _(", ").join(names[:_MAX_LISTED])
-    return (
-        text
-        if len(names) <= _MAX_LISTED
-        else _("{names} and others, {count} in total").format(names=text, count=len(names))
-    )
+    if len(names) <= _MAX_LISTED:
+        return text
+    return _("{names} and others, {count} in total").format(names=text, count=len(names))

@@ -56,10 +56,11 @@ def site_comparison(config: CountyConfig) -> Callable[[Path, Path], bool]:
         second = manifest(other)
         if (first.files, first.parts) == (second.files, second.parts):
             return True
-        this, that = (manifest.facts.get("commit") or "-" for manifest in (first, second))
-        if first.facts.get("engine") != second.facts.get("engine") or not records(this):
+        first_commit, second_commit = (manifest.facts.get("commit") or "-" for manifest in (first, second))
+        if first.facts.get("engine") != second.facts.get("engine") or not records(first_commit):
             return False
-        return records(this) == records(that) and settings(this) == settings(that)
+        has_same_records = records(first_commit) == records(second_commit)
+        return has_same_records and settings(first_commit) == settings(second_commit)
 
     return is_same
 

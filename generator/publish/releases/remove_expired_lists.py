@@ -128,7 +128,9 @@ def _present_slug(tree: VillageTree, registers: PublicationRegisters) -> str:
     slug = tree.metadata.part.rpartition("/")[0]
     path = tree.files / slug / SHOWN
     page_states = read_shown(path.read_bytes()) if path.is_file() else None
-    return (page_states is not None and registers.slug_at(page_states.folder)) or slug
+    if page_states is None:
+        return slug
+    return registers.slug_at(page_states.folder) or slug
 
 
 def _last_days(
@@ -159,7 +161,8 @@ def _tree_without(
         end = date.fromisoformat(displayed.end)
         # If the display was ended early, the prepared replacement page would state the wrong end date. A
         # plain notice is used instead.
-        if is_early := day <= end or (ends[displayed] or end) < end:
+        is_early = day <= end or (ends[displayed] or end) < end
+        if is_early:
             ended.append(displayed)
         may_mask = not registers.hides_more(displayed.item, displayed.stem, is_displayed=False)
         commitment = f"{slug}/data/{file_name(displayed.item, displayed.stem)}{COMMITMENT_SUFFIX}"
@@ -195,14 +198,14 @@ def plain_notice(end: date, day: date, language: Language | None, *, is_early: b
     from generator.render.parts.number_text import day as in_words
 
     with use_language(language):
-        why = (
-            _(
+        if is_early:
+            why = _(
                 "This page was to be displayed until {end}; according to the current register, "
                 "its display period has ended, so the list is no longer shown."
             )
-            if is_early
-            else _("The display ended on {end}; the list is no longer shown.")
-        ).format(end=in_words(end))
+        else:
+            why = _("The display ended on {end}; the list is no longer shown.")
+        why = why.format(end=in_words(end))
         when = _(
             "This page was built earlier, "
             "and was updated on {day} because the list is outside its display period."

@@ -41,9 +41,7 @@ def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> 
     """Return those village ``folders`` that the last rollback reverted and that have not changed since.
 
     A rollback that reverted the configuration applies to every village, until the configuration changes
-    again.
-
-    The result is empty if the rollback's saved state or its commit cannot be read.
+    again. The result is empty if the rollback's saved state or its commit cannot be read.
     """
     try:
         head, rolled_back, is_for_config = json.loads((target / _STATE_FILE).read_bytes())
@@ -52,9 +50,9 @@ def still_held(config: CountyConfig, target: Path, folders: Collection[str]) -> 
     since = _changed_since(config, head)
     if since is None:
         return set()
-    return (
-        set(folders if is_for_config and not since.has_config else rolled_back) & set(folders) - since.folders
-    )
+    holds_all = is_for_config and not since.has_config
+    held = set(folders) if holds_all else set(folders) & set(rolled_back)
+    return held - since.folders
 
 
 def has_other_config(config: CountyConfig, commit: str) -> bool:
@@ -67,8 +65,8 @@ def _changed_since(config: CountyConfig, commit: str) -> _Difference | None:
     """Return what differs between ``commit`` and HEAD; None where the repository lacks that commit."""
     if not commit:
         return None
-    options = ("--name-only", "-z", "--no-renames", "--relative", "--end-of-options")
-    diff = try_git(config.settings.content, "diff", *options, commit, "HEAD", "--", ".")
+    command = ("diff", "--name-only", "-z", "--no-renames", "--relative", "--end-of-options")
+    diff = try_git(config.settings.content, *command, commit, "HEAD", "--", ".")
     if diff.returncode:
         return None
     paths = os.fsdecode(diff.stdout).split("\0")[:-1]

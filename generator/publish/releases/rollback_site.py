@@ -190,7 +190,7 @@ def _choose_release(
         older = (folder for folder in others if log_line_number(folder) < origin)
         others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
     available = _(", ").join(str(log_line_number(folder)) for folder in others)
-    chosen = next((f for f in others if wanted is None or log_line_number(f) == wanted), None)
+    chosen = next((folder for folder in others if wanted is None or log_line_number(folder) == wanted), None)
     if chosen is None and available:
         raise SetupError(
             _("the site of publication {wanted} was not kept; you can roll back to: {kept}").format(

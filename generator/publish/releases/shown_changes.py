@@ -106,7 +106,8 @@ def _with_earlier_authors(
             names = touched.get(path) or spellings_of(root, path) or [path]
             file = next((name for name in names[1:] if _digest_at(reader, old, name)), names[0])
             digest = _digest_at(reader, old, file)
-            added += [path] if digest is None else []
+            if digest is None:
+                added.append(path)
             if digest == logged.get(path):
                 authors_of[path] = by.get(path, set())
                 continue
@@ -142,7 +143,8 @@ def _digest_at(reader: BlobReader, commit: str, path: str) -> str | None:
 
 def _before_changes(root: Path, commit: str, path: str) -> list[str]:
     """Return the commit before each change of ``path`` up to ``commit``, newest first."""
-    parents = git_output(root, "log", "--first-parent", "--format=%P", commit, "--", f":(literal){path}")
+    command = ("log", "--first-parent", "--format=%P")
+    parents = git_output(root, *command, commit, "--", f":(literal){path}")
     return [line.split()[0] for line in (parents or "").splitlines() if line]
 
 

@@ -61,21 +61,17 @@ class ReleaseDiff(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class StagedRelease:
-    """A release that is being written in ``folder`` and is not served yet.
-
-    ``fresh`` are the village trees made for it, ``known`` the reused ones. ``before`` holds, by manifest
-    path, the trusted trees that the fresh ones replace. Of the portal's files, ``copied`` come from the built
-    site and ``linked`` from the release ``former``.
-    """
+    """A release that is being written in ``folder`` and is not served yet."""
 
     target: Path
     folder: Path
     manifest: Manifest
-    fresh: tuple[VillageTree, ...]
-    known: tuple[VillageTree, ...]
-    copied: frozenset[str]
-    linked: frozenset[str]
+    fresh: tuple[VillageTree, ...]  # the village trees made for this release
+    known: tuple[VillageTree, ...]  # the reused trees
+    copied: frozenset[str]  # the portal's files that come from the built site
+    linked: frozenset[str]  # the portal's files that come from the release ``former``
     former: Path | None
+    # The trusted trees that the fresh ones replace, by manifest path.
     before: Mapping[str, VillageTree] = field(default_factory=dict)
 
     def __enter__(self) -> StagedRelease:
@@ -100,7 +96,7 @@ def stage(
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
     An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
-    copied anew. The files and village manifests ``carried`` come from the served release. The new
+    copied again. The files and village manifests ``carried`` come from the served release. The new
     trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
     """
     for location in (RELEASES, TREES):
@@ -184,7 +180,8 @@ def change_between(former: Path | None, site: Path, trees: Iterable[VillageTree]
     for manifest_name, root_hash in old.parts.items():
         if former is not None and new.parts.get(manifest_name) != root_hash:
             before |= names_in(former / manifest_name)
-            villages += [] if manifest_name in new.parts else [manifest_name.rpartition("/")[0]]
+            if manifest_name not in new.parts:
+                villages.append(manifest_name.rpartition("/")[0])
     common = before.keys() & after.keys()
     equal = sum(before[path] == after[path] for path in common)
     return ReleaseDiff(
@@ -224,9 +221,9 @@ def fill_tree(site: Path, tree: VillageTree, former: VillageTree | None) -> dict
     Returns what was written, by path, for as many files as may be held in memory.
     """
     paths = (part_at(site / tree.metadata.part) or Manifest({})).files
-    former_files = (
-        (part_at(former.files / tree.metadata.part) or Manifest({})).files if former is not None else {}
-    )
+    former_files: Mapping[str, str] = {}
+    if former is not None:
+        former_files = (part_at(former.files / tree.metadata.part) or Manifest({})).files
     # Use strings because pathlib is slow, and a city's site has a million files.
     built = str(site)
     new = str(tree.files)

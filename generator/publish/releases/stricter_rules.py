@@ -38,7 +38,8 @@ def stricter_digest(note: Path, phones: Sequence[str], allowlist: Allowlist, day
 def carry_scans(release: Path, stricter: str, digest: str) -> None:
     """Mark the files of ``release`` that passed the privacy rules ``stricter`` as passing ``digest`` too."""
     for tree in trees_of(release).values():
-        if (known := tree.metadata).rules_digest == stricter:
-            tree.update_metadata(rules_digest=digest, lists=known.lists, register=known.register)
+        metadata = tree.metadata
+        if metadata.rules_digest == stricter:
+            tree.update_metadata(rules_digest=digest, lists=metadata.lists, register=metadata.register)
     if read_rules(release) == stricter:
         rules_file(release).write_text(digest, encoding="ascii")

@@ -122,12 +122,10 @@ def _summaries_digest(
     county: County, villages: Sequence[PortalVillage], failed: Sequence[Village], context: PortalContext
 ) -> str:
     """Return a digest of the inputs that the portal and the audit site have in common."""
-    return digest_of(
-        context.setup,
-        repr((county.townships, [(village.slug, village.name) for village in failed])),
-        *(village.summary for village in villages),
-        *(f"{village.slug} {village.leftovers}" for village in villages if village.leftovers),
-    )
+    failed_names = [(village.slug, village.name) for village in failed]
+    summaries = [village.summary for village in villages]
+    leftovers = [f"{village.slug} {village.leftovers}" for village in villages if village.leftovers]
+    return digest_of(context.setup, repr((county.townships, failed_names)), *summaries, *leftovers)
 
 
 def _unpacked_summaries(
@@ -157,7 +155,8 @@ class AggregateCache:
     """Caches totals over a township's villages, keyed by a digest of the name and the villages."""
 
     def __init__(self, cache: CacheDatabase, digest: Callable[[str, Sequence[VillageSummary]], str]) -> None:
-        self._cache, self._digest = cache, digest
+        self._cache = cache
+        self._digest = digest
         self._values = dict(cache.items(_AGGREGATES))
         self._unused = set(self._values)
 

@@ -12,27 +12,25 @@ from generator.publish.builder.audit_step import AuditStep
 
 @dataclass(frozen=True, slots=True)
 class PortalContext:
-    """Where portal and audit site are written, and for which day and commit.
-
-    ``head`` is the commit of the public records, "" where there is none. ``work`` is a scratch folder for
-    large files, ``cache`` the folder of compiled templates. ``unbuilt`` are the slugs of the villages that
-    could not be built.
-    """
+    """Where the portal and the audit site are written, and for which date and commit."""
 
     site: Path
     audit: Path
-    work: Path
-    cache: Path
+    work: Path  # a scratch folder for large files
+    cache: Path  # the folder of compiled templates
     as_of: date
-    setup: str
+    setup: str  # the digest of the configuration
     engine: str
-    head: str
+    head: str  # the commit of the public records; "" if there is none
     is_shallow: bool = False
-    unbuilt: tuple[str, ...] = ()
+    unbuilt: tuple[str, ...] = ()  # the slugs of the villages that could not be built
     audit_step: AuditStep = field(kw_only=True)
 
     def facts(self) -> dict[str, str]:
         """Return the build's metadata for the manifest."""
         facts = {"as_of": self.as_of.isoformat(), "engine": self.engine, "commit": self.head}
-        facts |= {UNBUILT: "\n".join(self.unbuilt)} if self.unbuilt else {}
-        return facts | ({HISTORY: SHALLOW} if self.is_shallow else {})
+        if self.unbuilt:
+            facts[UNBUILT] = "\n".join(self.unbuilt)
+        if self.is_shallow:
+            facts[HISTORY] = SHALLOW
+        return facts

@@ -100,13 +100,13 @@ class PortalRenderer:
         context = self._context
         with use_language(edition.language):
             site, page_groups = context.audit_step.plan(
-                self._config,
-                self._townships,
-                self._summaries,
-                context.as_of,
-                self._renderer,
-                self._remember,
-                worklist,
+                config=self._config,
+                townships=self._townships,
+                summaries=self._summaries,
+                as_of=context.as_of,
+                renderer=self._renderer,
+                remember=self._remember,
+                worklist=worklist,
             )
         site = edition.localised(site)
         if edition.prefix:
@@ -149,7 +149,7 @@ class PortalRenderer:
     def _rendered(self, make: Callable[[], Page], site: Site, language: Language | None) -> bytes:
         with use_language(language):
             page = self._page_renderer.print(site, make())
-        # Auditors also open their site from a disk.
+        # The audit site's links must also work when it is opened from a disk.
         return page if site.is_public else with_file_links(page)
 
     def _static_group(self, name: str, files: Callable[[], Sequence[File]]) -> PageGroup:

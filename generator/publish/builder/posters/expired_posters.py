@@ -33,7 +33,8 @@ def clear_posters(root: Path, today: date) -> Iterator[Path]:
     notes = _notes(root)
     usual = {str(path.resolve()) for path in BuildPaths.below(root).posters.glob("*.pdf")}
     paths = [Path(name) for name in sorted(usual | set(notes)) if notes.get(name) != ""]
-    if not (paths := [path for path in paths if path.is_file()]):
+    paths = [path for path in paths if path.is_file()]
+    if not paths:
         return
     config = current_config(root)
     registers = PublicationRegisters(config)
@@ -54,9 +55,8 @@ def _is_over(name: str, registers: PublicationRegisters, today: date) -> bool:
         slug, separator, file_stem = name.partition(f"-{item.name}-")
         if separator and item.is_private:
             span = registers.spans(slug, date.max).get((item.name, file_stem))
-            return (span is None or span[1] < today) and registers.hides_more(
-                item.name, file_stem, is_displayed=True
-            )
+            has_ended = span is None or span[1] < today
+            return has_ended and registers.hides_more(item.name, file_stem, is_displayed=True)
     return False
 
 

@@ -41,22 +41,17 @@ from generator.render.village.poster_page import (
 
 @dataclass(frozen=True, slots=True)
 class Poster:
-    """One poster: its title, its PDF, and the facts that the command reports about it.
-
-    ``is_list`` marks the poster of a list of persons. ``is_closed`` means that the list's names are omitted,
-    and ``is_lacking`` that the list should be on display but is not on this machine. ``missing`` has the
-    characters that no font covers.
-    """
+    """One poster: its title, its PDF, and the facts that the command reports about it."""
 
     title: str
     file: File
     pages: int
     is_held_back: bool
-    is_closed: bool
+    is_closed: bool  # whether the list's names are omitted
     is_cut: bool
-    missing: str
-    is_list: bool = False
-    is_lacking: bool = False
+    missing: str  # the characters that no font covers
+    is_list: bool = False  # whether it shows a list of persons
+    is_lacking: bool = False  # whether the list should be on display, but is not on this machine
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,6 +83,7 @@ class Posters:
         for resource in resources_for(self.village_data, file_stem, items):
             view = self._view(resource, most_rows)
             pdf = pdf_of(self._scanned_html(resource, view, paper))
+            obligation = self.village_data.obligations.get(resource.path)
             yield Poster(
                 title=self._title(resource),
                 file=File(f"{self._file_stem(resource, paper)}.pdf", pdf.content),
@@ -97,8 +93,7 @@ class Posters:
                 is_cut=bool(view.left_out),
                 missing=pdf.missing,
                 is_list=resource.item.is_private,
-                is_lacking=resource.is_forgotten
-                and is_on_display(self.village_data.obligations.get(resource.path)),
+                is_lacking=resource.is_forgotten and is_on_display(obligation),
             )
 
     def html_of(self, resource: Resource) -> str:

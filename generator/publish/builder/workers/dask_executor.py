@@ -258,28 +258,21 @@ class UploadHook(Protocol):
 
 @dataclass(frozen=True, slots=True)
 class WorkerConfig:
-    """What a remote worker needs to make its own VillageBuilder.
+    """What a remote worker needs to make its own VillageBuilder."""
 
-    ``root`` is a shared folder or, where ``remote`` names a git repository, the county's path in it at
-    ``commit``. ``private_content`` and ``receipts`` ("" for none) are never in that repository; the worker
-    must see the folders in ``needed``. ``private_place`` is the private content folder relative to the
-    county. The worker's own configuration must have the digest ``setup``. It calls ``deliver`` with each
-    village built.
-    """
-
-    root: str
-    remote: str
+    root: str  # a shared folder, or the county's path in the repository ``remote``
+    remote: str  # a git repository, or "" for a shared folder
     commit: str
-    private_content: str
-    private_place: str
-    receipts: str
-    needed: tuple[str, ...]
-    setup: str
+    private_content: str  # "" for none; never in the repository
+    private_place: str  # the private content folder, relative to the county
+    receipts: str  # "" for none; never in the repository
+    needed: tuple[str, ...]  # the folders that the worker must be able to see
+    setup: str  # the digest that the worker's own configuration must have
     as_of: date
     output: str
     states: str
     townships: tuple[Township, ...]
-    deliver: UploadHook | None = None
+    deliver: UploadHook | None = None  # called with each village that was built
     today: date | None = None
     audit_step: AuditStep = field(kw_only=True)
 
@@ -295,6 +288,7 @@ def brief_of(
     """Return the settings that remote workers need; ``location`` is the county's path in the repository."""
     settings = context.config.settings
     shared = (settings.private_content, settings.receipts)
+    needed = tuple(str(folder) for folder in shared if folder is not None and folder.is_dir())
     return WorkerConfig(
         root=location if remote else str(context.config.root),
         remote=remote,
@@ -302,7 +296,7 @@ def brief_of(
         private_content=str(settings.private_content or ""),
         private_place=os.path.relpath(settings.private_content or "", context.config.root),
         receipts=str(settings.receipts or ""),
-        needed=tuple(str(folder) for folder in shared if folder is not None and folder.is_dir()),
+        needed=needed,
         setup=context.setup,
         as_of=context.as_of,
         today=context.today,
