@@ -41,24 +41,23 @@ EXTRA_FACTS: Mapping[str, frozenset[str]] = {
 
 @dataclass(frozen=True, slots=True)
 class Language:
-    """One language, with missing translations filled in from the county's main language.
+    """One language, with missing translations filled in from the county's main language."""
 
-    ``code`` is a BCP 47 tag and ``name`` the native name. ``messages`` are the program's, ``terms`` those of
-    schemas and settings. ``plurals`` holds the plural forms; ``plural_of`` gives the form's index for 0 to
-    399, and repeats modulo 200 above that. ``places`` spells the names of places for a reader of the desk.
-
-    ``name_fact`` is set only for a reader of the language in which the county keeps its files. It takes a
-    message's placeholder and its value, and returns the value as those files spell it.
-    """
-
+    # A BCP 47 tag, and the language's native name.
     code: str
     name: str
+    # The translations of the program's messages, and of the terms in schemas and settings.
     messages: Mapping[str, str] = field(repr=False)
     terms: Mapping[str, str] = field(repr=False)
+    # The plural forms of each message that has several.
     plurals: Mapping[str, tuple[str, ...]] = field(default_factory=dict, repr=False)
+    # The index of the plural form for each number from 0 to 399. Above that, it repeats modulo 200.
     plural_of: tuple[int, ...] = field(default=(0,), repr=False)
     is_rtl: bool = False
+    # The spellings of place names for a reader of the desk.
     places: Mapping[str, str] = field(default_factory=dict, repr=False)
+    # Takes a message's placeholder and its value, and returns the value as the county's files spell it.
+    # This is set only if the county keeps its files in this language.
     name_fact: Callable[[str, str], str] | None = field(default=None, repr=False)
 
     def say(self, message: str) -> str:
@@ -75,6 +74,8 @@ class Language:
         return forms[min(self._form(abs(int(number))), len(forms) - 1)]
 
     def _form(self, number: int) -> int:
-        # Every rule of CLDR looks at the last two digits, and at small numbers as they are.
+        if len(self.plural_of) == 1:
+            return self.plural_of[0]
+        # CLDR's plural rules depend only on the last two digits, except for small numbers.
         index = number if number < len(self.plural_of) else number % 200 + len(self.plural_of) - 200
-        return self.plural_of[max(0, index)] if len(self.plural_of) > 1 else self.plural_of[0]
+        return self.plural_of[max(0, index)]

@@ -3,9 +3,9 @@
 The source has each message in English, and ``locale/zh_Hans`` has its Chinese text. From there on, the Chinese
 text identifies the message: it is what we store and sign, and the key of all other catalogues.
 
-What is printed follows the user; what is stored follows the county. For a user of another language a verb
-runs under ``lazy_messages``, so every text is still Chinese, and only ``for_user`` words it anew. A text that
-loses its template on the way (in an f-string, in ``str.join``) is printed in Chinese.
+Printed text is in the user's language, and stored text is in the county's. For a user of another language, a
+command runs under ``lazy_messages``, so every text is still Chinese until ``for_user`` translates it. A text
+that loses its template before then (in an f-string, or in ``str.join``) is printed in Chinese.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ from generator.core.language.shipped_catalogue import chinese_text
 _translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
-# One for all threads, unlike the current language.
+# The user's language is shared by all threads, unlike the current language.
 _user_language: Language | None = None
 # The language of notes and errors on the terminal, and whether only the system's locale has suggested it.
 _terminal_language: Language | None = None
@@ -37,7 +37,7 @@ _is_from_locale = False
 _reader_language: ContextVar[Language | None] = ContextVar("reader_language")
 # The placeholders that hold a term of the schemas or the law. All others may hold a record's own words.
 _TERM_FACTS = frozenset({"term", "item", "unit", "basis", "round", "less", "more", "target", "what"})
-# Those that hold a column or a choice, which a file may have to spell in Chinese.
+# The placeholders that hold a column or a choice, which a file may have to spell in Chinese.
 _SPELT_FACTS = frozenset({"column", "columns", "known", "allowed", "category", "likely", "stage"})
 # What ends a sentence or a clause in Chinese, and in languages that put a space after it.
 _WIDE_STOPS = ("。", "？", "！", "；", "：", "，")
@@ -238,7 +238,7 @@ def user_reads(language: Language, *, is_from_locale: bool = False) -> Iterator[
     """Within the block, let ``for_user`` and ``for_terminal`` word messages in ``language``."""
     global _user_language, _terminal_language, _is_from_locale  # noqa: PLW0603
     former = (_user_language, _terminal_language, _is_from_locale)
-    # A copy, to tell it from an edition of the site in the same language.
+    # Use a copy, so that it is not identical to the language of a site's edition.
     _user_language = replace(language)
     _terminal_language = language
     _is_from_locale = is_from_locale
@@ -321,12 +321,12 @@ def in_current_language(text: str) -> str:
 
 
 class LazyText(str):
-    """A Chinese text that knows what it was made of, also after ``+``."""
+    """A Chinese text that remembers its template and parts, even after ``+``."""
 
     __slots__ = ()
 
     def __add__(self, other: str) -> str:
-        # Markup must get its turn, to escape this text.
+        # Leave markup to its own ``__radd__``, which escapes this text.
         is_text = type(other) is str or isinstance(other, LazyText)
         return LazyMessage().join((self, other)) if is_text else str(self) + other
 
@@ -371,7 +371,8 @@ class FormattedMessage(LazyText):
     def __new__(cls, message: str, facts: dict[str, object], text: str) -> FormattedMessage:
         """Return ``text``, made of ``message`` and ``facts``."""
         instance = super().__new__(cls, text)
-        instance.message, instance.facts = message, facts
+        instance.message = message
+        instance.facts = facts
         return instance
 
     def __reduce__(self) -> tuple[object, ...]:
@@ -396,7 +397,8 @@ class JoinedMessage(LazyText):
     def __new__(cls, mark: str, parts: list[str], text: str) -> JoinedMessage:
         """Return ``text``, made of ``parts`` with ``mark`` between them."""
         instance = super().__new__(cls, text)
-        instance.mark, instance.parts = mark, parts
+        instance.mark = mark
+        instance.parts = parts
         return instance
 
     def __reduce__(self) -> tuple[object, ...]:
@@ -458,7 +460,7 @@ def _spelt(message: str, placeholder: str, text: str) -> str:
     language = _language.get()
     if language is not None and language.name_fact is not None:
         return _named(language.name_fact, placeholder, text)
-    # A command is there to be copied.
+    # A message with an option quotes a command to be copied, so its values get no glosses.
     return glossed(text) if placeholder in _SPELT_FACTS and "--" not in message else text
 
 
@@ -478,9 +480,8 @@ def _reworded(fact: object, *, guesses_terms: bool) -> object:
             facts[name] = _reworded(shown, guesses_terms=guesses_terms or name in _TERM_FACTS)
         number = getattr(fact.message, "number", None)
         message = str(fact.message)
-        return (translate_message(message) if number is None else translate_counted(message, number)).format(
-            **facts
-        )
+        template = translate_message(message) if number is None else translate_counted(message, number)
+        return template.format(**facts)
     if isinstance(fact, JoinedMessage):
         parts = [str(_reworded(part, guesses_terms=guesses_terms)) for part in fact.parts]
         return translate_message(fact.mark).join(parts) if fact.mark else _run_together(fact.parts, parts)
@@ -488,7 +489,8 @@ def _reworded(fact: object, *, guesses_terms: bool) -> object:
         return _reworded(str(fact), guesses_terms=guesses_terms)
     if isinstance(fact, str if guesses_terms else LazyMessage):
         text = str(fact)
-        return translate_term(text) if (translated := translate_message(text)) == text else translated
+        translated = translate_message(text)
+        return translate_term(text) if translated == text else translated
     return fact
 
 
@@ -515,20 +517,19 @@ def _run_together(originals: Iterable[str], translations: Iterable[str]) -> str:
 
 
 class Wording(NamedTuple):
-    """The templates of a finding's message and hint; severity is "error" (错误) or "warning" (提醒).
-
-    ``at_desk`` and ``in_sheet`` replace a hint that would not help at the desk, or in a marked workbook.
-    ``example`` is a made-up case for the manual: its location, if it has one, and a value for each placeholder.
-    It is written "finance/2026-02.csv 第 3 行 | stated=80.00 | computed=90.00".
-    ``counted_by`` names the fact that selects the form of a message that has a plural.
-    """
+    """The templates of a finding's message and hint."""
 
     message: str
     hint: str
+    # Either "error" (错误) or "warning" (提醒).
     severity: str = "error"
+    # An invented case for the manual: its location, if it has one, and a value for each placeholder.
+    # It is written "finance/2026-02.csv 第 3 行 | stated=80.00 | computed=90.00".
     example: str = ""
+    # These replace a hint that would not help at the desk, or in a marked workbook.
     at_desk: str = ""
     in_sheet: str = ""
+    # The name of the fact that selects the form of a message that has a plural.
     counted_by: str = ""
 
     def message_for(self, facts: Mapping[str, object]) -> str:

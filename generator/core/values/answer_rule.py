@@ -8,7 +8,7 @@ from functools import lru_cache
 from string import Formatter
 from typing import NamedTuple
 
-# Placeholders that are no columns: the number of rows, the span of time, the record's title and its year.
+# The placeholders that are not columns: the number of rows, the span of time, the record's title and year.
 COUNT = "count"
 SPAN = "span"
 TITLE = "title"
@@ -29,33 +29,32 @@ TIMES = ("during", "end", "record", "to_date")
 
 @dataclass(frozen=True, slots=True)
 class RowChoice:
-    """Which rows a sentence is about: those of a table, or of the list ``part`` of a document.
+    """Selects the rows that a sentence is about."""
 
-    They hold one of the words of ``where`` in each of its columns, a number above zero in ``having``,
-    and a day or month of the record's year in ``this_year``. If ``is_over_year``, the year's earlier periods
-    count too. With ``number`` ("one" or "several") none is chosen unless there are that many to choose from;
-    with "each" the sentence is said of every row by itself. Only the largest or latest in ``top`` stay.
-    """
-
+    # The document's list that has the rows; "" for a table.
     part: str = ""
+    # For each column, the words of which a row must have one.
     where: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    # A column in which a row must have a number above zero.
     having: str = ""
+    # A column in which a row must have a date or month of the record's year.
     this_year: str = ""
+    # Whether the rows of the year's earlier periods count too.
     is_over_year: bool = False
+    # With "one" or "several", no row is selected unless that many match. With "each", the sentence is
+    # repeated for every row.
     number: str = ""
+    # A column by which only the largest or latest rows are kept.
     top: str = ""
 
 
 class InForce(NamedTuple):
-    """When a row of the table, or of the list ``part``, holds: from the day in ``first`` to that in ``last``.
+    """The columns that say when a row is in force."""
 
-    It does not with one of the words of ``ended`` in one of its columns.
-    """
-
-    part: str
-    first: str
-    last: str
-    ended: Mapping[str, tuple[str, ...]]
+    part: str  # the document's list that has the rows; "" for a table
+    first: str  # the column of the first day
+    last: str  # the column of the last day
+    ended: Mapping[str, tuple[str, ...]]  # by column, the words which mean that a row is no longer in force
 
 
 class Sentence(NamedTuple):
@@ -67,43 +66,43 @@ class Sentence(NamedTuple):
 
 
 class LinesRule(NamedTuple):
-    """An answer's lines: one for each value of the column ``by``. ``figure`` is a single placeholder.
-
-    ``notes`` stay on the page; ``qualifiers`` stand in the label, and so go wherever the line goes.
-    """
+    """An answer's lines: one for each value of the column ``by``."""
 
     title: str
     rows: RowChoice
     by: str
     label: str
-    figure: str
-    notes: tuple[Sentence, ...]
+    figure: str  # a single placeholder
+    notes: tuple[Sentence, ...]  # shown only on the page
     is_outgoing: bool = False
-    qualifiers: tuple[Sentence, ...] = ()
+    qualifiers: tuple[Sentence, ...] = ()  # part of the label, and so shown wherever the line is
 
 
 class AnswerRule(NamedTuple):
-    """One declared answer, or one for ``each`` value of a column.
-
-    ``question`` is printed, ``asked`` only matched. There is no answer without the first of ``sentences``;
-    the others are left out where they cannot be filled in. A ledger's own answer has none. ``counts`` is the
-    word for one row, ``figure`` the placeholder of the main figure, and ``closed`` a remark on the totals
-    that remain of a list of persons. ``remark`` says what the table cannot know. An answer of which one of
-    ``ended`` can be said has that in its heading, and comes after the others.
-    """
+    """One answer that a schema declares."""
 
     name: str
+    # The question that is printed.
     question: str
+    # Other ways of asking, which are only matched.
     asked: tuple[str, ...]
+    # There is no answer without the first sentence. The others are left out if they cannot be filled in.
+    # A ledger's built-in answer has none.
     sentences: tuple[Sentence, ...] = ()
+    # If this names a column, there is one answer for each of its values.
     each: str = ""
     time: str = TIMES[0]
+    # The word for one row.
     counts: str = ""
     heading: str = ""
+    # The placeholder of the main figure.
     figure: str = ""
     lines: LinesRule | None = None
+    # A remark on the totals that remain of a list of persons.
     closed: str = ""
+    # A remark on what the table does not show.
     remark: str = ""
+    # If one of these sentences applies, it goes into the heading, and the answer comes after the others.
     ended: tuple[Sentence, ...] = ()
 
     @property

@@ -1,4 +1,4 @@
-"""Tells from a village's own name for an owner or an account what kind it is.
+"""Derives the kind of an owner or an account from the village's own name for it.
 
 A book is the money of one owner in one account. Each kind has a standard word, which rules and other tables
 use: 二组 (Group 2) is a 组级集体 (group collective), and 专户 (special account) is 银行 (bank).
@@ -82,7 +82,9 @@ def group_number(name: str) -> int | None:
     if match is None:
         return None
     tens, ten, ones = (match[1] or match[2]).translate(_DIGITS).partition("十")
-    return 10 * int(tens or 1) + int(ones.strip("十") or 0) if ten else int(tens)
+    if not ten:
+        return int(tens)
+    return 10 * int(tens or 1) + int(ones.strip("十") or 0)
 
 
 @lru_cache(maxsize=1_024)

@@ -20,5 +20,5 @@ class Clock(NamedTuple):
 
 
 def china_date(moment: datetime) -> date:
-    """Return the day on a villager's calendar at ``moment``: a server elsewhere must not judge by its own."""
+    """Return the date in China at ``moment``, whatever the server's time zone."""
     return moment.astimezone(CHINA).date()

@@ -15,24 +15,26 @@ OPTIONAL_ROLES = {"date": "date", "description": "lead"}
 
 @dataclass(frozen=True, slots=True)
 class ColumnMapping:
-    """What a clerk confirmed for the sheets of one village and item.
+    """What a clerk confirmed for the sheets of one village and item."""
 
-    ``columns`` maps a heading to a column ("" leaves it out), ``values`` a column and a spelling to the
-    word that the schema allows, ``constants`` a column that the sheet lacks to what appears in all its rows.
-    A mapping with ``headings`` serves only tables with exactly those. Its ``values`` map a heading and a word
-    below it to "income" or "expense". ``dates`` is day-first or month-first.
-    ``decimals`` is "comma" for 1.234,50. ``payments`` is "negative" if money out has a minus or brackets.
-    ``currency`` is an ISO 4217 code, and ``optional`` has keys of OPTIONAL_ROLES.
-    """
-
+    # The column for each heading; "" leaves the heading out.
     columns: Mapping[str, str] = field(default_factory=dict)
+    # The schema's word for each pair of a column and a spelling. In a mapping with ``headings``, this maps a
+    # heading and a word below it to "income" or "expense".
     values: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    # The value in all rows of each column that the sheet lacks.
     constants: Mapping[str, str] = field(default_factory=dict)
+    # If set, the mapping applies only to tables with exactly these headings.
     headings: tuple[str, ...] = ()
+    # Either "day-first" or "month-first".
     dates: str = ""
+    # This is "comma" for numbers such as 1.234,50.
     decimals: str = ""
+    # This is "negative" if money out has a minus sign or brackets.
     payments: str = ""
+    # An ISO 4217 code.
     currency: str = ""
+    # The keys of OPTIONAL_ROLES whose cells an entry may lack.
     optional: tuple[str, ...] = ()
 
     @property
@@ -68,4 +70,6 @@ def with_shared(mapping: ColumnMapping, others: Sequence[ColumnMapping]) -> Colu
 def effective_mappings(mappings: Sequence[ColumnMapping]) -> list[ColumnMapping]:
     """Return each mapping with the shared answers, and those answers alone for files with other headings."""
     shared = shared_answers(mappings)
-    return [*(with_shared(mapping, [shared]) for mapping in mappings), shared] if shared else list(mappings)
+    if shared is None:
+        return list(mappings)
+    return [*(with_shared(mapping, [shared]) for mapping in mappings), shared]

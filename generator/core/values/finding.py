@@ -20,16 +20,16 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Place:
-    """A position in a content file: path below the root, line as a spreadsheet counts it, column name.
+    """A position in a content file."""
 
-    ``label`` is printed instead of the line where a reader finds the spot otherwise: by sheet and cell.
-    ``heading`` is printed instead of the column where the file has its own name for it.
-    """
-
+    # The path below the county's root.
     file: str
+    # The line, as a spreadsheet counts it.
     line: int | None = None
     column: str | None = None
+    # This is printed instead of the line if a reader finds the position in another way, as by sheet and cell.
     label: str = field(default="", repr=False)
+    # This is printed instead of the column if the file has its own name for that column.
     heading: str = field(default="", compare=False, repr=False)
 
     @property
@@ -116,7 +116,9 @@ def _hint(template: str, facts: Mapping[str, object]) -> str:
     own_hint = facts.get("own_hint")
     hint = own_hint if isinstance(own_hint, str) else translate_message(template).format_map(facts)
     first_hint = facts.get("option_hint") or facts.get("first_hint")
-    return first_hint + _(". ") + hint if isinstance(first_hint, str) and first_hint else hint
+    if isinstance(first_hint, str) and first_hint:
+        return first_hint + _(". ") + hint
+    return hint
 
 
 class FindingError(Exception):
@@ -124,7 +126,8 @@ class FindingError(Exception):
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)
-        self.code, self.facts = code, facts
+        self.code = code
+        self.facts = facts
 
 
 class SetupError(WordedError):

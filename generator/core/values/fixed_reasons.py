@@ -1,4 +1,4 @@
-"""The reasons that nobody types: a county stores them in its own language, and each reader sees theirs.
+"""Ready-made reasons, which a county stores in its own language, and which each reader sees in theirs.
 
 A commit of the desk names such a reason by its code. A village's register and the commits of earlier releases
 have only the text, so the Chinese texts here must never change.

@@ -12,33 +12,34 @@ from generator.core.language import join_texts
 
 _Row = TypeVar("_Row")
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
-# Begins a flag's digest; none that an earlier release wrote has this letter.
+# The first letter of a flag's digest. No digest that an earlier release wrote has this letter.
 EDITION = "v"
 
 
 class FlaggedRow(NamedTuple):
-    """A row that a flag is about: where it stands, and what it says.
-
-    ``key`` is its reference on its page, and ``line`` is 0 where a whole table is meant. ``cells`` are its
-    filled cells by column, less those about persons. ``digest`` covers what was entered in it, and so neither
-    its line, its numbering nor a balance. A sealed list's is salted, and was ``unsealed`` before. ``beside``
-    covers what the private content folder adds to it. ``receipts`` are digests.
-    """
+    """A row that a flag is about."""
 
     village: str
     item: str
     stem: str
     file: str
+    # The line is 0 if the whole table is meant.
     line: int
+    # The row's reference on its page.
     key: str
     title: str
+    # A digest of what was entered in the row. It does not cover the line, the numbering or a balance.
     digest: str
+    # The filled cells by column, except those about persons.
     cells: tuple[tuple[str, str], ...] = ()
+    # The digests of the row's receipts.
     receipts: tuple[str, ...] = ()
+    # In a sealed list, ``digest`` is salted, and this is the digest from before the list was sealed.
     unsealed: str = ""
+    # A digest of what the private content folder adds to the row.
     beside: str = ""
     lead_column: str = ""
-    # It stands in its record's main table: no deleted row, line of the bank, or part of a document.
+    # Whether the row is in its record's main table, unlike a deleted row, a bank's line or a document's part.
     is_in_table: bool = False
 
     @property
@@ -48,38 +49,41 @@ class FlaggedRow(NamedTuple):
 
 
 class Flag(NamedTuple):
-    """What the red flag ``name`` asks about ``rows`` of the ``village`` with that slug.
+    """What a red flag asks about some rows of a village."""
 
-    The first row is the one to look at. ``subject`` tells this flag from the village's others of that name,
-    and outlasts a change of its rows; where several share it, ``variant`` does, and gives each a
-    ``reference``. No private name goes into these. ``amount`` is the money concerned in 元, if any, and not a
-    loss. ``day`` is when it happened if it ``is_dated``, else the day up to which its records reach.
-    One that ``is_likely`` rests on a link that no key declares, on a sum read from words, or on records with
-    gaps; the ``caveat``, which is part of its message, names those gaps.
-    An amount that ``is_estimate`` moves with other rows than its own. ``stand_in`` ranks a flag without one.
-    ``joined`` names the red flags whose questions it puts too, and ``details`` are what a list folds away.
-    One that ``is_gap`` only lacks a link, and is no flag until an auditor asks about it.
-    """
-
+    # The name of the red flag, and the slug of the village.
     name: str
     village: str
+    # Distinguishes this flag from the village's others of the same name, even after its rows change.
+    # No private name goes into ``subject``, ``variant`` or ``reference``.
     subject: str
+    # The date of the event if the flag ``is_dated``, or else the date up to which its records reach.
     day: date
+    # The money concerned, in yuan. This is not a loss.
     amount: Decimal | None
     message: str
+    # The first row is the one to look at.
     rows: tuple[FlaggedRow, ...]
+    # Whether the flag rests on a link that no key declares, a sum read from words, or records with gaps.
     is_likely: bool = False
+    # Whether the amount also depends on other rows than the flag's own.
     is_estimate: bool = False
+    # The amount by which a flag without an amount is ranked.
     stand_in: Decimal | None = None
     is_dated: bool = True
+    # If several flags share a subject, ``variant`` distinguishes them, and each gets its own ``reference``.
     variant: str = ""
     reference: str = ""
+    # The part of the message that names the gaps in the records.
     caveat: str = ""
+    # The names of other red flags whose questions this flag asks too.
     joined: tuple[str, ...] = ()
+    # Further sentences, which a list of flags collapses.
     details: tuple[str, ...] = ()
+    # Whether only a link is missing. Such a gap becomes a flag only if an auditor asks about it.
     is_gap: bool = False
-    # Set for a published change that earlier releases counted differently. Its answers hold, whatever digest
-    # they have, because a published change cannot change again.
+    # Set for a published change that earlier releases counted differently. Its answers stay valid, whatever
+    # digest they have, because a published change cannot change again.
     is_settled: bool = False
 
     @property
@@ -88,8 +92,10 @@ class Flag(NamedTuple):
         return join_texts("", (self.message, *self.details))
 
     def covers(self, other: Flag) -> bool:
-        """Return whether it has all rows of ``other`` and as much money, and so may stand for it."""
-        return (self.amount or 0) >= (other.amount or 0) and set(self.rows).issuperset(other.rows)
+        """Return whether this flag has all rows of ``other`` and as much money, and so can replace it."""
+        if (self.amount or 0) < (other.amount or 0):
+            return False
+        return set(self.rows).issuperset(other.rows)
 
     @property
     def names_others(self) -> bool:
@@ -108,9 +114,9 @@ class Flag(NamedTuple):
 
     @property
     def digest(self) -> str:
-        """Return a digest of all that it rests on; an answer holds only while this stays the same.
+        """Return a digest of all that the flag rests on; an answer is valid only while this is unchanged.
 
-        A guessed name can be tried against it, so it stays with the auditors and the private content folder.
+        A guessed name can be tested against the digest, so it stays with the auditors and in private content.
         """
         return EDITION + self._digest(None)[1:]
 
@@ -122,12 +128,12 @@ class Flag(NamedTuple):
 
     def _digest(self, unsealed_from: str | None) -> str:
         amount = "" if self.amount is None or self.is_estimate else f"{self.amount:.2f}"
-        rows = (
-            (row.unsealed if row.unsealed and unsealed_from and row.stem >= unsealed_from else row.digest)
-            + row.beside
-            for row in self.rows
-        )
-        return short_digest(amount, *sorted(filter(None, rows)), *self.joined)
+        row_digests = []
+        for row in self.rows:
+            was_unsealed = row.unsealed and unsealed_from and row.stem >= unsealed_from
+            digest = row.unsealed if was_unsealed else row.digest
+            row_digests.append(digest + row.beside)
+        return short_digest(amount, *sorted(filter(None, row_digests)), *self.joined)
 
 
 def in_file_order(rows: Sequence[_Row], place: Callable[[_Row], tuple[str, int]]) -> list[_Row]:
@@ -144,35 +150,30 @@ def id_of_subject(name: str, village: str, subject: str) -> str:
 
 
 def without_covered(flags: Iterable[Flag]) -> Iterator[Flag]:
-    """Yield ``flags`` in their order, less each that another covers; of equal ones the first stays."""
+    """Yield ``flags`` in their order, except those that another covers. Of equal flags, the first stays."""
     all_flags = list(flags)
     kept = list[int]()
     by_row = dict[FlaggedRow, list[Flag]]()
-    for at, flag in sorted(
+    for index, flag in sorted(
         enumerate(all_flags),
         key=lambda numbered_flag: (-(numbered_flag[1].amount or 0), -len(numbered_flag[1].rows)),
     ):
         if not any(other.covers(flag) for other in by_row.get(flag.rows[0], ())):
-            kept.append(at)
+            kept.append(index)
             for row in flag.rows:
                 by_row.setdefault(row, []).append(flag)
-    return (all_flags[at] for at in sorted(kept))
+    return (all_flags[index] for index in sorted(kept))
 
 
 class NotCompared(NamedTuple):
-    """Why the red flag ``name`` could not look at some or all records of a ``village``, as a sentence.
-
-    ``amount`` is the money of the particular rows that it is about, if any.
-    A ``gap`` is a link that was not found, as the flag that an auditor may make of it.
-    ``lacks`` names records that the village does not have.
-    """
+    """Why a red flag could not examine some or all records of a village."""
 
     name: str
     village: str
-    reason: str
-    amount: Decimal | None = None
-    gap: Flag | None = None
-    lacks: str = ""
+    reason: str  # a sentence
+    amount: Decimal | None = None  # the money of the particular rows concerned, if any
+    gap: Flag | None = None  # a link that was not found, as the flag that an auditor may make of it
+    lacks: str = ""  # the records that the village does not have
 
 
 def short_digest(*texts: str) -> str:

@@ -50,18 +50,13 @@ CADENCE_KINDS = {"monthly": "month", "quarterly": "quarter", "half_yearly": "hal
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """One column: the Table Schema field, with what it means (``role``) and in which ``unit``.
-
-    ``descriptor`` is the plain Table Schema descriptor, as a stock validator would be given it. A file need
-    not have a column that ``is_optional``; it then reads as empty. A cell of one that ``is_derived`` may be
-    left empty in the file: it follows from others, and is filled in when it is read. The role "lead" marks
-    the column that names a row. ``default`` stands for what a file leaves unsaid. An open list has its
-    standard ``words``, which ``constraints`` offer as an enum too; ``descriptor`` takes any word.
-    """
+    """One column: a Table Schema field, with what it means."""
 
     name: str
     type: str
+    # The plain Table Schema descriptor, as a stock validator would be given it.
     descriptor: Mapping[str, Any] = field(repr=False)
+    # What the column means, such as "income". The role "lead" marks the column that names a row.
     role: str = ""
     unit: str = ""
     step: Decimal | None = None
@@ -70,8 +65,11 @@ class Field:
     aliases: tuple[str, ...] = ()
     constraints: Mapping[str, Any] = field(default_factory=dict)
     privacy: str = ""
+    # Whether a file may lack the column, which then reads as empty.
     is_optional: bool = False
+    # Whether a cell may be left empty because it follows from others. The reader fills it in.
     is_derived: bool = False
+    # The value of a cell that the file does not state.
     default: str = ""
     # Other words for the allowed values, each with the value that it stands for.
     spellings: tuple[tuple[str, str], ...] = ()
@@ -80,6 +78,7 @@ class Field:
     heads: tuple[str, ...] = ()
     # A number is written to its ``step``, but may have more decimals.
     may_be_finer: bool = False
+    # The standard words of an open list. ``constraints`` offer them as an enum; ``descriptor`` does not.
     words: tuple[str, ...] = ()
     # Whether the column names a ledger's owners or accounts. It takes any name; its enum lists their kinds.
     names_books: bool = False
@@ -163,7 +162,7 @@ class RowRules(NamedTuple):
     counter: str = ""
     # Whether total rows are part of the record.
     has_totals: bool = False
-    # Of a ledger: the columns that tell its accounts apart, and the categories of an opening balance.
+    # Of a ledger: the columns that distinguish its accounts, and the categories of an opening balance.
     accounts: tuple[str, ...] | None = None
     openings: tuple[str, ...] = ()
     # Of the register: the names of the items whose periods are months.
@@ -197,18 +196,17 @@ NO_LEDGER_COLUMNS = LedgerColumns("", "", "", "", ())
 
 
 class RowSummary(NamedTuple):
-    """What a schema states under ``row``.
+    """What a schema states under ``row``."""
 
-    ``parts`` maps a column to its part in a folded row, such as "outcome". The others are words of its state.
-    """
-
+    # Each column's part in a collapsed row, such as "outcome".
     parts: Mapping[str, str]
+    # The words in the state column that mean "unfinished" and "done".
     unfinished: tuple[str, ...] = ()
     done: tuple[str, ...] = ()
 
     def named(self, part: str) -> list[str]:
         """Return the columns that have ``part``."""
-        return [name for name, part_schema in self.parts.items() if part_schema == part]
+        return [name for name, its_part in self.parts.items() if its_part == part]
 
 
 @dataclass(frozen=True, slots=True)
@@ -221,7 +219,7 @@ class ShortForm:
     keys: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     # What an empty cell means, as long as the document has no other value in a column of that name.
     defaults: Mapping[str, str] = field(default_factory=dict)
-    # The fields of a list's only row may stand in the head.
+    # The fields of a list's only row may be written in the head.
     in_head: bool = False
     # The field of the head that an empty cell of the only row repeats.
     from_head: Mapping[str, str] = field(default_factory=dict)
@@ -235,7 +233,7 @@ class ShortForm:
 
 @dataclass(frozen=True, slots=True)
 class TableSchema:
-    """The columns and keys of one table, be it a file or a part of a document.
+    """The columns and keys of one table, which is a file or a part of a document.
 
     A part that ``is_optional`` is among the parts of a record only if it has rows.
     """
@@ -305,7 +303,8 @@ class TableSchema:
     @property
     def unnamed_book(self) -> tuple[str, ...]:
         """Return the defaults that stand for an entity and an account which nobody named."""
-        return tuple(f.default for f in self.fields if f.default and f.role in ("entity", "account"))
+        book_fields = (field for field in self.fields if field.role in ("entity", "account"))
+        return tuple(field.default for field in book_fields if field.default)
 
     def field_named(self, name: str) -> Field:
         """Return the field called ``name``; KeyError when there is none."""
@@ -341,19 +340,18 @@ class Reminder:
 
 @dataclass(frozen=True, slots=True)
 class ThingRule:
-    """How an item's rows describe lasting subjects ("things"), such as roads, that each get a permanent page.
+    """How an item's rows describe lasting subjects ("things"), such as roads, that each get a page."""
 
-    The column ``key`` identifies a thing across periods. 「（项目 2026-02）」 in another record refers to the
-    thing 2026-02 of the item that is ``cited`` as 项目. The columns ``now`` give its current state, and
-    ``done`` is drawn as a share of ``of``. ``steps`` maps columns that begin with a date to the event on that
-    date, in the expected order.
-    """
-
+    # The column that identifies a thing across periods.
     key: str
+    # The word by which other records cite the item, such as 项目 in 「（项目 2026-02）」.
     cited: str = ""
+    # The columns that give a thing's current state.
     now: tuple[str, ...] = ()
+    # The column ``done`` is drawn as a share of the column ``of``.
     done: str = ""
     of: str = ""
+    # Maps the columns that begin with a date to the event on that date, in the expected order.
     steps: Mapping[str, str] = field(default_factory=dict)
     # The column that replaces ``of`` once it is filled in, as the settled price does the agreed one.
     final: str = ""
@@ -371,22 +369,23 @@ class GroupRates(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class EntitlementRule:
-    """The columns from which a household works out what is due to it; "" where an item has none.
-
-    ``rate`` is paid ``per_share``, or per the unit in the column ``per``; ``area`` is the unit of land.
-    ``age_from`` and ``age_to`` bound a band, both included. ``paid`` says when, ``show`` what else to know.
-    Without a ``title`` each row's lead names its scheme.
-    """
+    """The columns from which a household can calculate what is due to it; "" where an item has none."""
 
     rate: str
+    # Without a title, each row's lead names its scheme.
     title: str = ""
+    # The rate is paid either per share, or per the unit in the column ``per``.
     per_share: bool = False
     per: str = ""
+    # The unit of land.
     area: str = ""
     who: str = ""
+    # The limits of an age band, both included.
     age_from: str = ""
     age_to: str = ""
+    # The column that says when the money is paid.
     paid: str = ""
+    # Further columns to show.
     show: tuple[str, ...] = ()
     groups: GroupRates | None = None
 
@@ -423,52 +422,59 @@ _Check = TypeVar("_Check", bound=CheckType)
 
 @dataclass(frozen=True, slots=True)
 class DisclosureItem:
-    """One version of one disclosure item, valid for periods that end from ``valid_from`` to ``valid_to``.
-
-    ``schema`` describes the rows of a table item or the head of a document item; ``parts`` the lists of a
-    document. ``written_checks`` is the YAML of its checks; ``check`` and ``rules`` return them typed. A
-    private item shows names in ``names_during`` the display (full or mask) and ``names_after`` it (mask or
-    totals). ``called`` are other titles of its forms; ``suggested`` are the words of a summary that suggest
-    the category of an income or an expense: {"income": {"利息": ("结息",)}}. ``things`` is set if its rows
-    describe lasting subjects, such as roads. ``answers`` are the questions that it answers. ``natures``
-    has the categories of money that is neither earned nor spent. ``yearly`` are the schemes that are paid
-    once a year; with any of them, a file of the item may cover a year.
-    """
+    """One version of one disclosure item, as its schema file describes it."""
 
     name: str
     title: str
     description: str
+    # The rows of a table, or the head of a document.
     schema: TableSchema
+    # The lists of a document.
     parts: Mapping[str, TableSchema]
+    # The section of the menu.
     category: str
     question: str
     layout: str
     cadence: str
+    # The kinds of village that disclose the item, and for each kind the articles that require it.
     applies_to: tuple[str, ...]
     basis: Mapping[str, tuple[str, ...]]
+    # The YAML of the item's checks. The methods ``check`` and ``rules`` return them typed.
     written_checks: Mapping[str, Mapping[str, object]]
+    # Whether the records are lists of persons.
     is_private: bool = False
+    # How a list shows names during its display period ("full" or "mask"), and after it ("mask" or "totals").
     names_during: str = "full"
     names_after: str = "totals"
     is_document: bool = False
+    # The title of each listed scheme, by its slug.
     schemes: Mapping[str, str] = field(default_factory=dict)
+    # This version applies to the periods that end between these dates.
     valid_from: date | None = None
     valid_to: date | None = None
+    # The path of the schema file.
     source: str = ""
+    # Other titles of the item's forms.
     called: tuple[str, ...] = ()
+    # The words of a description that suggest a category, by side: {"income": {"利息": ("结息",)}}.
     suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
     reminders: tuple[Reminder, ...] = ()
+    # Set if the rows describe lasting subjects, such as roads.
     things: ThingRule | None = None
+    # The questions that the item answers.
     answers: tuple[AnswerRule, ...] = ()
     entitlement: EntitlementRule | None = None
     guides: tuple[Guide, ...] = ()
     in_force: InForce | None = None
+    # The categories of money that is neither earned nor spent.
     natures: Mapping[str, Nature] = field(default_factory=dict)
+    # The schemes that are paid once a year. If there are any, a file of the item may cover a year.
     yearly: tuple[str, ...] = ()
     open_schemes: OpenSchemes | None = None
     updated_quarterly: tuple[str, ...] = ()
+    # The suffixes that a document may have besides "yaml".
     other_formats: tuple[str, ...] = ()
-    # The item whose tables of sums may lie in this item's public folder.
+    # The item whose tables of totals may be in this item's public folder.
     also_holds: str = ""
     # Like ``suggested``, but for a category in the village's own word, and on either side.
     proposed: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
@@ -508,10 +514,8 @@ class DisclosureItem:
     @property
     def all_fields(self) -> tuple[Field, ...]:
         """Return the columns of the table, or those of a document's head and of its lists."""
-        return (
-            *self.schema.fields,
-            *(field for part_schema in self.parts.values() for field in part_schema.fields),
-        )
+        part_fields = (field for part in self.parts.values() for field in part.fields)
+        return (*self.schema.fields, *part_fields)
 
     @property
     def formats(self) -> tuple[str, ...]:
@@ -522,9 +526,9 @@ class DisclosureItem:
 
     def is_valid_on(self, day: date) -> bool:
         """Return whether this version governs a period that ends on ``day``."""
-        return (self.valid_from is None or self.valid_from <= day) and (
-            self.valid_to is None or day <= self.valid_to
-        )
+        if self.valid_from is not None and day < self.valid_from:
+            return False
+        return self.valid_to is None or day <= self.valid_to
 
     @property
     def period_kind(self) -> str | None:
@@ -625,5 +629,6 @@ class DisclosureItem:
         """Return each rule of a check that is stated as a list of rules; none if it is not stated."""
         parsed = self._parsed.get(kind)
         if parsed is None:
-            parsed = self._parsed[kind] = kind.parse(self) if kind.name in self.written_checks else ()
+            parsed = kind.parse(self) if kind.name in self.written_checks else ()
+            self._parsed[kind] = parsed
         return parsed

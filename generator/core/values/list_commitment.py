@@ -22,30 +22,30 @@ NO_UNIT = ""
 _FEWEST_HOUSEHOLDS = 5
 # Each further column doubles the spellings to try.
 _MOST_RESPELT = 5
-# Roots by the hash of their salt and rows: the desk checks a village at every step of a hand-in.
+# Cached roots, by the hash of their salt and rows: the desk checks a village at every step of a submission.
 _roots: dict[bytes, str] = {}
 _MOST_ROOTS = 5_000
 
 
 @dataclass(frozen=True, slots=True)
 class ListCommitment:
-    """A list's number of ``rows``, its column totals, and the salted hash of its rows.
-
-    ``root`` is the hex root of a Merkle tree with salted leaves. Alone it reveals nothing about any row; with
-    the list and its salt it proves which rows were displayed. ``standard`` is the common rate by unit, and
-    ``groups`` the total of each group; version 0.1 wrote neither. ``rates`` are the usual rates of a list
-    that has several. ``warnings`` are the codes of the list's warnings that put its totals in doubt.
-    ``written`` is the source file, which is published unchanged because the log records its digest.
-    """
+    """A list's number of rows, its column totals, and the salted hash of its rows."""
 
     rows: int
     totals: Mapping[str, Decimal]
+    # The hex root of a Merkle tree with salted leaves. Alone, it reveals nothing about any row. With the list
+    # and its salt, it proves which rows were displayed.
     root: str
+    # The source file, which is published unchanged because the log records its digest.
     written: bytes = field(default=b"", compare=False, repr=False)
+    # The rate that all rows share, by unit. Version 0.1 wrote neither this nor ``groups``.
     # Rates and warnings are not compared, so that a published commitment is never rewritten to add them.
     standard: Mapping[str, Decimal] = field(default_factory=dict, compare=False)
+    # The total of each group.
     groups: Mapping[str, Decimal] = field(default_factory=dict)
+    # The usual rates of a list that has several, by unit.
     rates: Mapping[str, tuple[Decimal, ...]] = field(default_factory=dict, compare=False)
+    # The codes of the list's warnings that put its totals in doubt.
     warnings: tuple[str, ...] = field(default=(), compare=False)
 
     def binds(self, table: Table, salt: str) -> bool:
@@ -88,12 +88,18 @@ def _with_total_rows(table: Table) -> Table | None:
     values = {}
     for column in table.schema.fields:
         texts = table.written.get(column.name, [""] * len(lines))
-        try:
-            values[column.name] = [
-                Decimal(text) if text and column.is_numeric else text or None for text in texts
-            ]
-        except ArithmeticError:
-            return None
+        cells: list[Decimal | str | None] = []
+        for text in texts:
+            if not text:
+                cells.append(None)
+            elif not column.is_numeric:
+                cells.append(text)
+            else:
+                try:
+                    cells.append(Decimal(text))
+                except ArithmeticError:
+                    return None
+        values[column.name] = cells
     return Table(table.schema, values=values, texts=table.written, lines=lines)
 
 
@@ -101,7 +107,7 @@ def _spellings(table: Table) -> Iterator[Mapping[str, Sequence[str]]]:
     """Yield the texts that a list may have had when it was sealed: a spreadsheet saves 5.20 as 5.2."""
     if table.written is None:
         yield table.texts
-    numbers = [f for f in table.schema.fields if f.type == "number" and f.name in table.texts]
+    numbers = [field for field in table.schema.fields if field.type == "number" and field.name in table.texts]
     choices = []
     for column in numbers[:_MOST_RESPELT]:
         cells = table.column(column.name)
@@ -132,9 +138,9 @@ def commitment_of(table: Table, salt: str) -> ListCommitment:
 
 def totals_of(table: Table) -> dict[str, Decimal]:
     """Return the sums of the columns that can be added up: amounts, and counts of people and households."""
-    columns = [f for f in table.schema.fields if f.is_numeric]
-    summed = [f for f in columns if f.role == "amount" or f.unit in COUNTED_UNITS]
-    return {f.name: sum(table.amounts(f.name), ZERO) for f in summed}
+    columns = [field for field in table.schema.fields if field.is_numeric]
+    summed = [field for field in columns if field.role == "amount" or field.unit in COUNTED_UNITS]
+    return {field.name: sum(table.amounts(field.name), ZERO) for field in summed}
 
 
 def standard_of(table: Table) -> dict[str, Decimal]:
@@ -182,7 +188,10 @@ def usual_rates_of(table: Table) -> dict[str, tuple[Decimal, ...]]:
         if isinstance(rate, Decimal):
             households.setdefault((unit, rate), set()).add(head)
     usual = sorted(key for key, heads in households.items() if len(heads) >= _FEWEST_HOUSEHOLDS)
-    return {unit: tuple(rate for _unit, rate in run) for unit, run in groupby(usual, lambda key: key[0])}
+    rates: dict[str, tuple[Decimal, ...]] = {}
+    for unit, rate in usual:
+        rates[unit] = (*rates.get(unit, ()), rate)
+    return rates
 
 
 def group_totals_of(table: Table) -> dict[str, Decimal]:

@@ -41,11 +41,12 @@ def read_signatures(content: bytes) -> tuple[list[LogSignature], list[int]]:
 
 def without_later(content: bytes, last: int) -> bytes:
     """Return ``content`` without the signatures of lines after number ``last``; all else stays as it is."""
-    return b"".join(
-        line
-        for line in content.splitlines(keepends=True)
-        if (signature := _read_line(line.rstrip(b"\r\n"))) is None or signature.number <= last
-    )
+    kept = []
+    for line in content.splitlines(keepends=True):
+        signature = _read_line(line.rstrip(b"\r\n"))
+        if signature is None or signature.number <= last:
+            kept.append(line)
+    return b"".join(kept)
 
 
 def _read_line(line: bytes) -> LogSignature | None:

@@ -74,10 +74,10 @@ class _LongEntry(LogEntry):
 
 
 def read_long_line(content: bytes, start: int, end: int, piece: int = PIECE) -> LogEntry | None:
-    """Return what ``read_line`` does, with tables that take no memory beside ``content``.
+    """Return the same as ``read_line``, but with tables that take no memory besides ``content``.
 
-    The line is valid if it is so with each piece of a table in place of the whole, and the keys ascend.
-    Wherever that cannot be shown, ``read_line`` decides on the whole line.
+    The line is valid if the keys ascend, and if it is valid with each piece of a table in place of the whole
+    table. If that cannot be shown, ``read_line`` parses the whole line.
     """
     entry = _read_in_chunks(content, start, end, piece) if end - start > piece else None
     return entry or read_line(content, start, end)
@@ -123,9 +123,8 @@ def _read_in_chunks(content: bytes, start: int, end: int, size: int) -> LogEntry
 
 
 def _items_json(table: Mapping[str, Any]) -> bytes:
-    return json.dumps(table, ensure_ascii=False, separators=(",", ":")).encode("utf-8", "backslashreplace")[
-        1:-1
-    ]
+    text = json.dumps(table, ensure_ascii=False, separators=(",", ":"))
+    return text[1:-1].encode("utf-8", "backslashreplace")
 
 
 def _chunk_spans(content: bytes, start: int, end: int, size: int) -> Iterator[tuple[str, list[_Span]]]:

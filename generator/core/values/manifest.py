@@ -59,13 +59,13 @@ class Manifest:
 
     def content(self, root_hash: str = "") -> bytes:
         """Return the bytes of the manifest file; pass ``root_hash`` where it is already computed."""
-        fields = {
-            "form": str(_FORMAT_VERSION),
-            **({"made": _lines(self.facts)} if self.facts else {}),
-            "root": json.dumps(root_hash or self.root),
-            **({"parts": _lines(self.parts)} if self.parts else {}),
-            "files": _lines(self.files),
-        }
+        fields = {"form": str(_FORMAT_VERSION)}
+        if self.facts:
+            fields["made"] = _lines(self.facts)
+        fields["root"] = json.dumps(root_hash or self.root)
+        if self.parts:
+            fields["parts"] = _lines(self.parts)
+        fields["files"] = _lines(self.files)
         body = ",\n".join(f'"{name}": {value}' for name, value in fields.items())
         return f"{{\n{body}\n}}\n".encode()
 
@@ -82,7 +82,7 @@ def manifest_of(files: Iterable[File]) -> Manifest:
 
 
 def read_manifest(content: bytes) -> Manifest:
-    """Return the manifest in ``content``; raises ManifestError where it is none or its root is wrong."""
+    """Return the manifest in ``content``; raises ManifestError if it is invalid or its root is wrong."""
     manifest, stated_root = _parse(content)
     if manifest.root != stated_root:
         raise ManifestError
@@ -106,9 +106,8 @@ def _parse(content: bytes) -> tuple[Manifest, object]:
     except (ValueError, KeyError, TypeError, AttributeError):
         raise ManifestError from None
     tables = (manifest.files, manifest.parts, manifest.facts)
-    if form != _FORMAT_VERSION or not all(
-        isinstance(table, dict) and _has_only_text(table) for table in tables
-    ):
+    is_text = all(isinstance(table, dict) and _has_only_text(table) for table in tables)
+    if form != _FORMAT_VERSION or not is_text:
         raise ManifestError
     return manifest, stated
 

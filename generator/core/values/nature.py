@@ -6,7 +6,7 @@ from enum import StrEnum
 
 
 class Nature(StrEnum):
-    """What a schema's ``natures`` may say of a category. The last four stand on either side."""
+    """What a schema's ``natures`` may say of a category. The last four apply to money in and money out."""
 
     BORROWED = "borrowed"
     REPAID = "repaid"

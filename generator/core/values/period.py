@@ -53,7 +53,7 @@ class Period:
 
     @classmethod
     def holding(cls, day: date, kind: str) -> Period:
-        """Return the period of ``kind`` in which ``day`` lies."""
+        """Return the period of ``kind`` that contains ``day``."""
         if kind == "day":
             return cls(day, day, "day")
         length = _MONTHS[kind]

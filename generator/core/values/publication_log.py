@@ -20,7 +20,7 @@ from generator.core.values.shown_records import ShownChanges
 NAME = "disclosure-log.jsonl"
 # The folder of the purge records, at the top of a repository.
 PURGES = "purges"
-# Where the time stamps of its lines lie, beside it: NNNNNN.tsr.
+# The folder beside the log that holds the timestamps of its lines, as NNNNNN.tsr.
 TIMESTAMPS = "disclosure-log.tsr"
 START = "0" * 64
 # The key, among a line's authors, for all configuration files: schemas, settings, theme, own pages.
@@ -48,31 +48,32 @@ ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
 
 @dataclass(frozen=True, slots=True)
 class LogEntry:
-    """One line. ``before`` is the SHA-256 of the line before it, without its line break.
-
-    ``moment`` is the time of publication (UTC), ``as_of`` the date as of which the site was checked, ``site``
-    the root of its manifest. ``changes`` are the records that are new, changed (their SHA-256) or gone (None)
-    since the line before: content digests, never commit ids, so that a purge leaves the chain intact. A list
-    of persons is logged by its list commitment. ``record`` is a SHA-256: for a purge of records or lists that
-    of the purge record, for an erased receipt that of the picture, and for a rollback that of the line whose
-    release is served again without its expired lists.
-
-    ``shown`` holds the page fingerprints (see ``shown_records``) that changed since the line before. ``by``
-    names for a changed path who pushed or signed it: "account:name" or "key:name", and "?" for somebody
-    unknown. An erasure names its signer or pusher there, and gives its ``reason``.
-    """
+    """One line of the publication log."""
 
     number: int
+    # The SHA-256 of the previous line, without its line break.
     before: str
     kind: LogKind
+    # The time of publication, in UTC.
     moment: datetime
+    # The date as of which the site was checked.
     as_of: date
     engine: str
+    # The root hash of the site's manifest.
     site: str
+    # The records that are new or changed (their SHA-256) or gone (None) since the previous line. These are
+    # content digests, never commit ids, so that a purge leaves the chain intact. A list of persons is logged
+    # by its list commitment.
     changes: Mapping[str, str | None] = field(default_factory=dict)
+    # The SHA-256 of the purge record for a purge, and of the picture for an erased receipt. For a rollback,
+    # it is the SHA-256 of the line whose release is served again, without its expired lists.
     record: str = ""
+    # The page fingerprints (see ``shown_records``) that changed since the previous line.
     shown: ShownChanges = field(default_factory=dict)
+    # Who pushed or signed each changed path: "account:name", "key:name", or "?" for somebody unknown.
+    # An erasure names its signer or pusher here.
     by: Mapping[str, str] = field(default_factory=dict)
+    # The reason for an erasure.
     reason: str = ""
 
     def line(self) -> bytes:
@@ -87,15 +88,12 @@ class LogEntry:
             "engine": self.engine,
             "site": self.site,
             "changes": self.changes if is_sorted else dict(sorted(self.changes.items())),
-            **({"record": self.record} if self.record else {}),
-            **({"shown": self.shown} if self.shown else {}),
-            **({"by": self.by} if self.by else {}),
-            **({"reason": self.reason} if self.reason else {}),
         }
+        optional = {"record": self.record, "shown": self.shown, "by": self.by, "reason": self.reason}
+        fields |= {name: value for name, value in optional.items() if value}
+        text = json.dumps(fields, ensure_ascii=False, separators=(",", ":"))
         # A file name need not be UTF-8: its invalid bytes are written as JSON escapes.
-        return json.dumps(fields, ensure_ascii=False, separators=(",", ":")).encode(
-            "utf-8", "backslashreplace"
-        )
+        return text.encode("utf-8", "backslashreplace")
 
     @property
     def digest(self) -> str:
@@ -174,11 +172,12 @@ def _is_valid(entry: LogEntry) -> bool:
     is_hex = is_hex and set(map(len, hashes)) == {len(START)}
     # Aspects and authors are single words, since a village's part of the log is kept as lines of words.
     words = ["".join(filter(None, records.values())) for records in (*entry.shown.values(), entry.by)]
-    return type(entry.number) is int and is_hex and not any(" " in word or "\n" in word for word in words)
+    are_single_words = not any(" " in word or "\n" in word for word in words)
+    return type(entry.number) is int and is_hex and are_single_words
 
 
 def turned_back(entries: Sequence[LogEntry]) -> list[int]:
-    """Return the numbers of the lines that say an earlier time than the line before: a clock was wrong."""
+    """Return the numbers of the lines whose time is earlier than the previous line's: a clock was wrong."""
     return [entry.number for before, entry in pairwise(entries) if entry.moment < before.moment]
 
 
@@ -197,7 +196,8 @@ def state_after(entries: Iterable[LogEntry]) -> dict[str, str]:
 def days_of(entries: Sequence[LogEntry]) -> list[date]:
     """Return for each of ``entries`` the day (in China) on which it was written.
 
-    Clocks may be wrong, the order is not: no line was written after a later one, nor before there were logs.
+    A clock may be wrong, but the order is not. So no line is dated after a later one, and a time from before
+    the first logs is replaced by that of the next line.
     """
     days: list[date] = []
     latest: datetime | None = None
@@ -221,7 +221,7 @@ def is_append_only(older: bytes, newer: bytes) -> bool:
 
 
 def timestamp_path(number: int) -> str:
-    """Return where the time stamp of line ``number`` lies, beside the log."""
+    """Return the path of the timestamp of line ``number``, relative to the log's folder."""
     return f"{TIMESTAMPS}/{number:06}.tsr"
 
 

@@ -59,34 +59,34 @@ class SplitPart(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Resource:
-    """One file of records, read and checked.
-
-    ``path`` is relative to the root folder. ``table`` holds the rows (a document's header as one row),
-    ``parts`` a document's lists. ``committed`` is None for a private resource, whose bytes never leave the
-    private content folder; its list commitment (``commitment``) is stored in the public content folder, its
-    ``salt`` beside its rows. Of an expired list (``is_forgotten``) only the commitment remains. Of one that
-    ``is_masked`` cells and bytes are in their masked wording, and ``sha256`` is still that of the stored
-    file. ``carries`` is what the table adds to each account's balance, where the empty cells of a later table
-    are computed from that. One of several files of a period has a ``position`` among them, from 1, and an
-    ``owner`` if it alone holds one accounting entity's rows.
-    """
+    """One file of records, read and checked."""
 
     village: Village
     item: DisclosureItem
     period: Period
     slug: str
+    # The path below the county's root.
     path: str
     sha256: str
+    # The rows of a table, or a document's head as one row.
     table: Table
+    # The lists of a document.
     parts: Mapping[str, Table] = field(default_factory=dict)
     findings: tuple[Finding, ...] = ()
+    # The file's bytes. This is None for a list of persons, whose bytes never leave the private folder.
     committed: bytes | None = None
+    # A list's commitment is stored in the public content folder, and its salt beside its rows.
     commitment: ListCommitment | None = None
     salt: str = ""
+    # Whether this is an expired list, of which only the commitment remains.
     is_forgotten: bool = False
+    # Whether the cells and bytes are masked. ``sha256`` is still that of the stored file.
     is_masked: bool = False
+    # What the table adds to each account's balance, if the empty cells of a later table are computed from it.
     carries: Mapping[tuple[object, ...], Decimal] | None = None
+    # The file's position among several files of its period, from 1; 0 if it is the only one.
     position: int = 0
+    # The accounting entity whose rows only this file holds, if its period has several files.
     owner: str = ""
     # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
     # them in that place, so that waiving a warning corrects no record.
@@ -97,7 +97,7 @@ class Resource:
     was_shown: bool = False
     # The findings of a newer file that an error stops. All other fields are then of the version last shown.
     waiting: tuple[Finding, ...] = ()
-    # The missing or unreadable period for want of which a ledger has no balance.
+    # The missing or unreadable period because of which a ledger has no balance.
     gap: Period | None = None
     # The owner, the account or both that the name of a ledger's file states.
     book_label: tuple[str, ...] = ()
@@ -183,10 +183,10 @@ class Resource:
 
     @property
     def strand(self) -> str:
-        """Return what the tables that continue each other share: a year's sums repeat its quarters'."""
-        return (
-            self.period.kind if self.period.kind in self.item.also_covers and not self.item.is_ledger else ""
-        )
+        """Return the key of the tables that continue each other: a year's totals repeat its quarters'."""
+        if self.period.kind in self.item.also_covers and not self.item.is_ledger:
+            return self.period.kind
+        return ""
 
     @property
     def errors(self) -> list[Finding]:
@@ -197,9 +197,11 @@ class Resource:
     @property
     def scheme(self) -> str:
         """Return the title of the scheme and batch that the slug names, or ""."""
-        if self.item.schemes and self.slug:
+        if not self.slug:
+            return ""
+        if self.item.schemes:
             return self.item.batch_title(self.slug)
-        return translate_term(self.item.scheme_named(self.slug) or self.slug) if self.slug else ""
+        return translate_term(self.item.scheme_named(self.slug) or self.slug)
 
     @property
     def is_recovery(self) -> bool:
@@ -244,7 +246,7 @@ class Resource:
         return _titled(self.period.title, self.subject)
 
     def as_part(self, text: str) -> str:
-        """Return ``text``, with what tells this file from the others of its period."""
+        """Return ``text``, followed by what distinguishes this file from the others of its period."""
         if not self.position:
             return text
         name = book_name(self.owner) if self.owner else _("no. {number}").format(number=self.position)
@@ -384,11 +386,11 @@ class Package:
     bank_files: Mapping[str, bytes] = field(default_factory=dict, repr=False)
     # The private file of links that were stated after publication.
     links: bytes = field(default=b"", repr=False)
-    # The resources whose very bytes have been on the site.
+    # The resources whose exact bytes have been on the site.
     shown: Container[Resource] = field(default=(), repr=False, compare=False)
     words: tuple[WordLine, ...] = ()
     skipped: tuple[SkippedTable, ...] = ()
 
     def of_item(self, item: str) -> list[Resource]:
         """Return the item's resources, oldest first."""
-        return [r for r in self.resources if r.item.name == item]
+        return [resource for resource in self.resources if resource.item.name == item]

@@ -39,7 +39,7 @@ MAPPED = "mapped"
 NAMED = "named"
 # The currency that a village's mappings give a ledger; absent for yuan.
 CURRENCY = "currency"
-# The aspect of a table of balances: all the money that appears in it, where its totals say less.
+# The aspect of a table of balances that has all the money in the table, if its totals state less.
 WHOLE = "whole"
 # The aspect of a table that is held back only by checks that version 0.1 did not make.
 NEWLY = "newly"
@@ -79,7 +79,7 @@ ShownChanges = Mapping[str, Mapping[str, str | None]]
 
 
 class ShownState(StrEnum):
-    """Why a data file is not published in full; one that is has no state."""
+    """Why a data file is not published in full. A file that is published in full has no state."""
 
     # Held back by an error.
     HELD = "held"

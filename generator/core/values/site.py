@@ -27,20 +27,21 @@ class NavEntry(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """One page: ``url`` below the output folder, ending in "/" (or "" or "404.html"), finished ``content``.
+    """One finished page."""
 
-    ``title``, ``description`` and headings are plain text; ``content`` is safe HTML. ``section`` is the
-    url of the menu entry to be marked as current. A page that ``is_passing`` names persons during a limited
-    display period: no search engine, cache, feed, index or export may keep it. A page that ``is_copy``
-    repeats another at an address of an earlier release, so that old links work. Search leaves it out.
-    """
-
+    # The address below the output folder. It ends in "/", or is "" or "404.html".
     url: str
+    # The title and the description are plain text, and the content is safe HTML.
     title: str
     description: str
     content: str
+    # The url of the menu entry to be marked as current.
     section: str = ""
+    # Whether the page names persons for a limited time. No search engine, cache, feed, index or export may
+    # keep such a page.
     is_passing: bool = False
+    # Whether the page repeats another at an earlier release's address, so that old links work. Search leaves
+    # it out.
     is_copy: bool = False
 
     @property

@@ -15,23 +15,26 @@ class ChangedSetting(NamedTuple):
 
 
 class ChangeOfSite(NamedTuple):
-    """A change of the county's settings, theme, schemas or program in log entry ``line``; 0 is the next.
+    """A change of the county's settings, theme, schemas or program.
 
-    ``before`` and ``after`` are the logged aspects of the configuration. ``pages`` counts the records whose
-    pages got other headings, notes or layout, and ``files`` are their paths. ``corrected`` counts the records
-    for which the change is a correction. The fields are plain values, because summaries store them as JSON.
+    The fields are plain values, because summaries store them as JSON.
     """
 
+    # The number of the log entry; 0 if the change has not been published yet.
     line: int
     day: str
+    # The logged aspects of the configuration.
     before: str
     after: str
     author: str = ""
     is_back: bool = False
     # Whether the frame of all pages changed: styles, scripts, logo, menu or translations.
     has_new_frame: bool = False
+    # The number of records whose pages got other headings, notes or layout.
     pages: int = 0
+    # The number of records for which the change is a correction.
     corrected: int = 0
+    # The paths of the records that ``pages`` counts.
     files: Sequence[str] = ()
     # The settings are named once for the county, so a single village's part has none.
     settings: Sequence[ChangedSetting] = ()

@@ -82,27 +82,28 @@ class SignedAmount(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """Rows of one resource, stored by column.
-
-    ``values[column][i]`` is the typed cell (None when empty or unreadable), ``texts[column][i]`` the
-    canonical text, ``lines[i]`` the line that a spreadsheet shows. An optional column that the file
-    does not have appears in ``values`` alone. A document's header has each cell on a line of its own:
-    ``cell_lines``. One that ``is_completed`` has cells that the file leaves empty, since they follow from
-    others. In the columns ``unstated`` it leaves cells to their default, or gives no closing
-    balance. ``written`` is None if the file has the canonical form; of a list it keeps the file's own
-    spelling, over which older seals were made. A ledger that ``states_opening`` does so in a title or note.
-    One without rows has the balances left ``standing``, by account; None where one is unknown.
-    """
+    """The rows of one resource, stored by column."""
 
     schema: TableSchema
+    # The typed cells by column; None for an empty or unreadable cell. An optional column that the file does
+    # not have appears only here.
     values: Mapping[str, Sequence[Any]]
+    # The canonical texts by column.
     texts: Mapping[str, Sequence[str]]
+    # Each row's line, as a spreadsheet shows it.
     lines: Sequence[int]
+    # In a document's header, each cell has a line of its own.
     cell_lines: Mapping[str, int] = field(default_factory=dict)
+    # Whether some cells that the file leaves empty were derived from others.
     is_completed: bool = False
+    # The columns in which the file leaves cells to their default, or gives no closing balance.
     unstated: frozenset[str] = frozenset()
+    # None if the file has the canonical form. For a list, this keeps the file's own spelling, from which
+    # older commitments were computed.
     written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
+    # Whether a ledger states its opening balance in a title or note.
     states_opening: bool = field(default=False, compare=False)
+    # The balances of a ledger without rows, by account; None for an unknown balance.
     standing: Mapping[tuple[Any, ...], Decimal | None] = field(default_factory=dict)
     # Whether a ledger's file states the closing balance of every account. This is None as long as all
     # balances in the table are the file's own, and the file has no separate closing row.
@@ -148,7 +149,7 @@ class Table:
         return self.standard_posts.get(post, post)
 
     def line_of(self, index: int, name: str) -> int:
-        """Return the line on which the cell of row ``index`` in column ``name`` stands."""
+        """Return the line of the cell in row ``index`` and column ``name``."""
         return self.cell_lines.get(name, self.lines[index])
 
     def __len__(self) -> int:
@@ -179,15 +180,18 @@ class Table:
     def has_own_words(self, name: str) -> bool:
         """Return whether ``name`` is an open list in which the file has a word of the village's own."""
         column = self.schema.open_fields.get(name)
-        return column is not None and any(
-            map(column.is_own, set(self.texts.get(name, ())).difference(column.words))
-        )
+        if column is None:
+            return False
+        other_words = set(self.texts.get(name, ())).difference(column.words)
+        return any(map(column.is_own, other_words))
 
     @property
     def has_own_books(self) -> bool:
         """Return whether a ledger calls an owner or an account by a name that is not a standard word."""
-        fields = self.schema.book_fields
-        return any(name and not f.is_standard(name) for f in fields for name in set(self.texts[f.name]))
+        for column in self.schema.book_fields:
+            if any(name and not column.is_standard(name) for name in set(self.texts[column.name])):
+                return True
+        return False
 
     def with_words(self, columns: Mapping[str, Sequence[str]]) -> Table:
         """Return a copy in which ``columns`` of text are replaced."""
@@ -206,18 +210,19 @@ class Table:
 
     def has_default(self, name: str | None) -> bool:
         """Return whether some cell of a column holds its default, which says that nobody stated it."""
-        return any(
-            f.default
-            and f.name == name
-            and any(f.default in cells for cells in (self.values[f.name], *self.standing))
-            for f in self.schema.fields
-        )
+        for column in self.schema.fields:
+            if not column.default or column.name != name:
+                continue
+            if any(column.default in cells for cells in (self.values[column.name], *self.standing)):
+                return True
+        return False
 
     @property
     def unknown_columns(self) -> tuple[str, ...]:
-        """Return the columns with a cell that nothing gives: derived ones, and those that a file may lack."""
-        fields = (f for f in self.schema.fields if f.is_derived or f.name in self.schema.short.may_lack)
-        return tuple(f.name for f in fields if "" in self.texts.get(f.name, ()))
+        """Return the columns that have an unknown cell, among the derived ones and those a file may lack."""
+        may_lack = self.schema.short.may_lack
+        names = (field.name for field in self.schema.fields if field.is_derived or field.name in may_lack)
+        return tuple(name for name in names if "" in self.texts.get(name, ()))
 
     @property
     def silent_columns(self) -> tuple[str, ...]:
@@ -226,7 +231,9 @@ class Table:
         openings = self.schema.rows.openings
         words = (field for field in fields if field.type == "string" and field.role != "lead")
         silent = (
-            f.name for f in words if {None, f.default, *openings}.issuperset(self.written_words(f.name))
+            field.name
+            for field in words
+            if {None, field.default, *openings}.issuperset(self.written_words(field.name))
         )
         return (*silent, *(name for name in self.unknown_columns if not any(self.texts[name])))
 
@@ -250,4 +257,4 @@ class Table:
     def empty(cls, schema: TableSchema) -> Table:
         """Return a table of ``schema`` without rows."""
         texts = {field.name: () for field in schema.columns_of(())}
-        return cls(schema, {f.name: () for f in schema.fields}, texts, ())
+        return cls(schema, {field.name: () for field in schema.fields}, texts, ())

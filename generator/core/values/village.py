@@ -21,42 +21,36 @@ class Contact(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Village:
-    """One discloser: a village, a community (社区), or a township or county office.
+    """One discloser: a village, a community (社区), or a township or county office."""
 
-    ``slug`` is the permanent address, ``code`` the 12-digit division code, ``folder`` the path of its
-    records below a content root, ``township`` the folder of its township ("" for the county).
-    ``households`` is the number of households, or None if it is not stated. ``added_on`` is the date on
-    which the village joined a county that had begun earlier.
-    """
-
-    slug: str
+    slug: str  # the permanent address
     name: str
-    code: str
+    code: str  # the 12-digit division code
     kind: str
-    township: str
-    folder: str
+    township: str  # the folder of its township; "" for the county
+    folder: str  # the path of its records below a content root
     contacts: tuple[Contact, ...] = ()
     bodies: tuple[str, ...] = ()
     former_codes: tuple[str, ...] = ()
     valid_from: date | None = None
     valid_to: date | None = None
     successors: tuple[str, ...] = ()
-    households: int | None = None
+    households: int | None = None  # None if the number is not stated
     former_names: tuple[str, ...] = ()
-    added_on: date | None = None
+    added_on: date | None = None  # when the village joined a county that had begun earlier
 
     def is_open_on(self, day: date) -> bool:
         """Return whether the village exists on ``day``; a closed village owes nothing more."""
-        return (self.valid_from is None or self.valid_from <= day) and (
-            self.valid_to is None or day <= self.valid_to
-        )
+        if self.valid_from is not None and day < self.valid_from:
+            return False
+        return self.valid_to is None or day <= self.valid_to
 
     def exists_during(self, start: date, end: date) -> bool:
         """Return whether the village exists on some day from ``start`` to ``end``."""
         return not self.is_closed_on(start) and (self.valid_from is None or self.valid_from <= end)
 
     def is_closed_on(self, day: date) -> bool:
-        """Return whether the village's last day lies before ``day``."""
+        """Return whether the village's last day is before ``day``."""
         return self.valid_to is not None and self.valid_to < day
 
 
@@ -88,7 +82,8 @@ def distinct_names(villages: Sequence[Village], townships: Iterable[Township]) -
     """Return the villages' names by folder; a name that several share follows its township's."""
     counts = Counter(village.name for village in villages)
     above = {township.folder: township.name for township in townships}
-    return {
-        village.folder: (above.get(village.township, "") if counts[village.name] > 1 else "") + village.name
-        for village in villages
-    }
+    names = {}
+    for village in villages:
+        prefix = above.get(village.township, "") if counts[village.name] > 1 else ""
+        names[village.folder] = prefix + village.name
+    return names

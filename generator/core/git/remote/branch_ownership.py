@@ -32,8 +32,8 @@ def require_usable_branch(root: Path, branch: str, tip: str) -> None:
 
 def with_other_files(root: Path, tree: str, tip: str) -> str:
     """Return ``tree``, which holds the new site, with the files added that others committed to ``tip``."""
-    options = ("-r", "-z", "--name-only", "--diff-filter=D")
-    missing = run_git(root, "diff-tree", *options, tip, tree, "--", ":/")
+    deleted_files = ("diff-tree", "-r", "-z", "--name-only", "--diff-filter=D")
+    missing = run_git(root, *deleted_files, tip, tree, "--", ":/")
     dropped = {_decoded(path) for path in missing.split(b"\0") if path}
     others = dropped - _own_among(root, tip, dropped)
     if not others:

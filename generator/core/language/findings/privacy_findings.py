@@ -264,7 +264,7 @@ IF_STORED = N_(
 
 
 def is_in_picture(where: str | None) -> bool:
-    """Return whether a place lies on a picture."""
+    """Return whether a place is in a picture."""
     return "across:" in (where or "")
 
 
