@@ -61,16 +61,9 @@ def write_bytes_atomic(path: str, content: bytes, writer: str = "") -> None:
 
     Raises HaltError; where writing fails nothing is left of the new one.
     """
-    with (
-        build_disk_errors(path),
-        replacing(path, partial_name(path, writer), clears_folders=True) as file,
-    ):
+    draft = f"{path}.{writer}{PARTIAL}" if writer else f"{path}{PARTIAL}"
+    with build_disk_errors(path), replacing(path, draft, clears_folders=True) as file:
         write_all(file, content)
-
-
-def partial_name(path: str, writer: str = "") -> str:
-    """Return where a file that replaces another is written before it takes its place."""
-    return f"{path}.{writer}{PARTIAL}" if writer else f"{path}{PARTIAL}"
 
 
 def _digest(content: bytes) -> bytes:

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from datetime import date
-from decimal import Decimal
 from functools import lru_cache
 from itertools import pairwise
 from pathlib import Path
@@ -14,13 +13,6 @@ from typing import Any, NamedTuple
 
 from generator import SHIPPED_FOLDER
 from generator.core.config.catalogue.answer_rules import load_answers, load_in_force
-from generator.core.config.catalogue.constraints import (
-    CONSTRAINTS,
-    FIELD_TYPES,
-    own_constraints,
-    read_choices,
-    read_constraints,
-)
 from generator.core.config.catalogue.county_words import NO_WORDS, CountyWords
 from generator.core.config.catalogue.entitlements import load_entitlement
 from generator.core.config.catalogue.forbidden_columns import (
@@ -40,20 +32,14 @@ from generator.core.config.catalogue.item_defaults import (
 )
 from generator.core.config.catalogue.reminders import load_reminders
 from generator.core.config.catalogue.row_rules import as_register, with_row_rules
-from generator.core.config.catalogue.row_summaries import load_row_summary
 from generator.core.config.catalogue.short_forms import (
-    load_short_form,
     require_short_names,
-    with_short_spellings,
 )
 from generator.core.config.catalogue.standard_keys import (
-    OWN_TYPES,
-    labelled_values,
-    read_notation,
-    read_primary_key,
     read_table_keys,
-    require_usable_notation,
 )
+from generator.core.config.catalogue.table_schemas import load_table_schema
+from generator.core.config.catalogue.things import load_things
 from generator.core.config.catalogue.unknown_keys import close_leniently
 from generator.core.config.catalogue.vocabulary_file import Vocabulary, read_vocabulary, with_vocabulary
 from generator.core.config.config_reader import Section, section_of
@@ -66,14 +52,10 @@ from generator.core.values.finding import SetupError
 from generator.core.values.item import (
     CADENCE_KINDS,
     CADENCES,
-    FALSE_TEXTS,
     FORMATS,
     LAYOUTS,
-    TRUE_TEXTS,
     DisclosureItem,
-    Field,
     TableSchema,
-    ThingRule,
 )
 from generator.core.values.nature import Nature
 from generator.core.values.period import Period
@@ -236,12 +218,13 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     if not set(name) <= set(_NAME):
         section.report(_("Rename the file, using only lower-case letters, digits and underscores"), "name")
     disclosure = section.section("disclosure")
-    parts = {key: _table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
-    privacy = _privacy(disclosure.section("privacy"))
-    schema = _table_schema(section, privacy, title="")
+    parts = {key: load_table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
+    masking = disclosure.section("privacy")
+    privacy = {key: masking.choice(key, PRIVACIES) for key in masking.names()}
+    schema = load_table_schema(section, privacy, title="")
     for key in privacy:
         if key not in (field.name for field in schema.fields):
-            disclosure.section("privacy").report(_("There is no column “{key}”").format(key=key), key)
+            masking.report(_("There is no column “{key}”").format(key=key), key)
     read_table_keys(section)
     is_plain = is_plain_schema(disclosure)
     is_private = disclosure.flag("private")
@@ -273,7 +256,8 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
             ),
             "private",
         )
-    schemes = _schemes(disclosure.section("schemes"))
+    scheme_titles = disclosure.section("schemes")
+    schemes = {slug: scheme_titles.text(slug) for slug in scheme_titles.names()}
     title = section.text("title", name)
     description = section.text("description", "")
     layout = default_layout(is_private=is_private, is_document=is_document)
@@ -318,7 +302,7 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         item = replace(item, schema=replace(schema, row=None))
     with section.recovering():
         refuse_personal_columns(item)
-    refuse_optional(item, section)
+    _refuse_receipts(item, section)
     with section.recovering():
         require_short_names(item, section)
     item = _with_page_rules(item, disclosure)
@@ -351,10 +335,6 @@ def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureIte
     return item
 
 
-def _privacy(section: Section) -> dict[str, str]:
-    return {key: section.choice(key, PRIVACIES) for key in section.names()}
-
-
 def _is_built_in(name: str) -> bool:
     return (SHIPPED_FOLDER / "schemas" / f"{name}.yaml").is_file()
 
@@ -363,10 +343,6 @@ def _open_schemes(section: Section) -> OpenSchemes | None:
     words = OpenSchemes(section.texts("headings"), section.texts("general"), section.texts("harmless"))
     section.close()
     return words if any(words) else None
-
-
-def _schemes(section: Section) -> dict[str, str]:
-    return {key: section.text(key) for key in section.names()}
 
 
 def _categories(section: Section, schema: TableSchema) -> list[str]:
@@ -411,205 +387,7 @@ def _checks(disclosure: Section) -> dict[str, Mapping[str, object]]:
     return {name: checks.plain(name) or {} for name in checks.names()}
 
 
-def _table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -> TableSchema:
-    fields = _fields(section, privacy)
-    names = [field.name for field in fields]
-    if len(set(names)) < len(names):
-        section.report(_("Two columns have the same name"), "fields")
-    primary_key = read_primary_key(section)
-    for key in primary_key:
-        if key not in names:
-            section.report(_("There is no column “{key}”").format(key=key), "primaryKey")
-    require_optional(section, fields, primary_key)
-    form = section.section("short")
-    unshown = section.texts("unshown")
-    fields = with_short_spellings(fields, form)
-    short = load_short_form(form)
-    words = None if title else section.section("glossary")
-    glossary = _spellings(words, words.names()) if words else ()
-    is_optional = bool(title) and section.flag("optional")
-    row = None
-    with section.recovering():
-        row = load_row_summary(section.section("row"), fields)
-    if title:
-        title = section.text("title", title)
-        section.close()
-    return TableSchema(
-        fields,
-        primary_key,
-        title,
-        short,
-        is_optional=is_optional,
-        unshown=unshown,
-        glossary=glossary,
-        row=row,
-        moves_no_money=() if title else section.texts("moves_no_money"),
-    )
-
-
-def _fields(section: Section, privacy: Mapping[str, str]) -> tuple[Field, ...]:
-    entries = section.sections("fields")
-    if not entries:
-        section.fail(_("“{key}” is missing").format(key="fields"), "fields")
-    missing = labelled_values(section, "missingValues")
-    fields = []
-    for position, entry in enumerate(entries):
-        try:
-            fields.append(_field(entry, privacy, missing))
-        except SetupError as error:
-            assert section.errors is not None
-            section.errors.append(error)
-            # Keep the column's name, so that a key that refers to it is not reported as well.
-            fields.append(Field(entry.text("name", str(position)), "any", {}))
-    return tuple(fields)
-
-
-def _type(section: Section) -> str:
-    # The other keys of a column cannot be judged without its type, so a wrong type has no fallback.
-    return section.choice("type", tuple(FIELD_TYPES)) if section.plain("type") else "string"
-
-
-def _field(section: Section, privacy: Mapping[str, str], missing: tuple[str, ...]) -> Field:
-    name = section.text("name")
-    kind = _type(section)
-    notation = read_notation(section, kind)
-    declared = read_constraints(section, kind, notation)
-    constraints = own_constraints(declared, kind)
-    descriptor = _descriptor(name, kind, declared, section) | notation
-    if section.plain("missingValues") is not None:
-        missing = labelled_values(section, "missingValues")
-    if any(missing):
-        descriptor["missingValues"] = list(dict.fromkeys(("", *missing)))
-    words = () if section.plain("words") is None else tuple(read_choices(section, "words"))
-    if words and kind != "string":
-        section.report(_("This key is allowed only for columns of type string"), "words")
-    if words and "enum" in constraints:
-        section.report(_("Set either words or enum, not both"), "words")
-    has_own_type = kind in OWN_TYPES and not notation
-    field = Field(
-        name=name,
-        type=kind if has_own_type else "string",
-        descriptor=descriptor,
-        role=section.text("role", ""),
-        unit=section.text("unit", ""),
-        step=section.decimal("step"),
-        may_be_finer=section.flag("finer"),
-        example=str(descriptor.get("example", "")),
-        description=section.text("description", ""),
-        aliases=section.texts("aliases"),
-        fillers=section.texts("fillers"),
-        heads=section.texts("heads"),
-        constraints=constraints | {"enum": list(words)} if words else constraints,
-        words=words,
-        privacy=privacy.get(name, ""),
-        is_optional=section.flag("optional"),
-        is_derived=section.flag("derived"),
-        default=section.text("default", ""),
-        spellings=_spellings(section.section("spellings"), constraints.get("enum", words)),
-    )
-    if field.step is not None and field.step <= 0:
-        section.report(_("Should be greater than zero"), "step")
-    require_usable_notation(section, field)
-    close_leniently(section, (*CONSTRAINTS, "exclusiveMinimum", "exclusiveMaximum", "private", "privacy"))
-    return field
-
-
-def _spellings(section: Section, allowed: Collection[str]) -> tuple[tuple[str, str], ...]:
-    # Spellings of an unlisted word are ignored: a county may have removed the word and left its spellings.
-    return tuple((text, word) for word in section.names() if word in allowed for text in section.texts(word))
-
-
-def _descriptor(name: str, kind: str, constraints: Mapping[str, Any], section: Section) -> dict[str, Any]:
-    descriptor: dict[str, Any] = {"name": name, "type": kind}
-    if kind == "boolean":
-        descriptor |= {"trueValues": list(TRUE_TEXTS), "falseValues": list(FALSE_TEXTS)}
-    for key in ("title", "description", "example", "role", "unit", "step"):
-        # The example of an array or an object may be written as one, and not as the text of a cell.
-        if key == "example" and not isinstance(section.plain(key), str):
-            continue
-        if text := section.text(key, ""):
-            descriptor[key] = text
-    if section.flag("optional"):
-        descriptor["optional"] = True
-    if constraints:
-        descriptor["constraints"] = {
-            key: str(value) if isinstance(value, Decimal | date) else value
-            for key, value in constraints.items()
-        }
-    if "enum" in constraints and section.text("default", "") not in ("", *constraints["enum"]):
-        descriptor["constraints"]["enum"] = [*constraints["enum"], section.text("default")]
-    if kind == "array" and section.plain("arrayItem"):
-        descriptor["arrayItem"] = _array_item(name, section.section("arrayItem"))
-    return descriptor
-
-
-def _array_item(name: str, section: Section) -> dict[str, Any]:
-    kind = _type(section)
-    notation = read_notation(section, kind)
-    return _descriptor(name, kind, read_constraints(section, kind, notation), section) | notation
-
-
-def load_things(disclosure: Section, schema: TableSchema, *, is_private: bool) -> ThingRule | None:
-    """Return an item's ``things`` rule; raises SetupError if it names an unknown column.
-
-    The rule says which rows describe a lasting subject, such as a road, that gets its own page.
-    """
-    if "things" not in disclosure:
-        return None
-    if is_private:
-        # A thing's page is permanent, while the names on a list of persons expire.
-        disclosure.fail(_("This key is not allowed for an item that lists people (private: true)"), "things")
-    section = disclosure.section("things")
-    steps = section.section("steps")
-    rule = ThingRule(
-        key=section.text("key"),
-        cited=section.text("cited", ""),
-        now=section.texts("now"),
-        done=section.text("done", ""),
-        of=section.text("of", ""),
-        steps={column: steps.text(column) for column in steps.names()},
-        final=section.text("final", ""),
-    )
-    types = {field.name: field.type for field in schema.fields}
-    for key, columns in (("key", (rule.key,)), ("now", rule.now)):
-        for column in columns:
-            if column not in types:
-                section.fail(_("There is no column “{key}”").format(key=column), key)
-    for column in rule.steps:
-        if types.get(column) not in ("date", "string"):
-            steps.fail(_('There is no date column "{key}"').format(key=column), column)
-    if bool(rule.done) != bool(rule.of):
-        section.fail(_("done and of must be used together"), "done")
-    for key, column in (("done", rule.done), ("of", rule.of), ("final", rule.final)):
-        if column and types.get(column) not in ("number", "integer"):
-            section.fail(_("There is no numeric column “{key}”").format(key=column), key)
-    steps.close()
-    section.close()
-    return rule
-
-
-def require_optional(section: Section, fields: Sequence[Field], primary_key: Collection[str]) -> None:
-    """Raise SetupError for an optional column that must be filled in, or an invalid receipts column."""
-    for field in fields:
-        if field.is_optional and (field.is_required or field.constraints.get("unique")):
-            problem = _("The column “{key}” may be left out (optional), so it cannot be required or unique")
-            section.report(problem.format(key=field.name), "fields")
-        if field.is_optional and field.name in primary_key:
-            problem = _("The column “{key}” may be left out (optional), so it cannot be a primary key")
-            section.report(problem.format(key=field.name), "primaryKey")
-    receipt_fields = [field for field in fields if field.role == ROLE]
-    if len(receipt_fields) > 1:
-        section.report(_("A table can have only one column of receipts (role: receipts)"), "fields")
-    for field in receipt_fields:
-        if field.type != "string" or not field.is_optional or field.constraints:
-            problem = _(
-                "The column of receipts (role: receipts) must have type: string and optional: "
-                "true, and no constraints"
-            )
-            section.report(problem, "fields")
-
-
-def refuse_optional(item: DisclosureItem, section: Section) -> None:
+def _refuse_receipts(item: DisclosureItem, section: Section) -> None:
     """Raise SetupError for receipts in a document, or beside names of persons."""
     fields = item.all_fields
     if item.is_document and any(field.role == ROLE for field in fields):
