@@ -5,7 +5,6 @@ In the names of this module, a "fact" is one occurrence of such a keyword.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -82,9 +81,6 @@ def lines_with_facts(text: str) -> list[str]:
 def stated_facts(text: str) -> Iterator[Match]:
     """Yield a match for each keyword in a normalised text that may describe a person."""
     for match in _KEYWORD.finditer(text):
-        if _is_personal(text, match):
+        is_public = _PUBLIC_CONTEXT.match(text, match.end())
+        if not is_public or _PERSONAL_PAYMENT.match(text, match.end()):
             yield warning(match.lastgroup or "", *match.span())
-
-
-def _is_personal(text: str, match: re.Match[str]) -> bool:
-    return not _PUBLIC_CONTEXT.match(text, match.end()) or bool(_PERSONAL_PAYMENT.match(text, match.end()))

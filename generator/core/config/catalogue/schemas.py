@@ -261,7 +261,10 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     title = section.text("title", name)
     description = section.text("description", "")
     layout = default_layout(is_private=is_private, is_document=is_document)
-    has_unconfirmed_title = is_private and not (schemes or "during" in names or _is_built_in(name))
+    has_unconfirmed_title = False
+    if is_private and not schemes and "during" not in names:
+        # The titles of the built-in items need no confirmation.
+        has_unconfirmed_title = not (SHIPPED_FOLDER / "schemas" / f"{name}.yaml").is_file()
     item = DisclosureItem(
         name=name,
         title=title,
@@ -333,10 +336,6 @@ def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureIte
             with disclosure.recovering():
                 item = replace(item, **{key: load()})
     return item
-
-
-def _is_built_in(name: str) -> bool:
-    return (SHIPPED_FOLDER / "schemas" / f"{name}.yaml").is_file()
 
 
 def _open_schemes(section: Section) -> OpenSchemes | None:
