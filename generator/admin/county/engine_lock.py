@@ -9,7 +9,6 @@ import hashlib
 import json
 import re
 import urllib.parse
-import urllib.request
 from collections.abc import Mapping
 from importlib.metadata import distribution
 from pathlib import Path
@@ -121,7 +120,10 @@ def _installed_digest() -> str:
     try:
         stored = _origin()
         digest = str(stored["archive_info"].get("hashes", {}).get("sha256", ""))
-        wheel = Path(urllib.request.url2pathname(urllib.parse.urlsplit(stored["url"]).path))
+        # Imported here because it loads the HTTP client, which no other step of a new county needs.
+        from urllib.request import url2pathname
+
+        wheel = Path(url2pathname(urllib.parse.urlsplit(stored["url"]).path))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ""
     # The pip of Debian 12 notes only a hash that it was given; without one the file may still lie there.

@@ -12,7 +12,6 @@ from generator.admin.county.init_answers import AnswerError
 from generator.core.language import _, join_texts
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
-from generator.importer.workbooks.open_file import open_workbook
 from generator.read.folders.source_file import read_bytes
 from generator.read.formats.cells.grid import Cell, Grid, Kind, column_name
 
@@ -102,6 +101,9 @@ def read_village_list(path: Path) -> list[ListRow]:
     content = read_bytes(str(path), file)
     if isinstance(content, Finding):
         raise ListError([file + _(": ") + content.message + _(". ") + content.hint])
+    # Most counties are created without a list, and need not wait for the readers of workbooks.
+    from generator.importer.workbooks.open_file import open_workbook
+
     workbook, findings = open_workbook(content, file)
     problems = [
         file + _(": ") + r.finding.message + _(". ") + r.finding.hint for r in findings if r.finding.is_error
