@@ -13,6 +13,7 @@ import venv
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from pathlib import Path
+from statistics import mean
 from typing import NamedTuple
 
 from generator.core.system.file_stats import RACY_NS
@@ -24,6 +25,10 @@ from tests.bench.roads import HOSTS, BucketPipeline, Pipeline, Road, Server, run
 from tests.bench.tables import village_files
 from tests.bench.turns import Side, take_turns
 from tests.support.publish.buckets import s3_service
+
+# The first run builds every village, and the second compares those that have a past with the log.
+_WARMING_RUNS = 2
+_BUCKET_RUNS = 3
 
 
 class Row(NamedTuple):
@@ -93,28 +98,39 @@ def _pipeline_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
 
 
 def _bucket_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
-    """Yield the cost of a changed row in the county and in its first village alone, and of each other one."""
+    """Yield the cost of a changed row in its village alone and in the county, and of the other villages."""
+    count = len(village_files(county))
+    sources = {1: _last_village_alone(county), count: county}
+    with s3_service(county.with_name("s3.log")) as endpoint:
+        roads = [
+            BucketPipeline(source, folder / f"bucket-{size}", endpoint=endpoint, python=python)
+            for size, source in sources.items()
+            for folder, python in pythons.items()
+        ]
+        runs = []
+        # Both sizes run together, because the machine drifts by more than the difference between them.
+        for _run in range(_WARMING_RUNS + _BUCKET_RUNS):
+            runs.append(_publish("", roads))
+            for road in roads:
+                road.correct()
+    timed = (row.seconds for row in runs[_WARMING_RUNS:])
+    seconds = [mean(of_road) for of_road in zip(*timed, strict=True)]
+    git_processes = runs[-1].git_processes
+    alone = Row("bucket: a changed row, 1 village", seconds[:2], git_processes[:2])
+    whole = Row(f"bucket: a changed row, {count} villages", seconds[2:], git_processes[2:])
+    yield alone
+    yield whole
+    further = [(more - less) / (count - 1) for less, more in zip(alone.seconds, whole.seconds, strict=True)]
+    yield Row("bucket: 100 unchanged villages", [100 * cost for cost in further])
+
+
+def _last_village_alone(county: Path) -> Path:
+    """Return a copy of ``county`` with only the village whose row ``Road.correct`` changes."""
     alone = shutil.copytree(county, county.with_name("one-village"))
-    others = [file.parent.relative_to(alone / "content") for file in village_files(alone)[1:]]
+    others = [file.parent.relative_to(alone / "content") for file in village_files(alone)[:-1]]
     for village, root in product(others, ("content", "content_private")):
         shutil.rmtree(alone / root / village, ignore_errors=True)
-    costs = []
-    with s3_service(county.with_name("s3.log")) as endpoint:
-        for source, size in ((alone, 1), (county, len(others) + 1)):
-            roads = [
-                BucketPipeline(source, folder / f"bucket-{size}", endpoint=endpoint, python=python)
-                for folder, python in pythons.items()
-            ]
-            # The second run also compares each village that has a past with the log's first entry.
-            for _earlier_run in range(2):
-                _publish("", roads)
-                for road in roads:
-                    road.correct()
-            row = _publish(f"bucket: a changed row, {size} villages", roads)
-            costs.append(row.seconds)
-            yield row
-    further = [(more - less) / len(others) for less, more in zip(*costs, strict=True)]
-    yield Row("bucket: 100 unchanged villages", [100 * seconds for seconds in further])
+    return alone
 
 
 PARTS = {"build": _build_rows, "server": _server_rows, "pipeline": _pipeline_rows, "bucket": _bucket_rows}

@@ -24,6 +24,7 @@ from tests.bench.ledgers import MONTHS, with_marked_row
 from tests.bench.measure import RunFailed
 from tests.bench.ours import CHANGED, WRITTEN
 from tests.bench.tables import language_folders, village_files
+from tests.support.publish.buckets import Store
 
 CACHED = ("site", "build/state")
 HOSTS = ("github", "gitlab")
@@ -208,25 +209,38 @@ class BucketPipeline(Pipeline):
     def __init__(self, county: Path, folder: Path, *, endpoint: str, python: str) -> None:
         import boto3
 
-        super().__init__(county, folder, python=python)
-        self._endpoint = endpoint
-        self._bucket = f"county-{secrets.token_hex(6)}"
-        self._client = boto3.client(
+        client = boto3.client(
             "s3", endpoint_url=endpoint, aws_access_key_id=_MADE_UP, aws_secret_access_key=_MADE_UP
         )
-        self._client.create_bucket(Bucket=self._bucket)
+        self._store = Store(endpoint, f"county-{secrets.token_hex(6)}", client)
+        client.create_bucket(Bucket=self._store.name)
+        self._store.make_public()
+        super().__init__(county, folder, python=python)
+
+    def _install(self) -> None:
+        super()._install()
+        # The job reads its upload back from the site's address.
+        address = f"{self._store.service}/{self._store.name}/"
+        _replace_line(self.clone / "site_config/county.yaml", '"site_url":', f"site_url: {address}\n")
+        _commit(self.clone)
+
+    def require_published(self) -> None:
+        super().require_published()
+        output = self.log.read_text(encoding="utf-8")
+        if "cunwu-status: published" not in output:
+            raise RunFailed(f"the upload was not verified:\n{output[-2000:]}")
 
     def _destination(self) -> list[str]:
         return [
-            f"CUNWU_BUCKET=s3://{self._bucket}",
-            f"CUNWU_ENDPOINT={self._endpoint}",
+            f"CUNWU_BUCKET=s3://{self._store.name}",
+            f"CUNWU_ENDPOINT={self._store.service}",
             f"AWS_ACCESS_KEY_ID={_MADE_UP}",
             f"AWS_SECRET_ACCESS_KEY={_MADE_UP}",
             "AWS_EC2_METADATA_DISABLED=true",
         ]
 
     def _page(self, address: str) -> str:
-        stored = self._client.get_object(Bucket=self._bucket, Key=f"{address[1:]}index.html")
+        stored = self._store.client.get_object(Bucket=self._store.name, Key=f"{address[1:]}index.html")
         return gzip.decompress(stored["Body"].read()).decode()
 
 
