@@ -7,7 +7,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.language import WordedError, _
@@ -16,6 +16,9 @@ from generator.core.system.crash import CRASHED, print_crash
 from generator.core.system.disk_errors import problem_text
 from generator.publish.deploy.host_schedule import HostRun
 from generator.publish.mirrors.known_mirrors import KnownMirror
+
+if TYPE_CHECKING:
+    from generator.publish.mirrors.bucket_client import Bucket
 
 # A file below the county's root. If it exists, the pipeline's last step fails after the site is deployed.
 PROBLEMS_NOTE = "build/problems"
@@ -89,6 +92,8 @@ class JobRun:
         self.console = console
         self.outcome = Outcome.STARTED
         self.exit_code = 0
+        # The job's bucket, once a step has opened it.
+        self.bucket: Bucket | None = None
 
     @contextmanager
     def step(self, failure: str, *, title: str = "") -> Iterator[None]:

@@ -22,10 +22,12 @@ from generator.publish.storage.release_folders import CURRENT
 
 def require_bucket(run: JobRun, mirror: KnownMirror) -> Bucket:
     """Return the pipeline's bucket; raises StepError if it cannot be used."""
-    with run.step(
-        _("the bucket cannot be used; see above. Expired lists cannot be removed until this is fixed")
-    ):
-        return open_bucket(mirror, environment_keys() or stored_keys(run.job.root, mirror))
+    if run.bucket is None:
+        with run.step(
+            _("the bucket cannot be used; see above. Expired lists cannot be removed until this is fixed")
+        ):
+            run.bucket = open_bucket(mirror, environment_keys() or stored_keys(run.job.root, mirror))
+    return run.bucket
 
 
 def has_whole_release(bucket: Bucket, log: bytes) -> bool:

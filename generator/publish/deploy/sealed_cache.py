@@ -13,6 +13,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import date
 from functools import partial
+from itertools import compress
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -120,23 +121,23 @@ class SealedCache:
         for _village, manifest in villages:
             expected |= manifest.files
         sound = _prune(str(site), "", expected)
-        packs = []
+        packs = {}
         for village, manifest in villages:
             root_hash = sites.get(village.slug).root
             pack = self._packs / root_hash
             lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
             if root_hash in uploaded and pack.is_file() and self._indexes(village).isdisjoint(lacking):
                 self.still_packed.add(root_hash)
-                lacking = {}
-            packs.append(Pack(village, pack, lacking))
-        results = parallel_map(Packer.unpack, packs, make_state=partial(Packer, self.config, site))
-        for (village, manifest), is_complete in zip(villages, results, strict=True):
+            else:
+                packs[root_hash] = Pack(village, pack, lacking)
+        make_packer = partial(Packer, self.config, site)
+        results = parallel_map(Packer.unpack, list(packs.values()), make_state=make_packer)
+        self.restored.update(compress(packs, list(results)))
+        for village, manifest in villages:
+            root_hash = sites.get(village.slug).root
             # A village without its manifest is built again.
-            if is_complete:
-                root_hash = sites.get(village.slug).root
+            if root_hash in self.restored or root_hash in self.still_packed:
                 (site / manifest_path(village.slug)).write_bytes(manifest.content(root_hash))
-                self.restored.add(root_hash)
-        self.restored -= self.still_packed
         for name in (PORTAL, *(village.slug for village, _manifest in villages)):
             for path, (_size, time) in sites.get(name).stats.items():
                 with suppress(OSError):

@@ -28,7 +28,7 @@ from generator.publish.releases.check_release import (
 from generator.publish.releases.pipeline_site import PipelineSite
 from generator.publish.releases.stage_release import StagedRelease, fill_tree, move_tree
 from generator.publish.serving_rules import temporary_lists
-from generator.publish.storage.village_trees import DisplayedList, VillageTree
+from generator.publish.storage.village_trees import VillageTree
 from generator.read.folders.find_files import County
 
 
@@ -51,11 +51,16 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
 
     For each village that passes, the metadata records its lists of persons and the privacy rules used.
     """
+    tasks = []
+    for task in tree_tasks(staged):
+        tree, root, _former = task
+        if root in rules.pipeline.uploaded:
+            _place_uploaded(site, tree, rules.digest)
+        else:
+            tasks.append(task)
     # The rules are large, because they include every office's phone number. Send them to each process once,
     # not with every village.
-    results = [
-        *parallel_map(_TreeFiller.fill, tree_tasks(staged), make_state=partial(_TreeFiller, site, rules))
-    ]
+    results = list(parallel_map(_TreeFiller.fill, tasks, make_state=partial(_TreeFiller, site, rules)))
     of_villages = [problems for _tree, problems in results]
     passed = rules.pipeline.passed.files
     if problems := release_problems(staged, of_villages, rules.scan, rules.digest, passed=passed):
@@ -63,6 +68,15 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
     return ReleaseProblems(
         tuple(_expired_pages([*(tree for tree, _problems in results), *staged.known], today))
     )
+
+
+def _place_uploaded(site: Path, tree: VillageTree, rules_digest: str) -> None:
+    """Move the manifest and indexes of a village whose pages are in the bucket, and passed the same rules.
+
+    Such a village has no expired list, because the build would have given it new pages.
+    """
+    move_tree(site, tree)
+    tree.update_metadata(rules_digest=rules_digest, lists=(), register="")
 
 
 class _TreeFiller:
@@ -73,14 +87,11 @@ class _TreeFiller:
         self._registers = PublicationRegisters(rules.config, county=rules.county)
 
     def fill(self, task: TreeTask) -> tuple[VillageTree, ReleaseProblems]:
-        tree, root, _former = task
+        tree, _root, _former = task
         rules = self._rules
         if problems := self._place_and_check(task):
             return tree, problems
-        lists: tuple[DisplayedList, ...] = ()
-        # An uploaded village has no expired list, because the build would have given it new pages.
-        if root not in rules.pipeline.uploaded:
-            lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
+        lists = lists_on_display(tree, self._items, rules.as_of, self._registers)
         register = self._registers.digest(tree.metadata.part.rpartition("/")[0])
         tree = tree.update_metadata(rules_digest=rules.digest, lists=lists, register=register)
         return tree, ReleaseProblems()
@@ -94,7 +105,7 @@ class _TreeFiller:
         if not pipeline.is_disposable:
             return check_tree(scan, rules.digest, task, fill_tree(self._site, tree, former))
         move_tree(self._site, tree)
-        if root in pipeline.uploaded or pipeline.is_checked(part, root):
+        if pipeline.is_checked(part, root):
             return ReleaseProblems()
         return unlisted_files(tree) or check_tree(scan, rules.digest, task)
 
