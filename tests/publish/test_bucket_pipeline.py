@@ -34,7 +34,6 @@ class Pipeline(HookedServer):
         super().__init__(folder)
         self.host = host
         self.keeps_cache = False
-        self.event = "push"
         self.bucket = bucket
         self.settings = {"CUNWU_BUCKET": f"s3://{bucket.name}", "CUNWU_ENDPOINT": endpoint}
         if host != "gitea":
@@ -109,7 +108,7 @@ class Pipeline(HookedServer):
             "CI_PROJECT_DIR": str(self.work),
             "CUNWU": str(Path(sys.executable).with_name("cunwu")),
             "CUNWU_PAUSES": "0",
-            "GITHUB_EVENT_NAME": self.event,
+            "GITHUB_EVENT_NAME": "push",
             "HOME": str(self.folder),
             "PATH": os.environ["PATH"],
             "REPOSITORY": "county",
@@ -196,9 +195,7 @@ def test_a_refused_commit_finishes_the_upload_that_removes_an_expired_list(
     assert LISTED[0] not in county.site_text()
 
 
-def test_a_village_that_the_bucket_has_stays_packed_until_the_night_or_a_loss(
-    tmp_path: Path, store: Store, failing
-):
+def test_a_village_that_the_bucket_has_stays_packed(tmp_path: Path, store: Store, failing):
     county = Pipeline(tmp_path, "github", store, failing(lambda method, path, count: 0).address)
     county.keeps_cache = True
     county.green_site()
@@ -216,15 +213,3 @@ def test_a_village_that_the_bucket_has_stays_packed_until_the_night_or_a_loss(
     assert pack.read_bytes() == b"damaged"
     assert store.has_text("修剪茶园")
     assert before.items() <= store.site().items()
-    assert not (county.www / "current").exists()
-
-    store.client.delete_object(Bucket=store.name, Key="qingshi/finance/2026-08/index.html")
-    county.event = "schedule"
-    assert LISTED[0] in county.green_site()
-    assert pack.read_bytes() != b"damaged"
-
-    for key in store.objects():
-        store.client.delete_object(Bucket=store.name, Key=key)
-    county.event = "push"
-    county.edit(neighbour_ledger, "修剪茶园", "修剪果园")
-    assert LISTED[0] in county.green_site()

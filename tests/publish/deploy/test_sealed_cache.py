@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import os
 import re
 import shutil
@@ -10,10 +9,9 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from pathlib import Path
 from random import Random
-from unittest.mock import patch
 
 import pytest
 from PIL import Image
@@ -23,128 +21,42 @@ from generator.core.system.cache_database import open_database
 from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.values.manifest import Manifest, read_manifest
 from generator.core.values.publication_log import NAME as LOG
-from generator.privacy.scan import scan_folder
 from generator.publish.builder.built_sites import BuiltSites
 from generator.publish.builder.config_cache import cached_config
 from generator.publish.deploy.village_packs import Pack, Packer
 from generator.read.folders.find_files import walk_county
 from generator.read.registers.receipt_store import ReceiptFolder
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
-from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
-from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, HookedServer
+from tests.support.publish.cached_runs import (
+    CACHE,
+    OTHER,
+    SITES,
+    Pipeline,
+    Server,
+    begin_pipeline,
+    pages,
+    work_done,
+)
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
 from tests.support.publish.shown_county import AUGUST, HEAD, LEDGER, LIST, VILLAGE
 
 pytestmark = pytest.mark.slow
 
-CACHE = ("site", "build/state")
 PAGE, PART = "qingshi/finance/2026-08/index.html", "qingshi/manifest.json"
-OTHER = f"{NEIGHBOUR}/finance/2026-08.csv"
-SITES = {"qingxi", "qingshi", "zhuyuan"}
 MOBILE = "1391234" + "5670"
-
-
-class Server(HookedServer):
-    """Publishes from one clone into one target, by a clock that the test sets."""
-
-    now = datetime(2026, 9, 25, 4, tzinfo=UTC)
-    variables: tuple[str, ...] = ("CUNWU_RECEIVED",)
-
-    def begin(self) -> None:
-        """Publish three times; the cache of the first, from before a correction, stays in old/."""
-        self.make()
-        self.edit(COUNTY, 'as_of: "2026-09-25"\n', "")
-        self.edit(COUNTY, "content_private", "../private/content")
-        self.edit(COUNTY, "receipts: receipts\n", "")
-        for top in (self.folder, self.work.parent):
-            shutil.copytree(self.root / "content_private", top / "private/content")
-        shutil.rmtree(self.root / "content_private")
-        Repo(self.store, bare=True)
-        self.git("remote", "add", "origin", str(self.store))
-        self.send()
-        self.deploy()
-        for name in CACHE:
-            shutil.copytree(self.work / name, self.folder / "old" / name)
-        for file, old, new in ((AUGUST, "维修水渠", "维修东渠"), (OTHER, "修剪竹林", "修剪东林")):
-            self.edit(file, old, new)
-            self.send()
-            self.deploy()
-
-    def send(self) -> None:
-        self.commit()
-        self.git("push", "--quiet", "origin", "main")
-        self.check_out()
-
-    def check_out(self) -> None:
-        if not self.work.exists():
-            self.git("clone", "--quiet", str(self.store), str(self.work))
-        self.git("-C", str(self.work), "pull", "--quiet", "origin", "main")
-
-    @contextmanager
-    def clock(self) -> Iterator[None]:
-        with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
-            clock.now.return_value = self.now
-            yield
-
-    def deploy(self, code: int = 0, **variables: str) -> str:
-        with self.clock(), patch.dict(os.environ, dict.fromkeys(self.variables, "1") | variables):
-            done = self.on_server("deploy", self.www)
-        assert done.returncode == code, done.stdout + done.stderr
-        return done.stdout + done.stderr
-
-    def must_publish_as_from_nothing(self) -> None:
-        clean = self.work.with_name("clean")
-        shutil.rmtree(clean, ignore_errors=True)
-        self.git("clone", "--quiet", str(self.store), str(clean))
-        with_compiled_templates(clean)
-        with self.clock():
-            cunwu("build", "--workers", "1", cwd=clean)
-        self.deploy()
-        assert pages(self.www / "current") == pages(clean / "site") != {}
-
-
-class Pipeline(Server):
-    """Publishes from a new clone with a copy of the cache, into an empty target."""
-
-    variables = ("CI", "CUNWU_STAGED")
-
-    def check_out(self) -> None:
-        former = self.work.rename(self.folder / "former") if self.work.exists() else None
-        super().check_out()
-        if former:
-            for name in CACHE:
-                # A refused run deletes site/.
-                if (former / name).exists():
-                    shutil.copytree(former / name, self.work / name, copy_function=shutil.copyfile)
-            shutil.rmtree(former)
-            shutil.rmtree(self.www)
-
-
-def pages(site: Path) -> dict[str, str]:
-    """Return the SHA-256 of each file, less what publishing adds and the manifest, which names a commit."""
-    files = (Path(top, name) for top, _folders, names in os.walk(site, followlinks=True) for name in names)
-    return {
-        path: hashlib.sha256(file.read_bytes()).hexdigest()
-        for file in files
-        if not re.match(r"\.|disclosure-log|manifest\.json|.*\.(gz|br)$", path := str(file.relative_to(site)))
-    }
 
 
 def _begin_server(folder: Path) -> None:
     Server(folder).begin()
 
 
-def _begin_pipeline(folder: Path) -> None:
-    Pipeline(folder).begin()
-
-
 @pytest.fixture
 def pipeline(tmp_path_factory: pytest.TempPathFactory) -> Pipeline:
-    return Pipeline(as_first_made(tmp_path_factory, _begin_pipeline))
+    return Pipeline(as_first_made(tmp_path_factory, begin_pipeline))
 
 
-_ROADS = {"pipeline": (Pipeline, _begin_pipeline), "server": (Server, _begin_server)}
+_ROADS = {"pipeline": (Pipeline, begin_pipeline), "server": (Server, _begin_server)}
 
 
 @pytest.fixture(params=_ROADS)
@@ -414,22 +326,6 @@ def test_a_preview_that_starts_from_the_cache_has_every_page_of_the_changed_vill
     assert done.returncode == 0, done.stdout + done.stderr
     assert published | {"index.html"} <= pages(pipeline.work / "site").keys()
     assert "修剪西林" in (pipeline.work / "site/zhuyuan/finance/2026-08/index.html").read_text("utf-8")
-
-
-def work_done(road: Server, **variables: str) -> tuple[int, set[str], bool]:
-    """Publish; return how many sites were rendered, which were scanned, and whether all was verified."""
-    notes, scan = road.folder / "scanned", scan_folder.scan_output
-    notes.write_text("", "utf-8")
-
-    def noting(folder: Path, **options):
-        with notes.open("a", encoding="utf-8") as file:  # workers are other processes
-            file.write("".join(f"{path.partition('/')[0]}\n" for path in options["only"]))
-        return scan(folder, **options)
-
-    with patch.object(scan_folder, "scan_output", noting):
-        said = road.deploy(**variables)
-    rendered = sum(map(int, re.findall(r"生成 (\d+) 个网站", said)))
-    return rendered, SITES & set(notes.read_text("utf-8").split()), "全部相符" in said
 
 
 def test_a_changed_row_renders_and_scans_its_village_alone_also_after_a_quiet_night(pipeline):
