@@ -189,7 +189,7 @@ class Pipeline(Road):
         """
         workflow = template_text(f"{host}.yml")
         lines = re.findall(
-            r"(?m)^[ -]*((?:rm -rf public &&|cp -rLl|find public|grep -E '\[\.\]).*)", workflow
+            r"(?m)^[ -]*((?:rm -rf public &&|ln -s |rm -f public/|find public|grep -E '\[\.\]).*)", workflow
         )
         copying = "\n".join(lines).replace("build/www", "$RUNNER_TEMP/www")
         script = f"""

@@ -74,7 +74,8 @@ def _write_actions(github: GitHub, folder: Path) -> dict[str, Path]:
         "setup-python": "true",
         "cache": "true",
         "upload-artifact": "true",
-        "upload-pages-artifact": f"cp -r public {folder}/artifact",
+        # The real action archives its folder with tar --dereference.
+        "upload-pages-artifact": f"cp -rL public {folder}/artifact",
         "deploy-pages": f"mkdir -p {site} && rm -r {site} && cp -r {folder}/artifact {site}",
     }
     folders = {}

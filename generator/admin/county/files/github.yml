@@ -140,9 +140,10 @@ jobs:
             [ ! -f build/problems ] || exit 1 # 要有人处理，见上面
             exit 0
           fi
-          # 硬链接比复制快；不在一个文件系统上的，只能复制。
-          cp -rLl "$RUNNER_TEMP/www/current" public 2>/dev/null || cp -rL "$RUNNER_TEMP/www/current/." public
-          rm -rf public/.until
+          # 上传时会顺着链接读文件，不用复制。
+          rm -rf public
+          ln -s "$RUNNER_TEMP/www/current" public
+          rm -f public/.until
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         if: vars.CUNWU_BUCKET == ''
         with:
