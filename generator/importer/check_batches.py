@@ -47,11 +47,8 @@ def hold_wrong_batches(run: ImportRun) -> None:
             if table.state == ImportState.NEW:
                 finding = _overlap(table, batch, of_scheme) or _renamed(table, batch, batches, lists)
             if finding is None and batch.is_recovery and village not in unfinished:
-                finding = _excess(
-                    table,
-                    batch,
-                    [candidate for candidate in batches if candidate.scheme in ("", batch.scheme)],
-                )
+                related = [other for other in batches if other.scheme in ("", batch.scheme)]
+                finding = _excess(table, batch, related)
             if finding is not None and finding.is_error:
                 table.hold(finding)
             elif finding is not None:
@@ -153,11 +150,9 @@ def _renamed(
         if not _may_be_renamed(batch, other, is_stored=beside is None):
             continue
         # One sheet that names two schemes in its rows means two payments.
-        is_of_same_sheet = beside is not None and (beside.file, beside.draft.sheet) == (
-            table.file,
-            draft.sheet,
-        )
-        if is_of_same_sheet or not repeats(draft, other.resource):
+        if beside is not None and beside.file == table.file and beside.draft.sheet == draft.sheet:
+            continue
+        if not repeats(draft, other.resource):
             continue
         if not draft.has_given_slug:
             slug = typed(spelt_name(draft.slug) if draft.slug == batch.scheme else "") or draft.slug

@@ -21,29 +21,24 @@ from generator.read.grids.proposals.proposal import Proposal
 
 @dataclass(frozen=True, slots=True)
 class ImportOptions:
-    """The caller's choices for one import.
+    """The caller's choices for one import."""
 
-    ``asked`` is the identity requested for all sheets but those in ``sheets``, keyed by file and sheet name;
-    ``cell_edits`` are cell edits by file, sheet and cell; ``receipts`` are attached to rows; ``has_compared``
-    confirms that a person has compared the OCR result with the pictures. ``rows`` say what a row is, by file,
-    sheet and cell; ``figures`` are read from the passbook or the payment order. ``links`` are the
-    answers about what entries belong to; with None, the guesses are reported as findings.
-    """
-
-    asked: GivenIdentity = field(default_factory=GivenIdentity)
+    asked: GivenIdentity = field(default_factory=GivenIdentity)  # for every sheet that is not in ``sheets``
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)
-    sheets: Mapping[tuple[str, str], GivenIdentity] = field(default_factory=dict)
-    cell_edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
-    receipts: Sequence[ReceiptChange] = ()
+    sheets: Mapping[tuple[str, str], GivenIdentity] = field(default_factory=dict)  # by file and sheet name
+    cell_edits: Mapping[tuple[str, str, str], str] = field(default_factory=dict)  # by file, sheet and cell
+    receipts: Sequence[ReceiptChange] = ()  # the receipts to attach to rows
     replaces: bool = False
     writes: bool = True
-    has_compared: bool = False
+    has_compared: bool = False  # a person has compared the OCR result with the pictures
+    # What the clerk says a row is, by file, sheet and cell.
     rows: Mapping[tuple[str, str, str], Role] = field(default_factory=dict)
-    figures: Sequence[GivenFigure] = ()
+    figures: Sequence[GivenFigure] = ()  # read from the passbook or the payment order
     keeps_folders: bool = False  # keep folders in file names, to tell equal names apart
     masks_names: bool = False  # mask names mentioned with an illness, welfare or a child
     files: Mapping[str, GivenIdentity] = field(default_factory=dict)  # in place of ``asked``, by file
     check_identity: IdentityCheck | None = None
+    # The answers about what entries belong to. With None, the guessed links are reported as findings.
     links: Mapping[LinkKey, bool] | None = None
     has_own_files: bool = False  # the files are stored records that the clerk edits
     has_typed_period: bool = False  # the period was not offered by a form

@@ -33,31 +33,24 @@ from generator.read.grids.columns.added_columns import completed
 
 @dataclass(slots=True)
 class ImportedTable:
-    """A parsed table (``draft``) and the outcome of importing it.
-
-    ``hidden`` are the cells (record, column) that must not be shown. ``register`` is its line of
-    publications.csv, ``entry`` that line's cells, and ``is_registered`` whether the line is written.
-    A table with a typed row ``includes`` the version that the row was put into; ``update`` says what is new
-    in it, if it corrects nothing.
-    A ledger has the ``last_closings`` of its accounts, and ``links`` to the things that its entries name;
-    ``parties`` is its private file of payees, handlers and approvers, if that changes.
-    """
+    """A parsed table (``draft``) and the outcome of importing it."""
 
     file: str
     draft: ParsedTable
     target: TargetFile
     state: ImportState
     findings: list[CellFinding] = field(default_factory=list)
-    hidden: set[tuple[int, str]] = field(default_factory=set)
-    register: str = ""
-    is_registered: bool = False
-    entry: DraftRegisterLine | None = None
+    hidden: set[tuple[int, str]] = field(default_factory=set)  # the cells (record, column) never to be shown
+    register: str = ""  # the table's line of publications.csv
+    is_registered: bool = False  # whether that line is written
+    entry: DraftRegisterLine | None = None  # the cells of that line
     verdict: TableVerdict = field(default_factory=TableVerdict)
-    includes: bytes | None = None
-    update: str = ""
+    includes: bytes | None = None  # for a typed row, the version of the table that the row was put into
+    update: str = ""  # what the typed row adds to the table, if it corrects nothing
+    # For a ledger, the last closing balance of each account.
     last_closings: Mapping[tuple[str, ...], Decimal] = field(default_factory=dict)
-    links: tuple[LinkOffer, ...] = ()
-    parties: TargetFile | None = None
+    links: tuple[LinkOffer, ...] = ()  # from a ledger's entries to the projects or contracts that they name
+    parties: TargetFile | None = None  # a ledger's private file of payees and approvers, if that changes
     words: tuple[WordLine, ...] = ()  # what the clerk has just answered about its own words
     retyped: set[int] = field(default_factory=set)  # the lines of a document's source that were typed over
     reading: Reading | None = None  # set by ``add_readings``, for a report that prints it
@@ -131,10 +124,11 @@ class ImportedTable:
     def rows(self) -> list[dict[str, str]]:
         """Return the records with the target file's columns; hidden cells hold a placeholder."""
         names = header_of(self.target.content)
-        return [
-            {name: HIDDEN if (index, name) in self.hidden else record.cells[name] for name in names}
-            for index, record in enumerate(self.draft.records)
-        ]
+        rows = []
+        for index, record in enumerate(self.draft.records):
+            row = {name: HIDDEN if (index, name) in self.hidden else record.cells[name] for name in names}
+            rows.append(row)
+        return rows
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,28 +162,22 @@ class EmptyPeriod:
 
 @dataclass(slots=True)
 class ImportReport:
-    """The imported tables, and the findings on files and sheets.
+    """The imported tables, and the findings on files and sheets."""
 
-    ``placed`` has a result for each recognised table, whether it is written or held back.
-    ``nothing`` lists the periods that a sheet declares 本期无. ``forms`` gives each file's format: xlsx, xls
-    or the encoding of a text. ``workbooks`` are the uploaded sheets without the clerk's edits, plus the
-    columns that they lack; ``confirmed`` are the mapping files that change. ``following`` are stored tables
-    whose balances change as a result; their ``draft`` has no records. ``dispositions`` says
-    what became of every filled cell.
-    """
-
-    placed: list[ImportedTable] = field(default_factory=list)
+    placed: list[ImportedTable] = field(default_factory=list)  # every recognised table, even if held back
     findings: list[tuple[str, CellFinding]] = field(default_factory=list)
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
-    forms: dict[str, str] = field(default_factory=dict)
+    forms: dict[str, str] = field(default_factory=dict)  # each file's format: xlsx, xls or a text's encoding
+    # The uploaded sheets without the clerk's edits, plus the columns that they lack.
     workbooks: dict[str, Workbook] = field(default_factory=dict)
-    # By file, the running balances that have followed the clerk's edits.
+    # By file, the running balances that were recomputed after the clerk's edits.
     followed: dict[str, dict[Address, Cell]] = field(default_factory=dict)
-    confirmed: dict[Path, bytes] = field(default_factory=dict)
-    nothing: list[EmptyPeriod] = field(default_factory=list)
+    confirmed: dict[Path, bytes] = field(default_factory=dict)  # the mapping files that change
+    nothing: list[EmptyPeriod] = field(default_factory=list)  # the periods that a sheet declares 本期无
+    # The stored tables whose balances change as a result. Their ``draft`` has no records.
     following: list[ImportedTable] = field(default_factory=list)
     documents: list[ImportedDocument] = field(default_factory=list)
-    dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)
+    dispositions: list[tuple[str, CellSpan]] = field(default_factory=list)  # what became of each filled cell
     waiting: Mapping[Village, tuple[StagedTable, ...]] = field(default_factory=dict)  # as in the options
     trial_files: set[str] = field(default_factory=set)  # the files that have a trial balance
     # The mappings that the clerk has just accepted or given, by file and sheet.
@@ -241,9 +229,10 @@ class ImportReport:
             if name == table.draft.item.schema.name_of("balance")
         }
         workbook = self.completed_workbook(file, language)
-        grids = (
-            grid.with_cells({p[1:]: BLANK for p in computed if p[0] == grid.name}) for grid in workbook.grids
-        )
+        grids = []
+        for grid in workbook.grids:
+            blanks = {(row, column): BLANK for sheet, row, column in computed if sheet == grid.name}
+            grids.append(grid.with_cells(blanks))
         return workbook._replace(grids=tuple(grids))
 
     def _findings(self) -> list[tuple[str, CellFinding]]:

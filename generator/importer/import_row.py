@@ -95,7 +95,7 @@ class TableSoFar:
 def rows_in(
     content: bytes | None, item: DisclosureItem, file: str, mappings: Sequence[ColumnMapping]
 ) -> list[dict[str, str]] | None:
-    """Return the rows of a table's bytes by column; None if they are no such table."""
+    """Return the rows of a table's bytes by column, or None if the bytes are not a table of ``item``."""
     rows = parse_table_rows(content, item.schema, file, mappings) if content else []
     names = [column.name for column in item.schema.fields]
     return None if rows is None else [dict(zip(names, row, strict=True)) for row in rows]
@@ -198,7 +198,7 @@ def _error(message: str, column: str = "", hint: str = "") -> CellFinding:
 
 
 def _changed_meanwhile(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> Iterator[CellFinding]:
-    """Yield an error for each typed cell that holds something else than the form showed."""
+    """Yield an error for each typed cell whose stored value has changed since the form showed it."""
     row = next((row for row in rows if draft.key and key_of(draft.item.schema, row) == draft.key), {})
     for name, now in row.items():
         if name in draft.cells and now not in (draft.shown.get(name, now), draft.cells[name]):
@@ -224,14 +224,11 @@ def _taken_key(draft: RowDraft, rows: Sequence[Mapping[str, str]], index: int) -
     text = _("The table already has a row with this {column}").format(
         column=_(", ").join(map(translate_term, names))
     )
-    return _error(
-        text,
-        names[0],
-        _(
-            "For a new row, choose another; "
-            "to change the existing row, discard this draft and pick it from the list"
-        ),
+    hint = _(
+        "For a new row, choose another; "
+        "to change the existing row, discard this draft and pick it from the list"
     )
+    return _error(text, names[0], hint)
 
 
 def without_lost_number(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> RowDraft:
@@ -245,9 +242,13 @@ def without_lost_number(draft: RowDraft, rows: Sequence[Mapping[str, str]]) -> R
 def _used_numbers(
     item: DisclosureItem, column: Field, rows: Sequence[Mapping[str, str]], package: Package
 ) -> list[str]:
-    # The page of a project or a contract has its number for good, whatever the year.
-    others = [entry.table for entry in package.resources if item.things and entry.item.name == item.name]
-    return [*(row[column.name] for row in rows), *(k for t in others for k in t.texts.get(column.name, ()))]
+    numbers = [row[column.name] for row in rows]
+    # The page of a project or a contract keeps its number permanently, so other years count too.
+    if item.things:
+        for resource in package.resources:
+            if resource.item.name == item.name:
+                numbers += resource.table.texts.get(column.name, ())
+    return numbers
 
 
 def _with_row(
@@ -277,10 +278,13 @@ def _with_row(
 def _next_number(column: Field, used: Iterable[str], year: int, referred: Collection[str]) -> str:
     numbers = ((text, int(match[0])) for text in used if (match := _LAST_DIGITS.search(text)))
     last = max(
-        (n for text, n in numbers if text.isdecimal() or serial_text(column, n, year) == text), default=0
+        (number for text, number in numbers if text.isdecimal() or serial_text(column, number, year) == text),
+        default=0,
     )
     return next(
-        text for n in count(last + 1) if (text := serial_text(column, n, year)).lower() not in referred
+        text
+        for number in count(last + 1)
+        if (text := serial_text(column, number, year)).lower() not in referred
     )
 
 
@@ -301,7 +305,7 @@ def _with_balance(item: DisclosureItem, row: dict[str, str], typed: Mapping[str,
 def without_worked_out(
     item: DisclosureItem, row: Mapping[str, str], cells: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return the changed ``cells`` of a row, less those that merely follow from the others."""
+    """Return the changed ``cells`` of a row, without the balances that can be computed from the others."""
     balances = [column.name for column in item.schema.fields if column.role == "balance"]
     typed = {name: cell for name, cell in cells.items() if name not in balances}
     worked_out = _with_balance(item, {**row, **dict.fromkeys(balances, "")}, typed)
@@ -311,7 +315,7 @@ def without_worked_out(
 
 
 def _of_row(findings: Iterable[CellFinding], line: int) -> Iterator[CellFinding]:
-    """Yield the findings without the reminders about other rows, which are not this form's business."""
+    """Yield the findings without the reminders about other rows, which the form cannot fix."""
     for cell_finding in findings:
         place = cell_finding.finding.place
         if place.line == line:
@@ -332,18 +336,14 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
     if changes.removed or not all(are_updates(item, cells) for cells in rows):
         return ""
     columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))
-    listed = _(", ").join(map(translate_term, columns[:_NAMED_COLUMNS])) + (
-        "…" if len(columns) > _NAMED_COLUMNS else ""
-    )
-    phrases = (
-        [
-            npgettext("import", "{count} row added", "{count} rows added", len(changes.added)).format(
-                count=len(changes.added)
-            )
-        ]
-        if changes.added
-        else []
-    )
+    listed = _(", ").join(map(translate_term, columns[:_NAMED_COLUMNS]))
+    if len(columns) > _NAMED_COLUMNS:
+        listed += "…"
+    phrases = []
+    if changes.added:
+        added = len(changes.added)
+        phrase = npgettext("import", "{count} row added", "{count} rows added", added)
+        phrases.append(phrase.format(count=added))
     if rows:
         phrases.append(
             ngettext("{count} row updated ({columns})", "{count} rows updated ({columns})", len(rows)).format(

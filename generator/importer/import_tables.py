@@ -92,7 +92,7 @@ def import_tables(
     hold_wrong_batches(run)
     compare_given(report.placed, options.figures)
     _ask_about_rows(report, parsed)
-    _complete_workbooks(report)
+    report.workbooks = {file: report.completed_workbook(file) for file in report.workbooks}
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
     for table in report.placed:
         ask_for_passbook(table, parsed.left_behind.get(table.file, ()))
@@ -138,7 +138,7 @@ def _leave_out_statements(
 
 
 def _hold_unfinished(report: ImportReport) -> None:
-    """Hold back the tables of a sheet of which another part has an error: it may hold their other half."""
+    """Hold back every table of a sheet that has an error: the unread part may hold more of their rows."""
     broken = {(file, finding.sheet) for file, finding in report.findings if finding.finding.is_error}
     for table in report.placed:
         if any((file, name) in broken for file, sheet in table.sheets for name in (sheet, "")):
@@ -153,11 +153,6 @@ def _ask_about_rows(report: ImportReport, parsed: ParsedSources) -> None:
         table.findings += findings
         if any(finding.finding.is_error for finding in findings):
             table.hold()
-
-
-def _complete_workbooks(report: ImportReport) -> None:
-    """Add to the report's workbooks the columns that their sheets lack."""
-    report.workbooks = {file: report.completed_workbook(file) for file in report.workbooks}
 
 
 def _add_party_files(run: ImportRun) -> None:

@@ -175,7 +175,9 @@ def _add_table(
         report.findings.append((file, CellFinding(finding, draft.sheet)))
         return None
     table = ImportedTable(file, draft, target, target.state, [*draft.findings, *kept_findings, *new_findings])
-    table.verdict = replace(verdict, is_understood=all(f.finding.code != UNREAD for f in draft.findings))
+    table.verdict = replace(
+        verdict, is_understood=all(cell_finding.finding.code != UNREAD for cell_finding in draft.findings)
+    )
     _decide_state(table, kept_findings, run)
     report.placed.append(table)
     return table
@@ -196,7 +198,7 @@ def _decide_state(table: ImportedTable, kept_findings: Sequence[CellFinding], ru
     elif earlier is not None:
         other = f"{earlier.file} {earlier.draft.sheet}".strip() + _difference(draft, earlier.draft)
         table.hold(Finding.of("sheet-twice", Place(table.file), period=draft.period.title, other=other))
-        earlier.hold()  # nothing says which is meant, nor that July and August are one payment
+        earlier.hold()  # nothing shows which of the two tables is meant, or that they are one payment
     elif base is not None and is_outside(target.path, base):
         table.hold(Finding.of("file-link", Place(target.display_path)))
     elif not draft.is_sound or any(cell_finding.finding.is_error for cell_finding in kept_findings):
@@ -232,12 +234,13 @@ def _difference(draft: ParsedTable, other: ParsedTable) -> str:
     """Return a remark that quotes how the titles and names of two tables differ, without persons; or ""."""
     person = draft.item.schema.name_of("person")
     persons = {record.cells[person] for record in (*draft.records, *other.records) if person} - {""}
-    words = _(", ").join(w for w in differing_words(draft, other) if not any(name in w for name in persons))
-    return (
-        _(" (their titles or names differ by “{words}”)").format(words=words)
-        if words and not detect(words)
-        else ""
-    )
+    public_words = [
+        word for word in differing_words(draft, other) if not any(name in word for name in persons)
+    ]
+    words = _(", ").join(public_words)
+    if not words or detect(words):
+        return ""
+    return _(" (their titles or names differ by “{words}”)").format(words=words)
 
 
 def _needs_commitment(table: ImportedTable, read_package: Callable[[Village], Package]) -> bool:

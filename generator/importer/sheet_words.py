@@ -1,4 +1,4 @@
-"""Names the columns in an import's findings as the clerk's English sheets head them."""
+"""Rewords an import's findings, so that they name columns by the headings of the clerk's English sheets."""
 
 from __future__ import annotations
 

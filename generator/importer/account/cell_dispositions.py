@@ -150,7 +150,7 @@ def _spans(sheet: str, column: int, cells: Iterable[tuple[int, _Reason]]) -> Ite
             count = 0
             current = reason
         last = row
-        count = count + 1
+        count += 1
     if current is not None:
         yield CellSpan(sheet, column, first, last, count, *current)
 

@@ -1,1 +1,1 @@
-"""Reads a bank's export as evidence, proves it by its own figures, and finds whose account it is."""
+"""Reads a bank's export, verifies it against its own figures, and finds whose account it is."""

@@ -62,7 +62,11 @@ class CleanExport:
 
 def clean_export(export: Export, proved: ProvedExport, books: Books | None) -> CleanExport:
     """Return the storable form of an export. ``books`` is None if the export's village is not known yet."""
-    is_own = cache(lambda name: name == export.holder or (books is not None and is_ours(books, name)))
+
+    @cache
+    def is_own(name: str) -> bool:
+        return name == export.holder or (books is not None and is_ours(books, name))
+
     numbers = {re.sub(r"[^\d*]", "", number) for number in export.numbers}
     number = min(numbers, key=lambda number: ("*" in number, number), default="")
     tail = number[-4:] if number[-4:].isdigit() else ""
@@ -98,7 +102,8 @@ def _clean_lines(proved: ProvedExport, is_own: Callable[[str], bool]) -> Iterato
         party, payee, payer = line.parties
         other, same = (payee, payer) if line.amount < 0 else (payer, payee)
         # A bank may write a reversal in the columns of what it reverses.
-        party = party or next((name for name in (other, same) if name and not is_own(name)), other)
+        if not party:
+            party = next((name for name in (other, same) if name and not is_own(name)), other)
         text, party, more = words(line.text, party, line.more)
         # Keep the transaction's kind even if the privacy scan removed the text that showed it.
         text = text or kind_of(line.text, line.amount).value
@@ -115,7 +120,7 @@ def _midmonth_row(export: Export, proved: ProvedExport) -> int:
     first = min(days, default=end - day)
     last = max(days, default=start + day)
     for named in export.named_days:
-        # More may be booked on the day of printing.
+        # An export printed on the month's last day may lack what was booked later that day.
         spans = (
             (start + day, min(first, end - day)),
             (max(last, start + day), end if named.is_made else end - day),

@@ -11,25 +11,21 @@ from generator.importer.bank.named_days import NamedDay
 
 @dataclass(slots=True)
 class ExportLine:
-    """A line at ``row`` of its sheet; ``amount`` is positive if, in a bank's usual sense, it came in.
-
-    It ``is_outward`` if its column or flag made its figure negative.
-    ``parties`` are what stands under 对方, 收款人 and 付款人; ``more`` are the words of all other columns.
-    """
+    """One transaction of an export."""
 
     row: int
     day: date
-    amount: Decimal
+    amount: Decimal  # positive for money that came in, if the bank follows the usual convention
     balance: Decimal | None
     text: str
-    parties: tuple[str, str, str]
-    more: str
-    is_outward: bool
+    parties: tuple[str, str, str]  # the cells under 对方 (other party), 收款人 (payee) and 付款人 (payer)
+    more: str  # the words of all other columns
+    is_outward: bool  # its column or its flag made the amount negative
 
 
 @dataclass(frozen=True, slots=True)
 class LooseFigure:
-    """A figure at ``row`` that is no line's and has no known label, after ``place`` lines."""
+    """A figure at ``row`` that is outside the transactions and unlabelled; ``place`` lines precede it."""
 
     row: int
     place: int
@@ -39,21 +35,18 @@ class LooseFigure:
 
 @dataclass(slots=True)
 class Export:
-    """An export as it is written. ``stated`` are its own figures, ``pages`` each as number and count.
-
-    It ``names_sides`` if known headings, flags or signs tell income from expense.
-    """
+    """An export as it is written, before it is verified."""
 
     lines: list[ExportLine] = field(default_factory=list)
-    stated: dict[str, list[Decimal]] = field(default_factory=dict)
-    days: list[date] = field(default_factory=list)
+    stated: dict[str, list[Decimal]] = field(default_factory=dict)  # its balances, totals and counts
+    days: list[date] = field(default_factory=list)  # the ends of the date range that it states
     named_days: list[NamedDay] = field(default_factory=list)
-    numbers: set[str] = field(default_factory=set)
+    numbers: set[str] = field(default_factory=set)  # account numbers
     holder: str = ""
-    pages: set[tuple[int, int]] = field(default_factory=set)
+    pages: set[tuple[int, int]] = field(default_factory=set)  # each as page number and page count
     serials: set[int] = field(default_factory=set)
     loose: list[LooseFigure] = field(default_factory=list)
-    names_sides: bool = False
+    names_sides: bool = False  # known headings, flags or signs distinguish income from expense
 
     def state(self, name: str, figure: Decimal | None) -> None:
         """Note a figure that the export gives for itself."""

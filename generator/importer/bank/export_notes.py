@@ -19,7 +19,7 @@ _STATED = lazy_regex(
     rf"([\u4e00-\u9fff]+)[^\d\-|\u4e00-\u9fff]{{0,8}}\|?\s*(-?{FIGURE.pattern})(?![\d年./-]|,\d)"
     r"(?:[\s|]*([笔条])(?!数))?"
 )
-# Words that say no more than that a figure sums up the lines.
+# Words that only mark a figure as a sum of the lines.
 _SUMMING = "(?:[总合累共]计?|汇总|有|交易|发生|记录|金?额|[笔条]?数)"
 _OF_SIDE = lazy_regex(rf"(?:(收入|贷方?|存入|转入)|支出|借方?|支取|转出){_SUMMING}*$")
 _LABEL = lazy_regex(r"\D*(?:[数额号名称期种别计间]|收入|支出|开户行):?")
@@ -33,7 +33,7 @@ _PAGE = lazy_regex(
     r"第\s*(\d+)\s*页[\s,/|]*共\s*(\d+)\s*页"
     r"|(?:第|页[码次数]?[\s:|]*|(?i:page)[\s:]*|(?<![^|]))(\d{1,3})\s*(?:/|of)\s*(\d{1,3})(?![\d/])"
 )
-# Numbers that say nothing of how much an export holds.
+# Numbers that cannot show whether an export is complete, such as dates, times and rates.
 _ASIDE = lazy_regex(
     rf"{_DAY}|\d{{4}}年(?:\d\d?月)?|\d\d?:\d\d(?::\d\d)?|[\d.]+\s*(?:%|个?工作日|[日天月组号])|(?<![\d.,])\d[.、)](?!\d)"
     r"|第\s*1\s*页|共\s*1\s*页"
@@ -42,7 +42,7 @@ _LABELLED = lazy_regex(
     r"(?:[号码员]|电话|热线|致电|拨打|客服|机构|网点|利率|时间|日期|期间|月份|年度|地址|开户行|户名|名称|币[种别]|次数)+"
     r"[\s:|]*[^\s|;]+"
 )
-# A value behind its label. Unless one of them speaks of money, lines or pages, it describes the account.
+# A label and its value. The pair describes the account, unless it mentions money, lines or pages.
 _PAIR = lazy_regex(r"[\u4e00-\u9fff]{2,}\s*[:|][\s|]*[^\s|;]*\d[^\s|;]*(?:[\s|]+[笔条页元])?")
 _MEASURED = lazy_regex("[额余结存款金资币元收支入出借贷付取发生计总共累初末前上笔条页张行项数录细]")
 # Forms spread a short label over the width of a long one.
@@ -51,10 +51,16 @@ _SPREAD = lazy_regex(r"(?<![\u4e00-\u9fff])[\u4e00-\u9fff](?: +[\u4e00-\u9fff])+
 
 def beside_labels(rows: Sequence[Sequence[Cell]]) -> list[Cell]:
     """Return a row of labels over a row of their values as one row, each label before its value."""
-    pairs = [pair for pair in zip(rows[0], rows[-1], strict=True) if not all(x.is_blank for x in pair)]
-    are_labels = [[bool(_LABEL.fullmatch(row_text([cell]))) for cell in pair] for pair in pairs]
-    is_pair = len(pairs) > 1 and all(upper and not lower for upper, lower in are_labels)
-    return [cell for pair in pairs if not pair[1].is_blank for cell in pair] if is_pair else []
+    pairs = [pair for pair in zip(rows[0], rows[-1], strict=True) if not all(cell.is_blank for cell in pair)]
+    if len(pairs) < 2:
+        return []
+    cells = []
+    for label, value in pairs:
+        if not _LABEL.fullmatch(row_text([label])) or _LABEL.fullmatch(row_text([value])):
+            return []
+        if not value.is_blank:
+            cells += [label, value]
+    return cells
 
 
 def cell_text(cell: Cell) -> str:
@@ -80,7 +86,9 @@ def _stated_name(label: str, unit: str) -> str:
     if side is None or re.search("[年日]|小计", label):
         return "count" if is_count and re.fullmatch(f"{_SUMMING}{{2,}}|总?共|[合总]计", label) else ""
     name = "in" if side[1] else "out"
-    return f"{name} count" if is_count else name if re.search("[总计额](?!.*数)", label) else ""
+    if is_count:
+        return f"{name} count"
+    return name if re.search("[总计额](?!.*数)", label) else ""
 
 
 def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool) -> bool:
@@ -91,7 +99,8 @@ def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool)
     export.numbers.update(_NUMBER.findall(text))
     export.holder = export.holder or "".join(_HOLDER.findall(text)[:1])
     text = re.sub(r"(共\s*\d+\s*页)[\s,/|]*(第\s*\d+\s*页)", r"\2\1", text)
-    export.pages.update((int(a or c), int(b or d)) for a, b, c, d in _PAGE.findall(text))
+    for page, count, other_page, other_count in _PAGE.findall(text):
+        export.pages.add((int(page or other_page), int(count or other_count)))
     with suppress(ValueError):
         export.days += [read_day(day, None) for span in _SPAN.findall(text) for day in span]
         export.days += [read_day(day, None) for day in _BOUND.findall(text)]
@@ -112,5 +121,7 @@ def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool)
     if "年累计" not in text:
         for cell in re.split(r"(?<=[\d#])\|", text):
             figures = (Decimal(written.replace(",", "")) for written in FIGURE.findall(cell))
-            export.loose += (LooseFigure(row, len(export.lines), x, cell) for x in figures if x)
+            export.loose += (
+                LooseFigure(row, len(export.lines), figure, cell) for figure in figures if figure
+            )
     return is_stating

@@ -56,7 +56,7 @@ class ExportRow:
 
     def texts(self, role: str) -> list[str]:
         """Return the non-empty texts in the columns of a role."""
-        return [text for at in self.columns.get(role, ()) if (text := cell_text(self.cells[at]))]
+        return [text for column in self.columns.get(role, ()) if (text := cell_text(self.cells[column]))]
 
     def names(self, role: str) -> list[str]:
         """Return the names in the columns of a role, without the account numbers beside them."""
@@ -103,7 +103,9 @@ def _take_transaction(export: Export, row: ExportRow, day: date) -> None:
     amount, is_outward, names_side = _signed_amount(row)
     export.names_sides |= names_side
     unplaced = (*row.names("party")[1:], *row.texts("more"), *filter(says_cash, row.texts("side")))
-    more = "｜".join(dict.fromkeys(x for x in unplaced if x != row.parties[0] and _WORDS.search(x)))
+    more = "｜".join(
+        dict.fromkeys(words for words in unplaced if words != row.parties[0] and _WORDS.search(words))
+    )
     text = "｜".join(dict.fromkeys(row.words))
     export.lines.append(
         ExportLine(
@@ -162,7 +164,7 @@ def _take_undated_row(export: Export, row: ExportRow) -> None:
         export.state("in", row.income or ZERO)
         export.state("out", row.expense or ZERO)
         taken = (columns["income"][0], columns["expense"][0])
-        cells = [cell for at, cell in enumerate(cells) if at not in taken]
+        cells = [cell for column, cell in enumerate(cells) if column not in taken]
     is_stating = read_note(export, cells, row.number, is_head=not columns)
     if not is_stating and row.amount and not any(map(_SUBTOTAL.search, row.labels)):
         raise BankError(

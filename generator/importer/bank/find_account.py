@@ -27,7 +27,6 @@ from generator.core.language.languages import ENGLISH
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.names import names_in
 from generator.importer.bank.clean_export import CleanExport
-from generator.subjects.finance.books import Book
 
 # The months of an export in each book, by the book's key.
 _Candidates = Mapping[str, Sequence[LedgerMonth]]
@@ -46,11 +45,10 @@ def find_account(
     The export ``is_vouched`` if the person who brought it confirms that it is from a new account.
     """
     village = books.village
-    candidates = {
-        key: [ledger[month] for month in export.months]
-        for key, ledger in books.once(bank_ledger).items()
-        if all(month in ledger for month in export.months)
-    }
+    candidates = {}
+    for book_key, ledger in books.once(bank_ledger).items():
+        if all(month in ledger for month in export.months):
+            candidates[book_key] = [ledger[month] for month in export.months]
     amounts = [line.amount for line in export.lines]
     fits = {key: fit_of(export.opening, amounts, months) for key, months in candidates.items()}
     given = _given_key(books, candidates, given_entity)
@@ -88,11 +86,14 @@ def _given_key(books: Books, candidates: _Candidates, given: str) -> str:
     """Return the key of the book that the user named by its key, name, owner or account; "" for no name."""
     if not given or given in candidates:
         return given
-    named = [
-        key
-        for key, (*_earlier, month) in candidates.items()
-        if month.book and any(_is_called(name, given) for name in (key, month.name, *_names_of(month.book)))
-    ]
+    named = []
+    for key, (*_earlier, month) in candidates.items():
+        if not month.book:
+            continue
+        owner = month.book.owner
+        names = (key, month.name, owner.name, owner.kind.value, month.book.account.name)
+        if any(_is_called(name, given) for name in names):
+            named.append(key)
     if len(named) > 1:
         raise _which_book(candidates, named)
     if not named:
@@ -106,10 +107,6 @@ def _is_called(name: str, given: str) -> bool:
     """Return whether ``given`` is a book's name, or that name with its standard words in English."""
     in_english = " ".join(map(names_in(ENGLISH).choice, name.split(" ")))
     return given == name or given.casefold() == in_english.casefold()
-
-
-def _names_of(book: Book) -> tuple[str, ...]:
-    return book.owner.name, book.owner.kind.value, book.account.name
 
 
 def _which_book(candidates: _Candidates, keys: Sequence[str]) -> WhichBookError:
@@ -131,9 +128,9 @@ def _require_bank_book(
         undivided = frozenset(period for period, month in ledgers[key].items() if month.is_undivided)
     month = min(undivided.intersection(export.months), default=None)
     filed = with_current_books(files.statements, ledgers)
-    if month is None or any(
-        statement.account.entity == key and statement.month in undivided for statement in filed
-    ):
+    if month is None:
+        return
+    if any(statement.account.entity == key and statement.month in undivided for statement in filed):
         return
     if fits.get(key):
         problem = _(
@@ -176,7 +173,8 @@ def _likeliest_key(candidates: _Candidates, fits: Mapping[str, int], holder: str
     keys = best_fits(fits) or list(candidates)
     kind = owner_kind(holder)
     if len(keys) > 1 and kind is not OwnerKind.UNKNOWN:
-        keys = [key for key in keys if (book := candidates[key][-1].book) and book.owner.kind is kind]
+        books = {key: candidates[key][-1].book for key in keys}
+        keys = [key for key, book in books.items() if book and book.owner.kind is kind]
     return keys[0] if len(keys) == 1 else ""
 
 
@@ -186,7 +184,11 @@ def _account_by_balance(
     """Recognise an account by its figures, where either the account or the export has no number."""
     entity_accounts = [account for account in files.accounts.values() if account.entity == entity]
     unnumbered = [account for account in entity_accounts if not tail or not account.tail]
-    joined = {s.account for s in files.statements if export.opening in (s.opening, s.closing)}
+    joined = {
+        statement.account
+        for statement in files.statements
+        if export.opening in (statement.opening, statement.closing)
+    }
     same = [account for account in unnumbered if account in joined] or unnumbered
     if len(same) == 1 and (fits[entity] or same[0] in joined):
         return same[0]

@@ -27,7 +27,7 @@ _MADE = lazy_regex(r"(?:打印|导出|下载|生成|制表|制单|出具)\w{0,2}
 
 
 class NamedDay(NamedTuple):
-    """A day at ``row``. What was not written or not understood is 0; ``is_made`` is the day of printing."""
+    """A date at ``row``. An unwritten or unreadable part is 0; ``is_made`` marks the date of printing."""
 
     row: int
     year: int = 0
@@ -50,7 +50,7 @@ def without_days(text: str) -> str:
 
 
 def named_days(text: str, row: int) -> Iterator[NamedDay]:
-    """Yield the days in a row's ``text``, whose cells are parted by bars."""
+    """Yield the dates in a row's ``text``, whose cells are separated by bars."""
     for match in _DAY.finditer(text):
         year = int(match[1] or 0)
         month = int(match[2] or match[4] or match[6])

@@ -1,4 +1,4 @@
-"""Finds the order and sense in which an export's balances follow, and holds it against its own figures."""
+"""Finds the order and the signs in which an export's balances add up, and verifies its stated figures."""
 
 from __future__ import annotations
 
@@ -21,9 +21,10 @@ _Reading = tuple[Decimal, list[ExportLine]]
 
 @dataclass(frozen=True, slots=True)
 class ProvedExport:
-    """Lines from the oldest on, whose balances follow. A page may yet be missing at an unproved end.
+    """An export's lines, oldest first, with balances that add up.
 
-    ``strange`` is the first row with a figure that nothing accounts for, or 0.
+    A page may still be missing at an end that is not proved. ``strange`` is the first row with an
+    unexplained figure, or 0.
     """
 
     opening: Decimal
@@ -59,13 +60,13 @@ def prove_export(export: Export, openings: Callable[[Period], Sequence[Collectio
     _require_all_pages(export)
     readings = [(_opening(lines, export), lines) for lines in _readings(export)]
     doubts = [_doubts(opening, lines, export) for opening, lines in readings]
-    # Where every reading has a break, the message is about the one with the fewest.
-    best = [
-        reading
-        for reading, reading_doubts in zip(readings, doubts, strict=True)
-        if reading_doubts == min(doubts)
-    ]
-    opening, lines = best[0] if any(min(doubts)) else _by_evidence(best, export, *openings(months[0]))
+    # If the balances break in every reading, the error is about the reading with the fewest breaks.
+    fewest = min(doubts)
+    best = [reading for reading, doubt in zip(readings, doubts, strict=True) if doubt == fewest]
+    if any(fewest):
+        opening, lines = best[0]
+    else:
+        opening, lines = _by_evidence(best, export, *openings(months[0]))
     if broken := next(_breaks(opening, lines), None):
         problem = _(
             "The balance in row {line} does not follow from the previous transaction (the difference is "
@@ -78,29 +79,41 @@ def prove_export(export: Export, openings: Callable[[Period], Sequence[Collectio
         names <= stated.keys() for names in ({"in", "out"}, {"count"}, {"in count", "out count"})
     )
     return ProvedExport(
-        opening,
-        lines,
-        months,
-        is_counted or "opening" in stated,
-        is_counted or "closing" in stated,
-        next(_strange_rows(opening, lines, export), 0),
+        opening=opening,
+        lines=lines,
+        months=months,
+        is_start_proved=is_counted or "opening" in stated,
+        is_end_proved=is_counted or "closing" in stated,
+        strange=next(_strange_rows(opening, lines, export), 0),
     )
 
 
 def _by_evidence(
     readings: Sequence[_Reading], export: Export, on_file: Collection[Decimal], booked: Collection[Decimal]
 ) -> _Reading:
-    """Return the one of several sound readings that holds: no balance before it shows a first line's side."""
-    rivals = list(
-        {frozenset((x.row, x.amount) for x in reading[1]): reading for reading in readings[::-1]}.values()
-    )
+    """Choose among readings whose balances all add up; raises BankError if nothing decides.
+
+    Several readings can add up, because no earlier balance shows the direction of the first transaction.
+    """
+    by_amounts = {}
+    for opening, lines in reversed(readings):
+        by_amounts[frozenset((line.row, line.amount) for line in lines)] = (opening, lines)
+    rivals = list(by_amounts.values())
     totals = [sum(export.stated.get(side, ())) for side in ("in", "out")]
-    joined = [x for x in rivals if x[0] and x[0] in on_file]
-    summed = [x for x in rivals if [sum(max(s * y.amount, ZERO) for y in x[1]) for s in (1, -1)] == totals]
-    as_booked = [x for x in rivals if x[0] in booked]
-    # The ledger is what is being checked: it may fill the bank's silence, but never overrule its words.
-    is_named = export.names_sides and (readings[0] in as_booked or not as_booked)
-    for fitting in (rivals, joined, summed, readings[:is_named], [] if export.names_sides else as_booked):
+    joined = [(opening, lines) for opening, lines in rivals if opening and opening in on_file]
+    summed = []
+    for opening, lines in rivals:
+        sums = [sum(max(sign * line.amount, ZERO) for line in lines) for sign in (1, -1)]
+        if sums == totals:
+            summed.append((opening, lines))
+    as_booked = [(opening, lines) for opening, lines in rivals if opening in booked]
+    # The ledger is what is being checked, so it decides only if the bank does not name the sides.
+    last_resort: Sequence[_Reading] = []
+    if not export.names_sides:
+        last_resort = as_booked
+    elif readings[0] in as_booked or not as_booked:
+        last_resort = readings[:1]
+    for fitting in (rivals, joined, summed, last_resort):
         if len(fitting) == 1:
             return fitting[0]
     problem = _(
@@ -111,16 +124,16 @@ def _by_evidence(
 
 
 def _strange_rows(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> Iterator[int]:
-    """Yield the rows of figures that are no balance, no count of the lines, and no sum of those beside."""
+    """Yield the rows of figures that are not a balance, a count of the lines, or a sum of adjacent lines."""
     if not export.loose:
         return
-    balances = {abs(x) for x in accumulate((line.amount for line in lines), initial=opening)}
+    balances = set(map(abs, accumulate((line.amount for line in lines), initial=opening)))
     sides = [
         list(accumulate((max(sign * line.amount, ZERO) for line in export.lines), initial=ZERO))
         for sign in (1, -1)
     ]
     known = list(map(set, sides))
-    counts = {len(lines), *Counter(x.amount > 0 for x in lines).values()}
+    counts = {len(lines), *Counter(line.amount > 0 for line in lines).values()}
     for figure in export.loose:
         is_sum = any(
             not sums.isdisjoint((side[figure.place] - figure.figure, side[figure.place] + figure.figure))
@@ -138,10 +151,8 @@ def _months(export: Export) -> list[Period]:
     first = min(days + export.days)
     last = max(days + export.days)
     months = list(months_between(first, last))
-    if len(set(export.days)) > 1 and (min(export.days), max(export.days)) != (
-        months[0].start,
-        months[-1].end,
-    ):
+    whole_range = (months[0].start, months[-1].end)
+    if len(set(export.days)) > 1 and (min(export.days), max(export.days)) != whole_range:
         problem = _(
             "The statement runs from {first} to {last}, not whole months; "
             "export it from the first day of a month to the last"
@@ -152,7 +163,7 @@ def _months(export: Export) -> list[Period]:
 
 def _require_all_pages(export: Export) -> None:
     pages = {page for page, _count in export.pages}
-    count = max((n for _page, n in export.pages), default=0)
+    count = max((total for _page, total in export.pages), default=0)
     if len(pages) < count:
         page = next(page for page in range(1, count + 1) if page not in pages)
         raise BankError(
@@ -171,24 +182,26 @@ def _require_all_pages(export: Export) -> None:
 
 
 def _readings(export: Export) -> Iterator[list[ExportLine]]:
-    """Yield the lines in each order and sense that banks write, the most usual first."""
+    """Yield the lines in each order and with each sign convention that banks use, the most usual first."""
     written = export.lines
     orders = [sorted(lines, key=lambda line: line.day) for lines in (written, written[::-1])]
     # Interest may be dated before the line above it.
-    orders += [x for x in (written, written[::-1]) if x not in orders and _months_ascend(x)]
+    orders += [lines for lines in (written, written[::-1]) if lines not in orders and _months_ascend(lines)]
     if min((line.amount for line in written if line.is_outward), default=0) > 0:
         # Payments carry a minus as well as their column or flag.
-        yield from ([_signed(x, -1 if x.is_outward else x.amount) for x in lines] for lines in orders)
+        for lines in orders:
+            yield [_signed(line, -1 if line.is_outward else line.amount) for line in lines]
     yield from orders
-    yield from ([_signed(line, -line.amount) for line in lines] for lines in orders)
-    is_open = written and (not export.names_sides or "opening" in export.stated)
-    if not is_open or not all(line.amount > 0 and line.balance is not None for line in written):
+    for lines in orders:
+        yield [_signed(line, -line.amount) for line in lines]
+    if not written or (export.names_sides and "opening" not in export.stated):
         return
-    # One column without signs.
+    if not all(line.amount > 0 and line.balance is not None for line in written):
+        return
+    # The amounts are in one column without signs, so the change of the balance gives each sign.
     for lines, first in product(orders, (Decimal(1), Decimal(-1))):
-        moves = (
-            (export_line.balance or ZERO) - (last.balance or ZERO) for last, export_line in pairwise(lines)
-        )
+        balances = [line.balance or ZERO for line in lines]
+        moves = (balance - previous for previous, balance in pairwise(balances))
         yield list(map(_signed, lines, (first, *moves)))
 
 
@@ -197,7 +210,7 @@ def _signed(line: ExportLine, sign: Decimal | int) -> ExportLine:
 
 
 def _months_ascend(lines: Sequence[ExportLine]) -> bool:
-    return all(export_line.day.replace(day=1) <= other.day for export_line, other in pairwise(lines))
+    return all(line.day.replace(day=1) <= following.day for line, following in pairwise(lines))
 
 
 def _opening(lines: Sequence[ExportLine], export: Export) -> Decimal:
@@ -245,21 +258,23 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
         if strange or computed not in stated.get(name, (computed,)):
             yield problem.format(stated=money((strange or stated[name])[0]), own=money(computed))
     amounts = [line.amount for line in lines]
-    income = [x for x in amounts if x > 0]
-    expense = [-x for x in amounts if x < 0]
-    figures = {name: {abs(sum(amounts, ZERO)), abs(amounts[-1])} for name, amounts in stated.items()}
+    income = [amount for amount in amounts if amount > 0]
+    expense = [-amount for amount in amounts if amount < 0]
+    figures = {name: {abs(sum(values, ZERO)), abs(values[-1])} for name, values in stated.items()}
     # A reversal may be written as a negative figure of its own side, so the totals are compared net.
     if "in" in figures and "out" in figures:
-        net = {abs(money_in - other) for money_in in figures["in"] for other in figures["out"]}
-        is_short = abs(sum(amounts, ZERO)) not in net or min(*figures["in"], *figures["out"]) > min(
-            sum(income), sum(expense)
-        )
+        net = {abs(money_in - money_out) for money_in in figures["in"] for money_out in figures["out"]}
+        smaller_stated = min(*figures["in"], *figures["out"])
+        smaller_side = min(sum(income), sum(expense))
+        is_short = abs(sum(amounts, ZERO)) not in net or smaller_stated > smaller_side
     else:
         is_short = any(
             figures[side].isdisjoint((sum(income), sum(expense))) for side in {"in", "out"} & set(figures)
         )
     counts = figures.get("count") or {
-        a + b for a in figures.get("in count", ()) for b in figures.get("out count", ())
+        count_in + count_out
+        for count_in in figures.get("in count", ())
+        for count_out in figures.get("out count", ())
     }
     if len(alone := {"in count", "out count"} & set(figures)) == 1:
         is_short |= figures[alone.pop()].isdisjoint((len(income), len(expense)))

@@ -44,10 +44,10 @@ def open_export(content: bytes, name: str) -> Sequence[Grid]:
             _("A photograph or PDF is not a statement; ask the bank for its export (xlsx, xls or csv)")
         )
     workbook, findings = open_workbook(content, name)
-    if error := next(
-        (cell_finding.finding for cell_finding in findings if cell_finding.finding.is_error), None
-    ):
-        raise BankError(_("{problem}. {hint}").format(problem=error.message, hint=error.hint))
+    for cell_finding in findings:
+        error = cell_finding.finding
+        if error.is_error:
+            raise BankError(_("{problem}. {hint}").format(problem=error.message, hint=error.hint))
     return workbook.grids
 
 
@@ -74,7 +74,9 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
                 read_note(export, cells, number + 2, is_head=not columns)
             elif any(not cell.is_blank for cell in cells):
                 take_row(export, ExportRow(cells, number, day, columns))
-            currency_cells = cells if day is None else [cells[at] for at in columns.get("currency", ())]
+            currency_cells = (
+                cells if day is None else [cells[column] for column in columns.get("currency", ())]
+            )
             if any(stated_money(cell.text, is_title=True).currency for cell in currency_cells):
                 raise BankError(
                     _("This statement is not in renminbi, and cannot be compared with the ledger")
@@ -92,17 +94,23 @@ def read_export(grids: Sequence[Grid], vocabulary: Vocabulary) -> Export:
 
 
 def headings_of(grids: Sequence[Grid]) -> list[HeadingLabel]:
-    """Return the widest row of words that stands over a date, be its headings known or not."""
-    heading_rows = (
-        list(heading.labels)
-        for grid in grids[:_SEARCHED]
-        for row, cells in enumerate(grid.rows[:_SEARCHED])
-        for depth in (1, 2)[:row]
-        if (heading := heading_at(grid, row - depth, depth))
-        and not FIGURE.search("".join(without_brackets(text)[0] for text in heading.texts))
-        and any(_day(cells[label.column], grid) for label in heading.labels if not label.down)
-    )
-    return max(heading_rows, key=len, default=[])
+    """Return the widest row of words above a date, whether or not its headings are known."""
+    widest: list[HeadingLabel] = []
+    for grid in grids[:_SEARCHED]:
+        for row, cells in enumerate(grid.rows[:_SEARCHED]):
+            for depth in (1, 2)[:row]:
+                heading = heading_at(grid, row - depth, depth)
+                if not heading:
+                    continue
+                words = "".join(without_brackets(text)[0] for text in heading.texts)
+                if FIGURE.search(words):
+                    continue
+                is_over_date = any(
+                    _day(cells[label.column], grid) for label in heading.labels if not label.down
+                )
+                if is_over_date and len(heading.labels) > len(widest):
+                    widest = list(heading.labels)
+    return widest
 
 
 def head_of(grid: Grid, vocabulary: Vocabulary) -> tuple[Sequence[Sequence[Cell]], Columns]:
@@ -141,7 +149,8 @@ def _heading(grid: Grid, row: int, vocabulary: Vocabulary) -> tuple[int, Columns
             columns["amount"] = sides[0]
         if places := sorted(set(range(grid.width)).difference(*columns.values())):
             columns["more"] = places
-        if places := [x.column for x in mapped if (field := fields[x]) and field.role in _OF_MONEY]:
+        places = [label.column for label in mapped if (field := fields[label]) and field.role in _OF_MONEY]
+        if places:
             columns["mapped"] = places
         return heading.depth, columns
     return None

@@ -59,13 +59,14 @@ from generator.read.registers.mapping_file import (
     merged,
 )
 
-# Rows of a month's last days may be under way; more of them before that, and the statement stops early.
+# Ledger entries of a month's last days may not have reached the bank yet. Several unmatched entries before
+# those days suggest that the statement stops early.
 _TRANSIT_DAYS = 5
 
 
 @dataclass(frozen=True, slots=True)
 class BroughtFile:
-    """An export, with the ``entity`` that its bringer names, what they vouch for, and their mapping."""
+    """An uploaded export, with the ``entity``, the confirmations and the mapping that the user gave."""
 
     name: str
     content: bytes
@@ -79,11 +80,12 @@ def take_statement(books: Books, file: BroughtFile, today: date) -> BankChange:
     bank_folder(books)
     grids = open_export(file.content, file.name)
     config = books.config
-    # The mapping is the township's: its villages share their banks, and none may say how its own is read.
+    # The mapping is saved for the township: its villages use the same banks, and a village must not decide
+    # how its own statement is read.
     folder = f"{books.village.township}/{TOWNSHIP}"
     known = known_columns(config, books.village.township)
     shown = _columns(grids, known)
-    given = {normalise_label(x): column_named(name) for x, name in file.columns.items()}
+    given = {normalise_label(heading): column_named(name) for heading, name in file.columns.items()}
     new = {heading: name for heading, name in given.items() if shown.get(heading) != name}
     try:
         if not (new.keys() <= shown.keys() and {*new.values()} <= {"", *COLUMN_NAMES}):
@@ -140,16 +142,16 @@ def read_clean_export(
             raise BankError(_("This file has several accounts; export one file for each"))
         proved = prove_export(export, partial(_openings, books))
         written = {(line.row, -line.amount) for line in export.lines if not line.is_outward}
-        if {"收入", "支出"} & {*new.values()} and any((x.row, x.amount) in written for x in proved.lines):
+        maps_sides = not {"收入", "支出"}.isdisjoint(new.values())
+        if maps_sides and any((line.row, line.amount) in written for line in proved.lines):
             raise BankError(
                 _("Judging by the balances, the income and expense columns are mapped the wrong way round")
             )
     except BankError as error:
-        raise (
-            ColumnsError(_("It cannot be read with the columns as mapped: {problem}").format(problem=error))
-            if new
-            else error
-        ) from None
+        if not new:
+            raise error from None
+        problem = _("It cannot be read with the columns as mapped: {problem}")
+        raise ColumnsError(problem.format(problem=error)) from None
     return clean_export(export, proved, books)
 
 
@@ -164,7 +166,7 @@ def file_export(
     if Override.WHOLE not in overrides:
         _require_no_doubtful_row(export)
     statements = list(_statements(account, export))
-    on_file = {s.month: s for s in files.statements if s.account.number == account.number}
+    on_file = {filed.month: filed for filed in files.statements if filed.account.number == account.number}
     _require_new(statements, on_file, overrides)
     joins_start, joins_end = _require_joined(books, statements, on_file, overrides)
     accounts = {**files.accounts, account.number: account}
@@ -174,17 +176,13 @@ def file_export(
     for statement in statements:
         private[statement_name(statement)] = statement_content(statement, stored, language)
     change = change_with(books, private, today)
-    export_results = [
-        result
-        for result in change.results
-        if result.month in export.months
-        and any(compared.account.number == account.number for compared in result.statements)
-    ]
-    if (
-        export_results
-        and not export.has_page_numbers
-        and not {Override.WHOLE, Override.NEW_ACCOUNT} & {*overrides}
-    ):
+    export_results = []
+    for result in change.results:
+        has_account = any(compared.account.number == account.number for compared in result.statements)
+        if has_account and result.month in export.months:
+            export_results.append(result)
+    is_confirmed = Override.WHOLE in overrides or Override.NEW_ACCOUNT in overrides
+    if export_results and not export.has_page_numbers and not is_confirmed:
         if not joins_start and not export.is_start_proved and not export_results[0].lacking:
             _require_start(export_results[0])
         if not joins_end and not export.is_end_proved and not export_results[-1].lacking:
@@ -236,17 +234,19 @@ def _statements(account: BankAccount, export: CleanExport) -> Iterator[Statement
         yield statement
 
 
-def _said(statement: Statement) -> object:
-    return statement.opening, sorted(
-        (line.day, line.amount, line.text, line.party, line.more) for line in statement.lines
-    )
+def _contents(statement: Statement) -> object:
+    """Return a value that is equal for two statements that differ only in the order of their lines."""
+    lines = sorted((line.day, line.amount, line.text, line.party, line.more) for line in statement.lines)
+    return statement.opening, lines
 
 
 def _require_new(
     statements: Sequence[Statement], on_file: Mapping[Period, Statement], overrides: Collection[Override]
 ) -> None:
     again = [statement for statement in statements if statement.month in on_file]
-    differing = [statement for statement in again if _said(statement) != _said(on_file[statement.month])]
+    differing = [
+        statement for statement in again if _contents(statement) != _contents(on_file[statement.month])
+    ]
     if len(again) == len(statements) and not differing:
         raise AlreadyFiledError(_("This statement has already been imported"))
     if differing and Override.REPLACE not in overrides:

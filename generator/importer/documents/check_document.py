@@ -47,20 +47,17 @@ from generator.read.package_reader import PackageReader
 
 @dataclass(frozen=True, slots=True)
 class DocumentDraft:
-    """A document that is being filled in; ``fields`` are keyed by their names in the form.
-
-    ``lines`` are the lines of its source text, each with what the import did with it. The period of one
-    that ``is_filed`` does not come from its day, so it may lack what a committed file may. So may the
-    lists of one that ``is_tally``: it was read whole from a sheet, so no value can have been overlooked.
-    """
+    """A document that is being filled in."""
 
     village: Village
     item: DisclosureItem
     period: Period
     slug: str
-    fields: Mapping[str, str]
-    lines: tuple[SourceLine, ...] = ()
+    fields: Mapping[str, str]  # by their names in the form
+    lines: tuple[SourceLine, ...] = ()  # the source text, with what the import did with each line
+    # The period does not come from the document's date, so it may lack what a committed file may lack.
     is_filed: bool = False
+    # It was read whole from a sheet, so no value was overlooked, and its lists may have the same gaps.
     is_tally: bool = False
 
 
@@ -146,13 +143,13 @@ def _line_findings(
                 "document-line-doubt", Place(target.display_path), number=line.number, why=why
             )
         else:
-            # A row of a table that we do not know may be a person's.
-            is_hidden = line.is_row or detect(line.text, offices=office_phones)
-            text = (
-                (_("a row of a table") if line.is_row else translate_message(HIDDEN))
-                if is_hidden
-                else quoted(line.text)
-            )
+            if line.is_row:
+                # A row of an unrecognised table may describe a person.
+                text = _("a row of a table")
+            elif detect(line.text, offices=office_phones):
+                text = translate_message(HIDDEN)
+            else:
+                text = quoted(line.text)
             finding = Finding.of(
                 "document-line-open", Place(target.display_path), number=line.number, text=text
             )

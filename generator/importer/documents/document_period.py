@@ -35,7 +35,9 @@ def filed_period(item: DisclosureItem, fields: Mapping[str, str], stated: Period
     day = day_of(item, fields)
     if item.period_kind is not None:
         # The day of a plan or a resolution is in another year than the one that it is about.
-        end = stated.end if stated else day if "截止日" in fields else None
+        end = day if "截止日" in fields else None
+        if stated:
+            end = stated.end
         return Period.holding(end, item.period_kind) if end else None
     if day is None:
         return None

@@ -53,7 +53,7 @@ def identify_document(
     village = _only_village([*texts, *lines[-3:]], county_index)
     documents = {name: versions for name, versions in county_index.items.items() if versions[-1].is_document}
     titled = [text for text in texts if statement_titled(text) and text not in lines][:1]
-    paragraphs = [(n, block) for n, block in enumerate(blocks) if isinstance(block, Paragraph)]
+    paragraphs = [(position, block) for position, block in enumerate(blocks) if isinstance(block, Paragraph)]
     title = read_masthead(paragraphs).text
     index = CountyIndex(documents, county_index.villages)
     item = _item([title], index)
@@ -74,9 +74,9 @@ def _only_village(texts: Sequence[str], county_index: CountyIndex) -> Village | 
     """Return the one village that the texts name, or else the one office; None for none or several."""
     named = {village.slug: village for text in texts for village in villages_in(county_index, text)}
     # A village's document may mention its township, for example as the place where it is filed.
-    villages = [village for village in named.values() if village.kind in ("village", "community")] or list(
-        named.values()
-    )
+    villages = [village for village in named.values() if village.kind in ("village", "community")]
+    if not villages:
+        villages = list(named.values())
     return villages[0] if len(villages) == 1 else None
 
 
@@ -98,10 +98,13 @@ def period_named(name: str, blocks: Sequence[Block]) -> Period | None:
     """
     titles = _titles(blocks)
     stem = PurePath(name).stem
-    has_heading = any(sides_of(row) for b in blocks if isinstance(b, DocumentTable) for row in b.rows[:10])
+    tables = (block for block in blocks if isinstance(block, DocumentTable))
+    has_heading = any(sides_of(row) for table in tables for row in table.rows[:10])
     in_name = statement_period([stem])
     if has_heading and any(map(statement_titled, (*titles, stem))):
-        return statement_period(titles) or (in_name if in_name and in_name.kind != "day" else None)
+        if in_titles := statement_period(titles):
+            return in_titles
+        return in_name if in_name and in_name.kind != "day" else None
     named = (statement_period(titles[:1]), in_name)
     return next((period for period in named if period and period.kind == "year"), None)
 
@@ -116,7 +119,7 @@ def item_for_period(item: str, period: Period | None, county_index: CountyIndex)
 
 
 def title_texts(blocks: Sequence[Block]) -> tuple[str, ...]:
-    """Return the titles and the last paragraphs, in which a text says whose it is and of when."""
+    """Return the titles and the last paragraphs, where a text names its village and its date."""
     return (*_titles(blocks), *[block.text for block in blocks if isinstance(block, Paragraph)][-3:])
 
 
@@ -191,8 +194,11 @@ def _is_notice(title: str, blocks: Sequence[Block], paragraphs: Lines) -> bool:
 
 def _is_letter(blocks: Sequence[Block]) -> bool:
     """Return whether sentences lead up to the first table, and that is about neither money nor persons."""
-    first, table = next((n, block) for n, block in enumerate(blocks) if isinstance(block, DocumentTable))
-    has_prose = any(isinstance(b, Paragraph) and b.text.endswith(("。", "：")) for b in blocks[:first])
+    first, table = next(
+        (index, block) for index, block in enumerate(blocks) if isinstance(block, DocumentTable)
+    )
+    above = (block.text for block in blocks[:first] if isinstance(block, Paragraph))
+    has_prose = any(text.endswith(("。", "：")) for text in above)
     return has_prose and not any(_OF_TABLES.search(text) for row in table.rows[:2] for text in row)
 
 
@@ -212,7 +218,9 @@ def statement_sheets(workbook: Workbook) -> list[str]:
     names = []
     for grid in workbook.grids:
         top = [[cell.text for cell in row] for row in grid.rows[:_FIRST_LINES]]
-        is_titled = any(statement_titled(text) for text in (grid.name, *(t for row in top for t in row)))
+        is_titled = any(
+            statement_titled(text) for text in (grid.name, *(cell_text for row in top for cell_text in row))
+        )
         if is_titled and not grid.is_hidden and any(map(sides_of, top)):
             names.append(grid.name)
     return names

@@ -188,22 +188,31 @@ def _document_sheets(file: str, run: DocumentImport) -> list[str]:
     statements = statement_sheets(workbook) if workbook else ()
     sheets = [sheet for sheet in statements if run.options.asked.sheet in ("", sheet)]
     sheets = [sheet for sheet in sheets if sheet not in imported_sheets]
-    refused = [r.sheet for f, r in report.findings if f == file and r.finding.code == "sheet-item-document"]
+    refused = [
+        refusal.sheet
+        for source, refusal in report.findings
+        if source == file and refusal.finding.code == "sheet-item-document"
+    ]
     if not sheets and refused and not imported_sheets:
         sheets = [run.options.asked.sheet]
     elif imported_sheets:
         sheets = list(dict.fromkeys([*sheets, *refused]))
 
     def is_read(source: str, sheet: str) -> bool:
-        return (
-            source == file
-            and bool(sheets)
-            and (sheet in sheets or "" in sheets or not (sheet or imported_sheets))
-        )
+        if source != file or not sheets:
+            return False
+        is_about_whole_file = not sheet and not imported_sheets
+        return sheet in sheets or "" in sheets or is_about_whole_file
 
-    report.findings = [(f, finding) for f, finding in report.findings if not is_read(f, finding.sheet)]
-    report.skipped = [(f, skipped) for f, skipped in report.skipped if not is_read(f, skipped.sheet)]
-    report.dispositions = [(f, span) for f, span in report.dispositions if not is_read(f, span.sheet)]
+    report.findings = [
+        (source, finding) for source, finding in report.findings if not is_read(source, finding.sheet)
+    ]
+    report.skipped = [
+        (source, skipped) for source, skipped in report.skipped if not is_read(source, skipped.sheet)
+    ]
+    report.dispositions = [
+        (source, span) for source, span in report.dispositions if not is_read(source, span.sheet)
+    ]
     return sheets
 
 
@@ -399,14 +408,19 @@ def _form_name(item: DisclosureItem, key: str) -> str | None:
     is_known = list_name in item.parts and any(
         column.name == rest[-1] for column in item.parts[list_name].fields
     )
-    is_row = len(rest) <= 2 and row.isdecimal() and len(row) < 5 and int(row) > 0
-    return field_name(list_name, int(row) - 1, rest[-1]) if is_known and is_row else None
+    if not is_known or len(rest) > 2 or not _is_row_number(row):
+        return None
+    return field_name(list_name, int(row) - 1, rest[-1])
+
+
+def _is_row_number(text: str) -> bool:
+    return text.isdecimal() and len(text) < 5 and int(text) > 0
 
 
 def _row_prefix(item: DisclosureItem, key: str) -> str:
     """Return how the form's names begin in the list 表决 or in its row 表决.2, "" for any other key."""
     list_name, _dot, row = key.partition(".")
-    if list_name not in item.parts or (row and not (row.isdecimal() and len(row) < 5 and int(row) > 0)):
+    if list_name not in item.parts or (row and not _is_row_number(row)):
         return ""
     return field_name(list_name, int(row) - 1, "") if row else f"{list_name}."
 
@@ -451,7 +465,10 @@ def _write_or_hold_back(table: ImportedTable, run: DocumentImport) -> None:
     """Set a checked document's state, and write it unless it is held back."""
     target = table.target
     place = Place(table.target.display_path)
-    earlier = next((d.table for d in run.report.documents if d.table.target.path == target.path), None)
+    earlier = next(
+        (document.table for document in run.report.documents if document.table.target.path == target.path),
+        None,
+    )
     if earlier is not None and earlier.is_sound:
         facts = {"period": table.draft.period.title, "other": earlier.file}
         table.findings.append(CellFinding(Finding.of("sheet-twice", place, **facts)))

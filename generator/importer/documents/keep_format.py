@@ -24,7 +24,7 @@ from generator.read.formats.csv_text import format_csv, split_table
 from generator.read.formats.decode_text import decode_or_none, encoded_like
 
 _Fields = Mapping[str, str]
-# Each replacement is tried by reading the whole file again.
+# Each replacement is tested by reading the whole file again, so their number is limited.
 _MOST_REPLACED = 12
 _FRONT_MATTER = lazy_regex(r"(?s)\s*---\s*\n(.*?)\n---")
 
@@ -59,9 +59,9 @@ def in_format_of(
 
     stored = decode_or_none(existing) or ""
     language = _language_of(stored, name, item)
-    for text in _versions(
-        stored, name, item, fields, read, county_language if language is None else language
-    ):
+    if language is None:
+        language = county_language
+    for text in _versions(stored, name, item, fields, read, language):
         if has_same_fields(item, read(text), fields):
             return encoded_like(text, existing)
     return None

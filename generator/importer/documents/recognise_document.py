@@ -93,13 +93,17 @@ def recognise_document(
     tally = read_tally(item, blocks, village) if is_open or not is_prose else None
     if tally and not tally.errors:
         titled = {
-            f.name: fields[f.name] for f in item.schema.fields if f.role in _TITLED and f.name in fields
+            column.name: fields[column.name]
+            for column in item.schema.fields
+            if column.role in _TITLED and column.name in fields
         }
         taken = tuple(replace(line, disposition=TAKEN, why="", values=()) for line in source_lines)
         notes = tuple(finding.message for finding in tally.findings)
         return RecognisedDocument(titled | tally.fields, taken, notes, is_tally=True)
     has_rows = any(rows_of(fields, name) for name, part in item.parts.items() if not part.short.in_head)
-    errors = tally.errors if tally and not is_prose and (is_open or not has_rows) else []
+    errors = []
+    if tally and not is_prose and (is_open or not has_rows):
+        errors = tally.errors
     if not errors and not has_rows and any(resembles_tally(item, table) for table in tables.values()):
         errors = [Finding.of("tally-layout", Place(""))]
     return RecognisedDocument(fields, source_lines, tuple(reading.notes), period, tuple(errors))
@@ -131,16 +135,11 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
             forms.update(rest)
         elif is_of_persons and not any(index in reading.consumed_by for index in row_indexes):
             # Running text stays public permanently, and a list of persons must not be.
-            reading.dispositions |= dict.fromkeys(
-                rest,
-                (
-                    OPEN,
-                    _(
-                        "Looks like a list of people: "
-                        "import it on its own, so that it can be taken down when it expires"
-                    ),
-                ),
+            why = _(
+                "Looks like a list of people: "
+                "import it on its own, so that it can be taken down when it expires"
             )
+            reading.dispositions |= dict.fromkeys(rest, (OPEN, why))
     take_candidates(reading)
     take_winners_without_votes(reading)
     signed = take_sign_off(reading)
@@ -163,10 +162,12 @@ def _take_text(reading: DocumentReading, tables: Mapping[int, DocumentTable]) ->
 def _line(reading: DocumentReading, index: int, number: int) -> SourceLine:
     block = reading.blocks[index]
     if not isinstance(block, Paragraph):
-        is_open = isinstance(block, UnreadPart) and block.may_matter
-        disposition, why = (
-            (OPEN, _("its words cannot be read")) if is_open else (LEFT_OUT, _("not part of the text"))
-        )
+        if isinstance(block, UnreadPart) and block.may_matter:
+            disposition = OPEN
+            why = _("its words cannot be read")
+        else:
+            disposition = LEFT_OUT
+            why = _("not part of the text")
         text = _(" ({basis})").format(basis=getattr(block, "what", ""))
         return SourceLine(text, (), disposition, why, number, is_text=False)
     values = tuple(reading.values_by_block.get(index, ()))

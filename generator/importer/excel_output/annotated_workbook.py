@@ -101,8 +101,12 @@ def _rebuilt(grids: Sequence[grid.Grid]) -> tuple[Workbook, dict[str, str]]:
                 if not cell.is_blank or cell.number is not None:
                     _write_cell(sheet.cell(row, column), cell)
         for merge in source.merges:
-            bounds = (merge.top + 1, merge.left + 1, merge.bottom + 1, merge.right + 1)
-            sheet.merge_cells(None, bounds[0], bounds[1], bounds[2], bounds[3])
+            sheet.merge_cells(
+                start_row=merge.top + 1,
+                start_column=merge.left + 1,
+                end_row=merge.bottom + 1,
+                end_column=merge.right + 1,
+            )
         for column in range(source.width):
             sheet.column_dimensions[grid.column_name(column)].width = 14
         _write_added(sheet, source)
@@ -165,12 +169,9 @@ def _mark(sheet: Any, cell_finding: CellFinding) -> str:
         if cell_finding.finding.is_error or not _is_marked(cell):
             cell.fill = _FILLS[cell_finding.finding.is_error]
     finding = cell_finding.finding
-    lines = [
-        _("{severity}: {message}").format(
-            severity=translate_message(_SEVERITIES[finding.is_error]), message=finding.message
-        )
-    ]
-    note(cells[0], [*map(for_user, lines), for_user(finding.sheet_hint)], _MARKER)
+    severity = translate_message(_SEVERITIES[finding.is_error])
+    problem = _("{severity}: {message}").format(severity=severity, message=finding.message)
+    note(cells[0], [for_user(problem), for_user(finding.sheet_hint)], _MARKER)
     return str(cells[0].coordinate)
 
 

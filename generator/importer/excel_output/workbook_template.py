@@ -166,7 +166,10 @@ def _column(sheet: Worksheet, letters: str, column: Field, example: str, names: 
 def _width(column: Field, example: str, names: Names) -> float:
     allowed = (names.cell(column.name, word) for word in column.constraints.get("enum", ()))
     texts = [names.column(column.name), example, *allowed]
-    widest = max(sum(1 if character.isascii() else 2 for character in text) for text in texts)
+    widest = 0
+    for text in texts:
+        # A Chinese character is as wide as two Latin ones.
+        widest = max(widest, sum(1 if character.isascii() else 2 for character in text))
     return float(min(max(widest + 3, _LEAST_WIDTH), _LONGEST_WIDTH))
 
 
@@ -178,7 +181,7 @@ def _format(column: Field) -> str:
     if column.type == "number":
         decimals = -int(column.finest.as_tuple().exponent) if column.finest is not None else 0
         return "0." + "0" * decimals if decimals > 0 else "General"
-    # As text: 001 stays 001, and no long number loses its tail.
+    # The text format keeps the zeros of 001, and the last digits of a long number.
     return "@"
 
 
@@ -188,7 +191,9 @@ def _validation(column: Field, names: Names) -> DataValidation | None:
     if "enum" in constraints:
         words = [names.cell(column.name, word) for word in constraints["enum"]]
         joined = ",".join(words)
-        if len(joined) > LIST_LIMIT or any("," in word or '"' in word for word in words):
+        if len(joined) > LIST_LIMIT:
+            return None
+        if any("," in word or '"' in word for word in words):
             return None
         validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
         error = _("Choose one from the drop-down list")

@@ -16,7 +16,7 @@ from generator.importer.recognise.import_context import ImportContext
 from generator.importer.staging.register_entry import register_line_text, shown_line
 from generator.importer.write.write_tables import write_register_lines
 
-# Who prepared and reviewed a table of the last quarter can still be asked.
+# For a table of the last quarter, the village can still be asked who prepared and reviewed it.
 _RECENT = timedelta(days=92)
 _ROLES = frozenset({"编制", "审核"})
 
@@ -25,10 +25,10 @@ def sorting_context(run: DocumentImport) -> ImportContext:
     """Return the context for sorting files: the county's villages and saved answers, but no records."""
     mappings = SavedMappings(run.config, run.options.confirmed)
     return ImportContext(
-        run.county_index,
-        mappings.of,
-        {},
-        lambda _text: True,
+        directory=run.county_index,
+        confirmed=mappings.of,
+        renamed={},
+        hides=lambda _text: True,
         answers=mappings.answers.of,
         usual=mappings.usual,
     )
@@ -38,17 +38,17 @@ def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportRepo
     """Import the files of one village together, so that each month opens with what the one before left."""
     path_components = {entry.file.name: entry.parts for entry in batch}
     index = run.county_index
+    sheets = {}
+    for sorted_file in batch:
+        for sheet, period in sorted_file.periods.items():
+            sheets[sorted_file.file.name, sheet] = replace(sorted_file.given, period=period, is_proposed=True)
     options = replace(
         run.options,
         check_identity=lambda file, draft, stated_identity: path_findings(
             file, path_components[file], draft, stated_identity, run.options.asked, index
         ),
         files={entry.file.name: entry.given for entry in batch},
-        sheets={
-            (entry.file.name, sheet): replace(entry.given, period=period, is_proposed=True)
-            for entry in batch
-            for sheet, period in entry.periods.items()
-        },
+        sheets=sheets,
     )
     sources = ((entry.file.name, entry.file.content()) for entry in batch)
     report = import_documents(sources, replace(run, options=options, report=ImportReport()))
@@ -59,7 +59,11 @@ def import_batch(batch: Sequence[SortedFile], run: DocumentImport) -> ImportRepo
 def _register_old(report: ImportReport, run: DocumentImport) -> None:
     """Register old tables, with UNSTATED for a missing preparer or reviewer; no date is filled in."""
     limit = max(run.config.settings.disclosure_start, run.as_of - _RECENT)
-    tables = [table for table in (*report.placed, *(d.table for d in report.documents)) if table.is_sound]
+    tables = [
+        table
+        for table in (*report.placed, *(document.table for document in report.documents))
+        if table.is_sound
+    ]
     candidates: list[ImportedTable | EmptyPeriod] = [*tables, *report.nothing]
     old = []
     for table in candidates:
@@ -75,9 +79,13 @@ def _register_old(report: ImportReport, run: DocumentImport) -> None:
         write_register_lines([table for table, _line in old], run.config)
     registered = {(table.file, line) for table, line in old if table.is_registered}
     report.findings = [
-        (f, r) for f, r in report.findings if (f, r.finding.facts.get("line")) not in registered
+        (file, located)
+        for file, located in report.findings
+        if (file, located.finding.facts.get("line")) not in registered
     ]
     for table in tables:
         table.findings = [
-            r for r in table.findings if (table.file, r.finding.facts.get("line")) not in registered
+            located
+            for located in table.findings
+            if (table.file, located.finding.facts.get("line")) not in registered
         ]

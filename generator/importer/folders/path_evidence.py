@@ -1,7 +1,7 @@
 """Checks a table's village, period and item against the folder and file names on its path.
 
-A name that is not understood may be another place or time. Then the sheet itself must say whose table it is,
-or of when.
+A name that is not understood may refer to another place or time. The sheet itself must then state its village
+or its period.
 """
 
 from __future__ import annotations
@@ -63,8 +63,10 @@ def path_findings(
         stated = (text for text in own_words.titles if (period.start, period.end) in find_dates(text).spans)
         read = next(map(written_time, stated), period.title)
         yield Finding.of("sheet-path-conflict", place, name=other, read=read)
-    elif not (is_reported or asked.period) and (name := _unclear_time(parts, unknown, draft, own_words)):
-        yield Finding.of("sheet-path-period", place, name=name, period=period.title)
+    elif not is_reported and not asked.period:
+        name = _unclear_time(parts, unknown, draft, own_words)
+        if name:
+            yield Finding.of("sheet-path-period", place, name=name, period=period.title)
     for component, unexplained in zip(parts, unknown, strict=True):
         if "sheet-scheme-conflict" not in codes and _is_other_item(
             component, unexplained, draft, asked, index
@@ -119,7 +121,10 @@ def _other_place(
         if not (requested.village or draft.item.is_document or in_sheet.has_villages):
             village_of(index, GivenIdentity(), [titles])
     except UnidentifiedTableError as error:
-        if error.code == "sheet-village-several" and len({v.name for v in villages_in(index, titles)}) > 1:
+        if (
+            error.code == "sheet-village-several"
+            and len({village.name for village in villages_in(index, titles)}) > 1
+        ):
             return "、".join(dict.fromkeys(str(error.facts["names"]).split("、")))
         return str(error.facts["name"]) if error.code == "sheet-village-unknown" else ""
     return ""
@@ -174,9 +179,11 @@ def _unclear_time(
 
 
 def _years_of(in_sheet: OwnWords) -> list[int]:
-    return years_in(
-        with_full_years(text) if "年" in text or text.isdecimal() else text for text in in_sheet.titles
-    )
+    titles = []
+    for text in in_sheet.titles:
+        may_have_short_year = "年" in text or text.isdecimal()
+        titles.append(with_full_years(text) if may_have_short_year else text)
+    return years_in(titles)
 
 
 def _is_other_item(

@@ -50,24 +50,19 @@ class FolderFile:
 
 @dataclass(frozen=True, slots=True)
 class SortedFile:
-    """The classification of one file.
-
-    ``given`` is the identity that its folders suggest, ``periods`` likewise for single sheets. The import
-    checks both against ``parts``, the parsed names on the path. Files with equal ``digest`` have the same
-    content for the same villages and periods.
-    """
+    """The classification of one file."""
 
     file: FolderFile
-    given: GivenIdentity
-    periods: Mapping[str, Period]
+    given: GivenIdentity  # the identity that its folders suggest
+    periods: Mapping[str, Period]  # by sheet, the period that its path suggests
     villages: tuple[Village, ...] = ()
     first_day: date = date.max
-    digest: str = ""
-    parts: tuple[PathPart, ...] = ()
+    digest: str = ""  # equal for files with the same content for the same villages and periods
+    parts: tuple[PathPart, ...] = ()  # the parsed names on its path, against which the import checks it
 
 
 def sort_file(file: FolderFile, given_identity: GivenIdentity, context: ImportContext) -> SortedFile:
-    """Return whose and of what time a file is; what is wrong with it is left for the import to report."""
+    """Return a file with its village and period. Its errors are left for the import to report."""
     components = tuple(read_part(name, context.directory) for name in (*file.folders, file.path.stem))
     return replace(_sorted(file, components, given_identity, context), parts=components)
 
@@ -88,7 +83,7 @@ def _sorted(
     # A sheet that names a village outside the county must not be given the village of its folder.
     is_foreign = any(finding.finding.code == "sheet-village-unknown" for finding in recognised.findings)
     given = requested if is_foreign else from_folders
-    if given.village is not None and {d.village for d in recognised.drafts} != {given.village}:
+    if given.village is not None and {draft.village for draft in recognised.drafts} != {given.village}:
         recognised = recognise_tables(workbook, given, context)
     periods = _periods_from_path(workbook, recognised, components)
     named = [
@@ -96,16 +91,17 @@ def _sorted(
         *(sheet.village for sheet in recognised.trial_sheets),
     ]
     villages = tuple(dict.fromkeys(filter(None, (given.village, *named))))
-    covered = sorted(
-        [*(draft.period for draft in recognised.drafts), *periods.values()], key=lambda p: p.start
-    )
-    identity = (
-        [v.slug for v in villages],
-        [p.text for p in covered],
-        # Equal files of which nothing was recognised may still be of different times.
-        [(p.spans, sorted(p.months)) for p in components if not covered and (p.spans or p.months)],
-        [(d.item.name, d.slug) for d in recognised.drafts],
-    )
+    covered = [draft.period for draft in recognised.drafts]
+    covered += periods.values()
+    covered.sort(key=lambda period: period.start)
+    # Equal files of which nothing was recognised may still be of different times.
+    path_times = []
+    if not covered:
+        path_times = [(part.spans, sorted(part.months)) for part in components if part.spans or part.months]
+    village_slugs = [village.slug for village in villages]
+    period_texts = [period.text for period in covered]
+    tables = [(draft.item.name, draft.slug) for draft in recognised.drafts]
+    identity = (village_slugs, period_texts, path_times, tables)
     digest = _digest(identity, _cells(workbook) if recognised.drafts or periods else content)
     return SortedFile(file, given, periods, villages, covered[0].start if covered else date.max, digest)
 
@@ -128,12 +124,14 @@ def _periods_from_path(
     findings = [*recognised.findings, *(finding for draft in recognised.drafts for finding in draft.findings)]
     undated = {finding.sheet for finding in findings if finding.finding.code in _UNDATED}
     parsed_sheets = {draft.sheet for draft in recognised.drafts}
-    undated |= {
-        g.name for g in workbook.grids if g.name not in parsed_sheets and row_of_nothing(g) is not None
-    }
-    return {
-        g.name: period for g in workbook.grids if g.name in undated and (period := _period_of(components, g))
-    }
+    for grid in workbook.grids:
+        if grid.name not in parsed_sheets and row_of_nothing(grid) is not None:
+            undated.add(grid.name)
+    periods = {}
+    for grid in workbook.grids:
+        if grid.name in undated and (period := _period_of(components, grid)):
+            periods[grid.name] = period
+    return periods
 
 
 def _sorted_document(
@@ -148,20 +146,16 @@ def _sorted_document(
         from_folders = given if error.code == "sheet-village-unknown" else from_folders
     village = from_folders.village or identify_document(file.name, blocks, index)[1]
     villages = (village,) if village else ()
-    return SortedFile(file, from_folders, {}, villages, digest=_digest([v.slug for v in villages], content))
+    return SortedFile(
+        file, from_folders, {}, villages, digest=_digest([village.slug for village in villages], content)
+    )
 
 
 def _village_of_folders(components: Sequence[PathPart]) -> Village | None:
     """Return the village of the innermost folder, or else of the file; townships tell namesakes apart."""
     townships = {township for component in components for township in component.townships}
-    named = next(
-        (
-            component.villages
-            for component in (*reversed(components[:-1]), components[-1])
-            if component.villages
-        ),
-        (),
-    )
+    candidates = (*reversed(components[:-1]), components[-1])
+    named = next((component.villages for component in candidates if component.villages), ())
     villages = [village for village in named if not townships or village.township in townships]
     return villages[0] if len(villages) == 1 else None
 
@@ -178,7 +172,7 @@ def _period_of(components: Sequence[PathPart], grid: Grid) -> Period | None:
         *(component.dates for component in components),
         *map(find_dates, (f"{year}年", grid.name, *titles)),
     ]
-    # 2023/03.xlsx
+    # A bare number below a year's folder is a month, as in 2023/03.xlsx.
     dates += (
         find_dates(f"{component.name}月")
         for component in components[1:]
@@ -213,7 +207,7 @@ def without_copies(files: Sequence[SortedFile]) -> tuple[list[SortedFile], dict[
     """Return the files to import, and for each copy the name of the file that stands for it."""
     originals: dict[str, SortedFile] = {}
     copies = {}
-    # 副本 and (1) make a name longer.
+    # The shortest name is the original: a copy's name has 副本 or (1) added.
     for entry in sorted(files, key=lambda entry: (len(entry.file.name), entry.file.name)):
         original = originals.setdefault(entry.digest or entry.file.name, entry)
         if original is not entry:
@@ -225,7 +219,9 @@ def village_batches(files: Sequence[SortedFile]) -> Iterator[list[SortedFile]]:
     """Yield the files of one village at a time, oldest first; a file of several villages joins theirs."""
     joined: dict[str, frozenset[str]] = {}
     for entry in files:
-        folders = frozenset().union(*(joined.get(v.folder, {v.folder}) for v in entry.villages))
+        folders = frozenset().union(
+            *(joined.get(village.folder, {village.folder}) for village in entry.villages)
+        )
         joined |= dict.fromkeys(folders, folders)
     batches: dict[str, list[SortedFile]] = {}
     for entry in sorted(files, key=lambda entry: (entry.first_day, entry.file.name)):

@@ -1,4 +1,4 @@
-"""The things and meetings from which a clerk picks what an entry belongs to."""
+"""The things (projects and contracts) and meetings to which a clerk can link a ledger entry."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from generator.subjects.finance.rows import LedgerEntry
 MEETING = "决议"
 # For a county that sets no ``large_expense``.
 _LARGE = Decimal(5000)
-# So much of a summary must stand in the minutes.
+# A meeting is a likely link if its minutes contain this share of the entry's summary.
 _LIKELY = 0.5
 _DUE_ANYWAY = ("干部报酬", "误工补贴", "水电费", "税费", "利息")
 
@@ -71,7 +71,7 @@ class LinkChoice(NamedTuple):
 
 
 def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:
-    """Return what is still to be stated of ``entry``, likeliest first."""
+    """Return the choices for the links that ``entry`` still lacks, likeliest first."""
     links = links_of(books)
     link = links[entry]
     candidates = () if link.refs else links.candidates(entry)
@@ -94,12 +94,12 @@ def link_choices(books: Books, entry: LedgerEntry) -> list[LinkChoice]:
 
 
 def is_worth_asking(books: Books, entry: LedgerEntry) -> bool:
-    """Return whether ``entry`` names a thing, whose money recurs, or is large and lacks a link."""
+    """Return whether ``entry`` names a project or contract, or is large and lacks a link."""
     link = links_of(books)[entry]
     is_large = entry.amount > books.config.settings.thresholds.get("large_expense", _LARGE)
     evidence = 0 if link.refs else max(link.evidence.values(), default=0)
     if not is_large:
-        # An equal amount alone weighs 1.
+        # An equal amount alone has the weight 1, which is too little for a question about a small entry.
         return entry.amount > 0 and evidence > 1 and bool(link.things)
     return evidence > 0 or _lacks_meeting(books, entry)
 

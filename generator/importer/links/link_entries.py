@@ -38,8 +38,9 @@ _NONE = "无"
 class LinkOffer:
     """An entry as the sheet has it, what it may belong to, and the clerk's answer if there is one.
 
-    An accepted choice stands first. An answer that ``is_earlier``, published or remembered, holds until she
-    says otherwise. An open offer holds things and meetings, an answered one either.
+
+    An accepted choice comes first. An answer that ``is_earlier`` was published or remembered, and applies
+    until the clerk changes it. An unanswered offer may mix things and meetings; an answered one has one kind.
     """
 
     record: Record
@@ -62,13 +63,9 @@ class LinkOffer:
 
     def is_of(self, record: Record) -> bool:
         """Return whether this offer is about the entry that ``record`` was made from."""
-        own_record = self.record
-        return (own_record.file, own_record.sheet, own_record.row, own_record.block) == (
-            record.file,
-            record.sheet,
-            record.row,
-            record.block,
-        )
+        offered = self.record
+        is_same_sheet = offered.file == record.file and offered.sheet == record.sheet
+        return is_same_sheet and offered.row == record.row and offered.block == record.block
 
     def answered(self, name: str | None, *, is_earlier: bool = False) -> LinkOffer:
         """Return the offer with the choice called ``name``, or with none; as it is for any other name."""
@@ -90,8 +87,12 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
     for record in draft.records:
         when = record.cells.get(day, "")
         rows = rows_like(record, published.get(when, ()), schema, by_day[when])
-        unstated = (name for name in columns if not record.cells[name])
-        kept = {name: cell for name in unstated if (cell := agreed(row.get(name, "") for row in rows))}
+        kept = {}
+        for name in columns:
+            if record.cells[name]:
+                continue
+            if cell := agreed(row.get(name, "") for row in rows):
+                kept[name] = cell
         summary = agreed(row[lead] for row in rows)
         if summary and summary.startswith((f"{record.cells[lead]}（", f"{record.cells[lead]} (")):
             kept[lead] = summary
@@ -101,17 +102,14 @@ def with_published_links(draft: ParsedTable, published: Mapping[str, Sequence[Ce
 
 @dataclass(frozen=True, slots=True)
 class LinkQuestions:
-    """Links the entries of ``draft``, which stands in ``books``; ``sheet`` has them as the clerk wrote them.
-
-    ``answers`` are those of this upload, ``published`` the rows that it corrects.
-    """
+    """Links the entries of an imported ledger to things and meetings."""
 
     draft: ParsedTable
-    sheet: Sequence[Record]
-    books: Books
-    answers: Mapping[LinkKey, bool]
+    sheet: Sequence[Record]  # the draft's entries as the clerk wrote them
+    books: Books  # the village's records, including the draft
+    answers: Mapping[LinkKey, bool]  # those of this upload
     remembered: ItemAnswers
-    published: Mapping[str, Sequence[Cells]]
+    published: Mapping[str, Sequence[Cells]]  # the rows that the draft corrects, by date
 
     def settle(self) -> tuple[ParsedTable, tuple[LinkOffer, ...]]:
         """Return the ledger with the accepted links, and all offers, answered or not."""
@@ -125,23 +123,24 @@ class LinkQuestions:
             if draft_entry.row.resource.stem == self.draft.stem
         ]
         for entry in sorted(entries, key=lambda ledger_entry: -ledger_entry.amount):
-            at = entry.row.index
+            index = entry.row.index
             kept = list(self._kept(entry))
             for offer in kept:
                 offers.append(offer.answered(self._answer(offer), is_earlier=True))
                 if not offers[-1].is_accepted:
-                    records[at] = self._without(records[at], offer.choice)
+                    records[index] = self._without(records[index], offer.choice)
             if not (choices := self._recalled(entry, self._choices(entry))):
                 continue
             answered = list(self._answered(entry, choices, learnt))
             is_known = kept or (answered and answered[0].is_earlier)
             if not is_known and asked < MOST_QUESTIONS and is_worth_asking(self.books, entry):
                 asked += 1
-                offers += [] if answered else [LinkOffer(self.sheet[at], choices)]
+                if not answered:
+                    offers.append(LinkOffer(self.sheet[index], choices))
             for offer in answered:
                 offers.append(offer)
                 if offer.is_accepted:
-                    records[at] = self._with(records[at], offer.choice)
+                    records[index] = self._with(records[index], offer.choice)
         for key, answer in learnt.items():
             self.remembered.learn(*key, answer)
         offers.sort(key=lambda offer: offer.record.row)
@@ -164,14 +163,12 @@ class LinkQuestions:
         return replace(self.draft, records=tuple(records))
 
     def _recalled(self, entry: LedgerEntry, choices: tuple[LinkChoice, ...]) -> tuple[LinkChoice, ...]:
-        """Mark the thing that she picked in an earlier month, if no other fits better, and its meeting."""
+        """Mark the thing that the clerk picked earlier, if no other fits better, and its meeting."""
         picked = self.remembered.saved.get(_TOPICS["link"], {}).values()
         evidence = links_of(self.books)[entry].evidence
         best = max(evidence.values(), default=0)
         name = agreed(
-            str(cited_thing.ref)
-            for cited_thing in evidence
-            if evidence[cited_thing] == best and str(cited_thing.ref) in picked
+            str(thing.ref) for thing in evidence if evidence[thing] == best and str(thing.ref) in picked
         )
         names = (name, self.remembered.answer(MEETING, name))
         return tuple(choice._replace(is_remembered=choice.name in names) for choice in choices)
@@ -181,7 +178,7 @@ class LinkQuestions:
     ) -> Iterator[LinkOffer]:
         """Yield what is answered of an entry's thing and of its meeting; add new answers to ``learnt``."""
         is_named = choices[0].is_likely and choices[0].role == "link"
-        # A wording has no figures, so that of 1 号门面 is also that of 2 号门面.
+        # ``wording_of`` drops figures, so 1 号门面 and 2 号门面 need the choice or the amount to differ.
         subject = f"{wording_of(entry.summary)}|{choices[0].name if is_named else entry.amount}"
         for role, topic in _TOPICS.items():
             offer = LinkOffer(
@@ -197,7 +194,7 @@ class LinkQuestions:
             if offer.is_accepted is not None:
                 yield offer
             if offer.is_accepted and not offer.choice.has_meeting:
-                # Its meeting holds for the thing's later payments, however they are worded.
+                # The answer about the meeting also applies to the thing's later payments, in any wording.
                 subject = offer.choice.name
 
     @property
@@ -217,14 +214,13 @@ class LinkQuestions:
 
         def is_citable(choice: LinkChoice) -> bool:
             cited = choice.ref.citation_in(self._language)
-            return bool(self.books.citations(cited)) and not (
-                longest and len(entry.summary + cited) > longest
-            )
+            is_too_long = longest and len(entry.summary + cited) > longest
+            return bool(self.books.citations(cited)) and not is_too_long
 
         return tuple(
-            link_choice
-            for link_choice in link_choices(self.books, entry)
-            if self._column(link_choice.role) or is_citable(link_choice)
+            choice
+            for choice in link_choices(self.books, entry)
+            if self._column(choice.role) or is_citable(choice)
         )
 
     def _kept(self, entry: LedgerEntry) -> Iterator[LinkOffer]:
@@ -236,7 +232,7 @@ class LinkQuestions:
         names = (citation.strip(" ()（）") for citation in added_citations(entry.summary))
         cited = [name for name in names if name not in written.cells[self._column("lead")]]
         choices = []
-        # Also a link to nothing, so that she can take it back.
+        # A link whose target does not exist is offered too, so that the clerk can remove it.
         for ref in read_refs(link or ";".join(cited)):
             titles = (thing.name for thing in things_of(self.books).named(ref, entry.day))
             choices.append(LinkChoice(*ref, next(titles, ref.key)))
@@ -249,7 +245,7 @@ class LinkQuestions:
         return (LinkOffer(written, (choice,), is_accepted=True, is_earlier=True) for choice in choices)
 
     def _answer(self, offer: LinkOffer) -> str | None:
-        """Return the name of what she chose in this import, at the desk or with --map."""
+        """Return the name of what the clerk chose in this import, at the desk or with --map."""
         summary = normalise_label(offer.record.cells[self._column("lead")])
         given = {
             (schema_name(column, Vocabulary(self.draft.item.schema)), normalise_label(cell))
@@ -261,8 +257,8 @@ class LinkQuestions:
             if self.answers.get(offer.key_of(choice)) or not cells.isdisjoint(given):
                 return choice.name
         is_refused = any(
-            offer.key_of(link_choice) in self.answers or (self._column(link_choice.role), word) in given
-            for link_choice in offer.choices
+            offer.key_of(choice) in self.answers or (self._column(choice.role), word) in given
+            for choice in offer.choices
             for word in (_NONE, "none", "None")
         )
         return _NONE if is_refused else None

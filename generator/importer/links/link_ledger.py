@@ -1,4 +1,4 @@
-"""Sets an imported ledger among its village's records, so that its entries can be linked to them."""
+"""Combines an imported ledger with its village's records, so that its entries can be linked to them."""
 
 from __future__ import annotations
 
@@ -29,17 +29,13 @@ def linkable_package(
     columns = [ledger.item.schema.name_of(role) or "" for role in ("link", "meeting")]
     if not (stored or drafts or any(record.cells.get(name) for record in ledger.records for name in columns)):
         return None
-    staged = (
-        StagedTable(
-            table.item,
-            table.period,
-            table.slug,
-            config.display_path(path),
-            csv_content(table.item.schema, table.rows, ()),
-        )
-        for table in (ledger, *drafts)
-        if (path := path_of(table, config))
-    )
+    staged = []
+    for table in (ledger, *drafts):
+        if path := path_of(table, config):
+            content = csv_content(table.item.schema, table.rows, ())
+            staged.append(
+                StagedTable(table.item, table.period, table.slug, config.display_path(path), content)
+            )
     return with_staged(replace(package, resources=stored), staged, ())
 
 

@@ -86,6 +86,7 @@ def check_tables(
 
 
 def sound_by_village(report: ImportReport) -> dict[Village, list[ImportedTable]]:
+    """Return the tables that may be written, grouped by village."""
     tables: dict[Village, list[ImportedTable]] = {}
     for table in report.placed:
         if table.is_sound:

@@ -45,7 +45,9 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
             balance = tables[0].draft.item.schema.ledger_columns.balance
             _hold(tables[0], "sheet-opening-unknown", column=balance)
         elif not any(table.state == ImportState.HELD for table in tables):
-            choices = _("; ").join(",".join(names_of(t, t.verdict.tallies[index])) for t, index in tallies)
+            choices = _("; ").join(
+                ",".join(names_of(table, table.verdict.tallies[index])) for table, index in tallies
+            )
             for table in tables:
                 if choices:
                     _hold(table, "sheet-given-unplaced", given=money(figure.amount), choices=choices)

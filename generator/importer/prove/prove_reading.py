@@ -84,7 +84,11 @@ class _OcrProof:
             yield from self._follow(rows, income, expense, balance)
 
     def _follow(self, rows: Sequence[int], income: str, expense: str, balance: str) -> Iterator[CellFinding]:
-        flows = [(self._amount(row, income) or _ZERO) - (self._amount(row, expense) or _ZERO) for row in rows]
+        flows = []
+        for row in rows:
+            money_in = self._amount(row, income) or _ZERO
+            money_out = self._amount(row, expense) or _ZERO
+            flows.append(money_in - money_out)
         stated = [self._amount(row, balance) or _ZERO for row in rows]
         for index in range(1, len(rows)):
             before, current = rows[index - 1], rows[index]
@@ -92,21 +96,19 @@ class _OcrProof:
                 self._proved |= {(before, balance), (current, income), (current, expense), (current, balance)}
                 continue
             fits = stated[index - 1] + flows[index]
-            follows = [
-                value + flows[index + 1] == stated[index + 1] if index + 1 < len(rows) else None
-                for value in (fits, stated[index])
-            ]
+            # The next row shows which balance is right: the computed one, or the one that was read.
+            has_next = index + 1 < len(rows)
+            next_follows_computed = has_next and fits + flows[index + 1] == stated[index + 1]
+            next_follows_stated = has_next and stated[index] + flows[index + 1] == stated[index + 1]
             change = stated[index] - stated[index - 1]
-            suspects = [_Suspect(current, balance, fits)] if not follows[1] else []
-            if not follows[0]:
-                side = (
-                    income
-                    if self._amount(current, income)
-                    else expense
-                    if self._amount(current, expense)
-                    else ""
-                )
-                side = side or (income if change > 0 else expense)
+            suspects = [] if next_follows_stated else [_Suspect(current, balance, fits)]
+            if not next_follows_computed:
+                if self._amount(current, income):
+                    side = income
+                elif self._amount(current, expense):
+                    side = expense
+                else:
+                    side = income if change > 0 else expense
                 suspects.append(_Suspect(current, side, change if side == income else -change))
                 if index == 1:
                     suspects.append(_Suspect(before, balance, stated[index] - flows[index]))
@@ -125,18 +127,24 @@ class _OcrProof:
 
     def add_up(self, file: str, total: SkippedCells) -> None:
         """Prove the columns that add up to what a row of totals states."""
+        total_line = total.row or 0
         rows = [
             index
             for index, record in enumerate(self._draft.records)
-            if (record.file, record.sheet) == (file, total.sheet) and record.row + 1 < (total.row or 0)
+            if (record.file, record.sheet) == (file, total.sheet) and record.row + 1 < total_line
         ]
+        if not rows:
+            return
         for name, stated in total.amounts.items():
-            if rows and sum((self._amount(row, name) or _ZERO for row in rows), _ZERO) == Decimal(stated):
+            counted = sum((self._amount(row, name) or _ZERO for row in rows), _ZERO)
+            if counted == Decimal(stated):
                 self._proved |= {(row, name) for row in rows}
 
     def unproved(self) -> Iterator[CellFinding]:
         """Yield the figures that nothing proves, column by column, and each other cell that is faint."""
-        numbers = {c.name for c in self._schema.fields if c.is_numeric and not is_serial(c)}
+        numbers = {
+            column.name for column in self._schema.fields if column.is_numeric and not is_serial(column)
+        }
         unproved: dict[str, list[int]] = {}
         for (index, name), location in self.seen.items():
             text = self._draft.records[index].cells[name]

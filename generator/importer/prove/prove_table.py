@@ -45,16 +45,14 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     sides = ledger_sides(draft.item.schema)
     balance = draft.item.schema.name_of("balance")
     if sides is None or balance is None:
-        return replace(
-            draft, findings=(*draft.findings, *wrong_counts(draft.claims, len(draft.records)))
-        ), _list_verdict(draft)
+        miscounts = wrong_counts(draft.claims, len(draft.records))
+        return replace(draft, findings=(*draft.findings, *miscounts)), _list_verdict(draft)
     if not all(record.cells[balance] for record in draft.records):
-        entries = {side: [record for record in draft.records if record.amount(side)] for side in sides}
-        return draft, TableVerdict(
-            tuple(
-                _sums((side,), side_records, side) for side, side_records in entries.items() if side_records
-            )
-        )
+        tallies = []
+        for side in sides:
+            if entries := [record for record in draft.records if record.amount(side)]:
+                tallies.append(_sums((side,), entries, side))
+        return draft, TableVerdict(tuple(tallies))
     ledger = _LedgerProof(draft, closings(draft.village, draft.item, draft.period))
     findings = [finding for claim in draft.claims for finding in ledger.check(claim)]
     draft = replace(draft, records=ledger.with_stated_closings(), findings=(*draft.findings, *findings))
@@ -97,7 +95,7 @@ def _list_verdict(draft: ParsedTable) -> TableVerdict:
         return TableVerdict()
     closing = item.schema.name_of("closing")
     main = closing if closing in filled else filled[0]
-    # What the village is owed and what it owes make no sum together.
+    # Receivables and payables are added up separately, because their joint sum would mean nothing.
     kind = item.schema.name_of("category") or ""
     sides = defaultdict[str, list[Record]](list)
     for record in draft.records:
@@ -123,17 +121,17 @@ def _statement_sums(draft: ParsedTable) -> Iterator[TableSums]:
     schema = draft.item.schema
     entity, kind, lead, amount = (schema.name_of(role) or "" for role in ("entity", "kind", "lead", "amount"))
     if len({record.cells.get(entity) for record in draft.records}) > 1:
-        return  # the books of two bodies make no sum together
+        return  # the books of two entities cannot be added up
     opening, *sides, _closing = schema.rows.statement
     for word in sides if any(record.has_balance for record in draft.records) else (opening, *sides):
         kind_records = [
-            r for r in draft.records if r.cells[kind] == word and not r.cells[lead].startswith(OF_WHICH)
+            record
+            for record in draft.records
+            if record.cells[kind] == word and not record.cells[lead].startswith(OF_WHICH)
         ]
-        if (
-            lines := [record for record in kind_records if record.cells[lead] not in schema.rows.kept_totals]
-            or kind_records
-        ):
-            yield replace(_sums((word,), lines, amount), has_lone_opening=word == opening)
+        lines = [record for record in kind_records if record.cells[lead] not in schema.rows.kept_totals]
+        if kind_records:
+            yield replace(_sums((word,), lines or kind_records, amount), has_lone_opening=word == opening)
 
 
 def _sums(
@@ -161,7 +159,9 @@ class _LedgerProof(LedgerClaims):
     def tallies(self) -> Iterator[TableSums]:
         """Yield the sums of each account, with what proves all its entries."""
         for series, records in self._accounts.items():
-            income, expense = ([a for r in records if (a := r.amount(side))] for side in self._sides)
+            income_column, expense_column = self._sides
+            income = [amount for record in records if (amount := record.amount(income_column))]
+            expense = [amount for record in records if (amount := record.amount(expense_column))]
             witnesses = self._witnesses(series)
             has_unconfirmed_opening = bool(witnesses) and not self._is_opening_proved(series)
             yield TableSums(
@@ -181,13 +181,17 @@ class _LedgerProof(LedgerClaims):
 
     def _transfers(self, records: Sequence[Record]) -> tuple[Decimal, Decimal]:
         kinds = self._draft.item.rules(RunningBalance)[0].transfers
-        moved = [r for r in records if any(r.meaning(name) in words for name, words in kinds.items())]
-        income, expense = (sum((r.amount(side) for r in moved), _ZERO) for side in self._sides)
+        moved = [
+            record
+            for record in records
+            if any(record.meaning(name) in words for name, words in kinds.items())
+        ]
+        income, expense = (sum((record.amount(side) for record in moved), _ZERO) for side in self._sides)
         return income, expense
 
     def _is_opening_proved(self, series: Series) -> bool:
         """Return whether a second balance confirms the opening's sign and size; no total can."""
-        is_followed = any(r.has_balance and not r.is_opening for r in self._accounts[series])
+        is_followed = any(record.has_balance and not record.is_opening for record in self._accounts[series])
         return is_followed or series in self._continued | self._closed or not self._opening_balance(series)
 
     def _has_lone_first_entry(self, series: Series) -> bool:
@@ -210,11 +214,11 @@ class _LedgerProof(LedgerClaims):
                 by_balance.append(first < index <= last)
                 by_totals.append(record.is_summed or all((series, side) in self._summed for side in sides))
         if not by_balance:
-            return (Witness.BALANCE,) if series in self._closed or (stated and series in self._opened) else ()
+            is_enclosed = series in self._closed or (stated and series in self._opened)
+            return (Witness.BALANCE,) if is_enclosed else ()
         if not all(map(any, zip(by_balance, by_totals, strict=True))):
             return ()
         proofs = ((Witness.TOTALS, by_totals), (Witness.BALANCE, by_balance))
-        return tuple(witness for witness, proved in proofs if all(proved)) or (
-            Witness.TOTALS,
-            Witness.BALANCE,
-        )
+        sufficient = tuple(witness for witness, proved in proofs if all(proved))
+        # If neither covers every entry, the two do so together.
+        return sufficient or (Witness.TOTALS, Witness.BALANCE)

@@ -1,4 +1,4 @@
-"""What is known of an imported table's rows once its figures are proved, for the questions that remain."""
+"""Look-ups for the questions about an imported table's rows that remain after its figures are verified."""
 
 from __future__ import annotations
 

@@ -265,9 +265,9 @@ class _CoveredLedger:
 
     def _index_of(self, record: Record) -> int:
         return next(
-            at
-            for at in self._indexes
-            if any(other_record is record for other_record in self._found[at][1].records)
+            index
+            for index in self._indexes
+            if any(other is record for other in self._found[index][1].records)
         )
 
     def _is_covered(self, record: Record) -> bool:
@@ -329,7 +329,9 @@ def _in_place_and_time(sheet: TrialSheet, file_drafts: Found) -> list[int]:
     }
     if len({draft.village for draft in drafts.values()}) > 1:
         return []
-    inside = [at for at, draft in drafts.items() if start <= draft.period.start and draft.period.end <= end]
+    inside = [
+        index for index, draft in drafts.items() if start <= draft.period.start and draft.period.end <= end
+    ]
     return sorted(inside, key=lambda index: drafts[index].period)
 
 

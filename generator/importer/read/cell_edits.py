@@ -86,9 +86,8 @@ def _edit_grid(grid: Grid, edits: Mapping[str, str]) -> Grid:
         # A clerk who fills a missing cell of a short CSV line has checked that line: count it as complete.
         if widths and column >= widths[row]:
             widths[row] = grid.width
-    typed = frozenset(
-        position for name in edits if (position := parse_cell_name(name)) and position[0] < len(rows)
-    )
+    positions = filter(None, map(parse_cell_name, edits))
+    typed = frozenset(position for position in positions if position[0] < len(rows))
     seen = {position: cell for position, cell in grid.seen.items() if position not in typed}
     grid = replace(grid, typed=typed, red=grid.red - typed)
     return replace(grid, rows=rows, widths=tuple(widths), beyond=beyond, seen=seen)
@@ -176,7 +175,9 @@ class _Recalculation:
             raise FormulaError
         text = self._typed[address].strip()
         amount = read_amount(text)
-        return (text or None) if amount is None or amount.has_unit else amount.number
+        if amount is None or amount.has_unit:
+            return text or None
+        return amount.number
 
 
 def _value(cell: Cell) -> CellValue:
@@ -201,5 +202,6 @@ def result_cell(value: Decimal | str | None, saved: Cell) -> Cell:
     cell = number_cell(float(value or 0))
     decimals = sum(map(str.isdigit, saved.text.partition(".")[2]))
     formatted = formatted_cell(cell, f"0.{'0' * decimals}".rstrip("."))
-    # The cell's format is not kept; its places are, where it rounded or where they lose nothing.
+    # The number format is unknown, so only the decimal places are kept: if the saved cell was rounded too,
+    # or if they show the new value exactly.
     return formatted if saved.is_rounded or not formatted.is_rounded else cell

@@ -39,11 +39,11 @@ class FollowingBalances:
 def has_edited_balances(drafts: Sequence[ParsedTable], workbook: Workbook) -> bool:
     """Return whether a cell was edited in a row of a ledger that states a balance beside an entry."""
     edited_rows = {(grid.name, row) for grid in workbook.grids for row, _column in grid.typed}
-    return any(
-        any(record.has_balance and not record.is_opening for record in draft.records)
-        and any((draft.sheet, record.row) in edited_rows for record in draft.records)
-        for draft in _ledgers(drafts)
-    )
+    for draft in _ledgers(drafts):
+        has_balances = any(record.has_balance and not record.is_opening for record in draft.records)
+        if has_balances and any((draft.sheet, record.row) in edited_rows for record in draft.records):
+            return True
+    return False
 
 
 def following_balances(

@@ -64,7 +64,7 @@ def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun)
 def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
     """Return a file's workbook, and record it in the report."""
     if run.options.has_own_files and (text := decode_or_none(content)):
-        # A published record keeps its reading, even if a new file with the same bytes would be a tie.
+        # A published file keeps its encoding, even if the same bytes in a new file would be ambiguous.
         content = encoded_like(text, content)
     workbook, findings = open_workbook(content, file)
     if workbook.form:

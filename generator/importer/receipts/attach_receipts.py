@@ -97,23 +97,18 @@ class ReceiptTarget:
 
 @dataclass(frozen=True, slots=True)
 class AttachResult:
-    """The table at ``path``, with its bytes ``before`` the change and its new ``content``.
+    """The outcome of attaching or detaching receipts. After an error, nothing is stored or changed."""
 
-    ``receipts`` are all that the target names now, ``added`` those just attached or detached;
-    ``covered`` counts the numbers blacked out, and ``invoices`` is what was read, by digest. With an error
-    among ``findings``, nothing was stored and the bytes are unchanged.
-    """
-
-    path: Path
+    path: Path  # the table that names the receipts
     display_path: str
     before: bytes
     content: bytes
-    receipts: tuple[Receipt, ...] = ()
-    added: tuple[Receipt, ...] = ()
+    receipts: tuple[Receipt, ...] = ()  # all that the target names now
+    added: tuple[Receipt, ...] = ()  # those just attached or detached
     findings: tuple[Finding, ...] = ()
-    covered: int = 0
-    invoices: Invoices = field(default_factory=dict)
-    is_coverable: bool = False  # an error lies where a person can black it out
+    covered: int = 0  # how many numbers were blacked out
+    invoices: Invoices = field(default_factory=dict)  # what was read, by digest
+    is_coverable: bool = False  # an error is in a picture, where a person can black it out
 
     @property
     def has_errors(self) -> bool:
@@ -183,11 +178,9 @@ class FileGuard:
 def table_path(location: ReceiptTarget, config: CountyConfig) -> Path:
     """Return the file that names the receipts of ``location``."""
     folder = config.settings.content / location.village.folder
-    return (
-        stored_table(folder, location.item.name, location.stem, config)
-        if location.key
-        else folder / _REGISTER
-    )
+    if location.key:
+        return stored_table(folder, location.item.name, location.stem, config)
+    return folder / _REGISTER
 
 
 def attach_files(
@@ -242,7 +235,8 @@ def attach_files(
         is_coverable |= passed.is_coverable
         if passed.content:
             cleaned_files[Receipt(upload.caption, passed.sha256)] = (passed.kind, passed.content)
-            invoices |= {passed.sha256: upload.invoices} if upload.invoices else {}
+            if upload.invoices:
+                invoices[passed.sha256] = upload.invoices
     outcome = replace(
         outcome, findings=tuple(dict.fromkeys(findings)), covered=covered, is_coverable=is_coverable
     )
@@ -331,7 +325,10 @@ def _find_cell(
 
 def _register_row(rows: CanonicalRows, location: ReceiptTarget, config: CountyConfig) -> int | None:
     """Return the newest line of the register about a period, or None."""
-    names = {location.item.name, *(v.title for v in config.catalogue.versions[location.item.name])}
+    names = {
+        location.item.name,
+        *(version.title for version in config.catalogue.versions[location.item.name]),
+    }
     matching = [
         index
         for index in range(len(rows.rows))
@@ -357,8 +354,9 @@ def _invoice_findings(upload: UploadedFile, cell: _Cell) -> Iterator[Finding]:
         for role in ("income", "expense", "lead")
     )
     for invoice in upload.invoices or ():
-        came = amount_in(income)
-        is_refund = came and (any(word in summary for word in "退冲返") or invoice.is_for(-came))
+        received = amount_in(income)
+        mentions_refund = any(word in summary for word in "退冲返")
+        is_refund = received and (mentions_refund or invoice.is_for(-received))
         if invoice.is_red and not (is_refund or expense.startswith("-")):
             yield Finding.of("invoice-red", Place(upload.shown_name))
         elif invoice.doubts:
@@ -418,7 +416,7 @@ def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
 
 
 def _extract_text(content: bytes) -> Iterator[Extracted]:
-    """Yield the text of a cleaned file; a page without any holds nothing back: a person has checked it."""
+    """Yield the text of a cleaned file. A page without text is accepted, because a person has checked it."""
     for extracted in read_file("", content):
         if not (isinstance(extracted, Notice) and extracted.where.endswith(NO_TEXT)):
             yield extracted

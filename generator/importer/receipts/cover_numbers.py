@@ -48,7 +48,7 @@ def _boxes_to_cover(row: ShownRow, offices: frozenset[str]) -> Iterator[tuple[st
 def _merged(kinds_and_boxes: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]:
     """Return one box for the groups and readings of a number that appear in one row."""
     merged: list[tuple[str, Box]] = []
-    for kind, box in sorted(kinds_and_boxes, key=lambda key: key[1].left):
+    for kind, box in sorted(kinds_and_boxes, key=lambda pair: pair[1].left):
         for index, (known, other) in enumerate(merged):
             height = min(box.height, other.height, max(box.width, other.width))
             is_near = box.left - other.right < (2 * height if kind == known else -height)
@@ -57,4 +57,4 @@ def _merged(kinds_and_boxes: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]
                 break
         else:
             merged.append((kind, box))
-    return sorted(merged, key=lambda key: key[1].middle)
+    return sorted(merged, key=lambda pair: pair[1].middle)

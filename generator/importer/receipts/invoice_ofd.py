@@ -73,7 +73,7 @@ def _characters(elements: Iterator[_Element]) -> Iterator[PlacedText]:
             box = code
         elif tag == "TextCode":
             left, top, _width, _height = map(float, box["Boundary"].split())
-            a, b, c, d, e, f = map(float, box.get("CTM", "1 0 0 1 0 0").split())
+            a, b, c, d, e, f = map(float, box.get("CTM", "1 0 0 1 0 0").split())  # the transformation matrix
             x = float(code.get("X", 0))
             y = float(code.get("Y", 0))
             size = float(box["Size"])
@@ -81,9 +81,9 @@ def _characters(elements: Iterator[_Element]) -> Iterator[PlacedText]:
             down = _steps(code.get("DeltaY", ""))
             for char in "".join(text).rstrip():
                 yield PlacedText(char, left + a * x + c * y + e, top + b * x + d * y + f, size * abs(d))
-                width = 0 if "DeltaY" in code else size / 2 if char.isascii() else size
-                x = x + next(across, width)
-                y = y + next(down, 0)
+                width = size / 2 if char.isascii() else size
+                x += next(across, 0 if "DeltaY" in code else width)
+                y += next(down, 0)
 
 
 def _steps(text: str) -> Iterator[float]:

@@ -16,7 +16,7 @@ from generator.read.formats.office.zip_reader import UnpackError
 
 SIZE_LIMIT = 2_000_000
 _HEIGHT = 400
-# One of the Chinese fonts that every reader of PDF brings along.
+# One of the Chinese fonts that every PDF viewer provides, so that none needs to be embedded.
 _FONT = (
     "<</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H/DescendantFonts[<</Type/Font"
     "/Subtype/CIDFontType0/BaseFont/STSong-Light/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)/Supplement 2>>"
@@ -53,7 +53,7 @@ def invoice_of_xml(content: bytes) -> Invoice:
         chunks.clear()
 
     try:
-        # Without its declaration, which may name the encoding that it had.
+        # The XML declaration is removed, because it may name an encoding other than UTF-8.
         parse_xml(re.sub(r"^\s*<\?xml[^>]*>", "", text).encode(), start, end, chunks.append)
     except UnpackError:
         raise FindingError("invoice-xml-broken", form="XML") from None
@@ -69,19 +69,18 @@ def invoice_of_xml(content: bytes) -> Invoice:
     total, net, tax = (
         amount_in(first(name)) for name in ("TotalTax-includedAmount", "TotalAmWithoutTax", "TotalTaxAm")
     )
-    parties = name_in(first("BuyerName")), name_in(first("SellerName"))
+    buyer = name_in(first("BuyerName"))
+    seller = name_in(first("SellerName"))
     day = day_in(first("IssueTime", "RequestTime"))
     is_red = first("InIssuType") == "N"
     added = None if net is None or tax is None else net + tax
     words = first("TotalTax-includedAmountInChinese")
-    # A red invoice spells its sign in many ways.
-    spelt = read_sum(words) if words and not is_red and (total or 0) >= 0 else None
-    return joined(
-        [
-            Invoice(numbers[0], day, total, net, *parties, (), is_red),
-            *(Invoice(numbers[-1], None, other, net) for other in (added, spelt)),
-        ]
-    )
+    # The amount in words is not compared for a red invoice, which spells its sign in many ways.
+    is_negative = is_red or (total is not None and total < 0)
+    spelt = read_sum(words) if words and not is_negative else None
+    stated = Invoice(numbers[0], day, total, net, buyer, seller, is_red=is_red)
+    cross_checks = [Invoice(numbers[-1], None, other_total, net) for other_total in (added, spelt)]
+    return joined([stated, *cross_checks])
 
 
 def excerpt_pdf(invoice: Invoice, form: str = "XML") -> bytes:
@@ -100,7 +99,7 @@ def excerpt_pdf(invoice: Invoice, form: str = "XML") -> bytes:
             "This is not the invoice itself, and it has not been verified."
         ).format(form=form),
     ]
-    return text_pdf(PlacedText(line, 50, 80 + 55 * at, 20) for at, line in enumerate(lines))
+    return text_pdf(PlacedText(line, 50, 80 + 55 * index, 20) for index, line in enumerate(lines))
 
 
 def text_pdf(texts: Iterable[PlacedText]) -> bytes:

@@ -69,13 +69,12 @@ def invoice_files(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
     kept = []
     for file in read:
         if not file.invoices:
-            code = (
-                "invoice-other-code"
-                if file.has_code
-                else "invoice-unread"
-                if reads_codes()
-                else "invoice-no-reader"
-            )
+            if file.has_code:
+                code = "invoice-other-code"
+            elif reads_codes():
+                code = "invoice-unread"
+            else:
+                code = "invoice-no-reader"
             findings.append(Finding.of(code, Place(file.shown_name)))
         elif any(invoice.is_red for invoice in file.invoices):
             findings.append(Finding.of("invoice-red", Place(file.shown_name)))
@@ -137,7 +136,7 @@ def payments_in(
     lines = read_party_lines(parties, payments[0].day.year) if parties and payments else None
     for index, named in fit_lines(lines or (), keys)[0].items():
         payments[index] = replace(payments[index], payee=named.payee)
-    return [payment for at, payment in enumerate(payments) if at not in cancelled]
+    return [payment for index, payment in enumerate(payments) if index not in cancelled]
 
 
 def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[PayingRow]) -> list[ReceiptProposal]:
@@ -150,12 +149,10 @@ def propose(files: Sequence[Sequence[Invoice]], payments: Sequence[PayingRow]) -
     }
     counts = Counter(payment for payment, _numbers in claims)
     rivalled = _("Another invoice also matches this payment; choose manually")
-    return [
-        replace(proposal, payment=None, why=rivalled)
-        if proposal.payment and counts[proposal.payment] > 1
-        else proposal
-        for proposal in proposals
-    ]
+    for index, proposal in enumerate(proposals):
+        if proposal.payment and counts[proposal.payment] > 1:
+            proposals[index] = replace(proposal, payment=None, why=rivalled)
+    return proposals
 
 
 def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> ReceiptProposal:
@@ -183,13 +180,8 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
             None, _("Already attached to {row}").format(row=having.title), choices, is_attached=True
         )
     if doubted := next((invoice.doubted for invoice in invoices if invoice.doubts), ""):
-        return ReceiptProposal(
-            None,
-            _("The invoice gives conflicting values for the {fields}; verify it first").format(
-                fields=doubted
-            ),
-            choices,
-        )
+        why = _("The invoice gives conflicting values for the {fields}; verify it first")
+        return ReceiptProposal(None, why.format(fields=doubted), choices)
     if not choices or not whole.is_for(choices[0].amount):
         if len(invoices) > 1:
             why = _(
@@ -197,55 +189,42 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
                 "add them separately, or choose the payment manually"
             )
             return ReceiptProposal(None, why.format(count=len(invoices)), choices)
-        return ReceiptProposal(
-            None,
-            _(
-                "No payment has this amount; "
-                "if the invoice was paid in instalments or together with others, choose the payment manually"
-            ),
-            choices,
+        why = _(
+            "No payment has this amount; "
+            "if the invoice was paid in instalments or together with others, choose the payment manually"
         )
+        return ReceiptProposal(None, why, choices)
     _other_amount, names_another, is_unnamed, has_invoice, days = best = distance(choices[0])
     if names_another:
-        return ReceiptProposal(
-            None,
-            _(
-                "The amount is the same, but the seller differs from the ledger's; "
-                "check it and choose the payment manually"
-            ),
-            choices,
+        why = _(
+            "The amount is the same, but the seller differs from the ledger's; "
+            "check it and choose the payment manually"
         )
+        return ReceiptProposal(None, why, choices)
     if len(choices) > 1 and (second := distance(choices[1]))[:4] == best[:4] and second[4] - days < _NEARER:
         return ReceiptProposal(None, _("Several payments have this amount; choose one manually"), choices)
     if has_invoice:
-        return ReceiptProposal(
-            None,
-            _("The payment of this amount already has another invoice; choose the payment manually"),
-            choices,
-        )
+        why = _("The payment of this amount already has another invoice; choose the payment manually")
+        return ReceiptProposal(None, why, choices)
     if days > (_FARTHEST if is_unnamed else _FARTHEST_IF_NAMED):
-        return ReceiptProposal(
-            None,
-            _(
-                "The payment with this amount is {days} days from the invoice date; "
-                "choose the payment manually"
-            ).format(days=days),
-            choices,
+        why = _(
+            "The payment with this amount is {days} days from the invoice date; choose the payment manually"
         )
-    reasons = (
-        _("same amount") if whole.total is not None else _("the amount may match once tax is added"),
-        _("seller not compared") if is_unnamed else _("the seller matches"),
-        ""
-        if whole.day is None
-        else ngettext("{days} day apart", "{days} days apart", days).format(days=days)
-        if days
-        else _("same day"),
+        return ReceiptProposal(None, why.format(days=days), choices)
+    amount_reason = (
+        _("same amount") if whole.total is not None else _("the amount may match once tax is added")
     )
-    return ReceiptProposal(choices[0], _(", ").join(filter(None, reasons)), choices)
+    seller_reason = _("seller not compared") if is_unnamed else _("the seller matches")
+    reasons = [amount_reason, seller_reason]
+    if days:
+        reasons.append(ngettext("{days} day apart", "{days} days apart", days).format(days=days))
+    elif whole.day is not None:
+        reasons.append(_("same day"))
+    return ReceiptProposal(choices[0], _(", ").join(reasons), choices)
 
 
 def _names(payment: PayingRow, seller: str) -> bool:
-    """Return whether the seller is the payee, or where that is no firm stands in the summary."""
+    """Return whether the seller is the payee or, if the payee is not a firm, appears in the summary."""
     is_payee = any(sameness(payee, seller) is Sameness.CERTAIN for payee in payees_named(payment.payee))
     return is_payee or (not is_firm(payment.payee) and stands_in(seller, payment.summary))
 

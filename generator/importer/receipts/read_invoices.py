@@ -15,23 +15,17 @@ from generator.read.formats.invoices.invoice import Invoice, by_number
 
 @dataclass(frozen=True, slots=True)
 class UploadedFile:
-    """A file that is to become a receipt, with its original name and a short caption.
-
-    ``bars`` are the rectangles that are blacked out before the file is stored. ``invoices`` are those that
-    its original held, or None while it has not been read; one that ``has_code`` shows a QR code. One that
-    ``is_converted`` is no longer in the format that its name says; ``excerpt_of`` is the format of the
-    original for which an excerpt stands, and the clerk ``is_asked`` first if that is a private person's.
-    """
+    """A file that is to become a receipt, with its original name and a short caption."""
 
     name: str
     content: bytes
     caption: str
-    bars: tuple[Bar, ...] = ()
-    invoices: tuple[Invoice, ...] | None = None
-    has_code: bool = False
-    is_converted: bool = False
-    excerpt_of: str = ""
-    is_asked: bool = False
+    bars: tuple[Bar, ...] = ()  # the rectangles that are blacked out before the file is stored
+    invoices: tuple[Invoice, ...] | None = None  # those in the original; None until it has been read
+    has_code: bool = False  # it shows a QR code
+    is_converted: bool = False  # it is no longer in the format that its name suggests
+    excerpt_of: str = ""  # for an excerpt, the format of the original that it replaces
+    is_asked: bool = False  # the original names a private person, so the clerk must confirm the excerpt
 
     @property
     def shown_name(self) -> str:
@@ -42,10 +36,12 @@ class UploadedFile:
 def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], list[Finding]]:
     """Return ``files`` with their invoices, and a finding in place of each file that is refused.
 
-    A file that may not be shown adds to the one that shows its invoice, or else an excerpt stands for it.
+
+    The invoice of a file that must not be shown is added to an uploaded file that shows the same invoice.
+    If there is no such file, an excerpt is published instead.
     """
     shown = []
-    data = list[tuple[UploadedFile, Invoice, str]]()
+    hidden = list[tuple[UploadedFile, Invoice, str]]()
     findings = []
     for file in files:
         try:
@@ -53,18 +49,22 @@ def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
                 shown.append(file)
                 continue
             invoices, has_code, form = read_receipt(file.name, file.content)
-            data += ((file, invoice, form) for invoice in invoices if form)
-            shown += () if form else (replace(file, invoices=invoices, has_code=has_code),)
+            if form:
+                hidden += ((file, invoice, form) for invoice in invoices)
+            else:
+                shown.append(replace(file, invoices=invoices, has_code=has_code))
         except FindingError as problem:
             findings.append(Finding.of(problem.code, Place(file.shown_name), **problem.facts))
-    for file, invoice, form in data:
+    for file, invoice, form in hidden:
         same = [
-            at
-            for at, uploaded_file in enumerate(shown)
+            index
+            for index, uploaded_file in enumerate(shown)
             if invoice.number in numbers_of(uploaded_file.invoices or ())
         ]
-        for at in same:
-            shown[at] = replace(shown[at], invoices=by_number((*(shown[at].invoices or ()), invoice)))
+        for index in same:
+            shown[index] = replace(
+                shown[index], invoices=by_number((*(shown[index].invoices or ()), invoice))
+            )
         if not same:
             shown.append(replace(file, invoices=(invoice,), excerpt_of=form))
     return [uploaded_file for file in shown for uploaded_file in _as_shown(file)], findings

@@ -23,20 +23,16 @@ IDENTIFYING_ROLES = ("date", "lead", "income", "expense", "amount")
 
 @dataclass(frozen=True, slots=True)
 class ReceiptChange:
-    """A receipt attached to, or removed from (``is_taken``), the row ``key`` of ``display_path``.
-
-    ``words`` are the row's identifying cells at that time; if they differ now, the row may
-    be another payment. ``origin`` is the row's file, sheet and line, which stay when its key changes.
-    ``invoices`` is what was read from the receipt.
-    """
+    """A receipt that is attached to, or removed from, the row ``key`` of the table ``display_path``."""
 
     display_path: str
     key: tuple[str, ...]
+    # The row's identifying cells at that time. If they differ now, the row may be another payment.
     words: tuple[str, ...]
     receipt: Receipt
-    is_taken: bool = False
-    origin: tuple[str, ...] = ()
-    invoices: tuple[Invoice, ...] = ()
+    is_taken: bool = False  # the receipt is removed
+    origin: tuple[str, ...] = ()  # the row's file, sheet and line, which stay when its key changes
+    invoices: tuple[Invoice, ...] = ()  # what was read from the receipt
 
 
 def origin_of(record: Record, draft: ParsedTable, file: str) -> tuple[str, ...]:
@@ -50,7 +46,8 @@ def row_words(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
 
 
 def _identifying_columns(schema: TableSchema) -> Sequence[str]:
-    return [name for role in IDENTIFYING_ROLES if (name := schema.name_of(role))] or schema.primary_key
+    names = [name for role in IDENTIFYING_ROLES if (name := schema.name_of(role))]
+    return names or schema.primary_key
 
 
 def key_of(schema: TableSchema, cells: Mapping[str, str]) -> tuple[str, ...]:
@@ -81,19 +78,22 @@ def with_new_receipts(
             places.setdefault(place, []).append(index)
 
     def index_of(change: ReceiptChange) -> int | None:
-        rows = ((index, draft.records[index].cells) for index in places.get(change.origin or change.key, ()))
-        ranked = [
-            (row_words(schema, c) != change.words, key_of(schema, c) != change.key, at) for at, c in rows
-        ]
+        ranked = []
+        for index in places.get(change.origin or change.key, ()):
+            cells = draft.records[index].cells
+            ranked.append(
+                (row_words(schema, cells) != change.words, key_of(schema, cells) != change.key, index)
+            )
         return min(ranked)[2] if ranked else None
 
     by_row: dict[int, list[ReceiptChange]] = {}
     lost: dict[tuple[str, ...], list[ReceiptChange]] = {}
     for change in table_changes:
-        at = index_of(change)
-        (
-            lost.setdefault(change.origin or change.key, []) if at is None else by_row.setdefault(at, [])
-        ).append(change)
+        row_index = index_of(change)
+        if row_index is None:
+            lost.setdefault(change.origin or change.key, []).append(change)
+        else:
+            by_row.setdefault(row_index, []).append(change)
     records = list(draft.records)
     findings = []
     for index, row_changes in sorted(by_row.items()):

@@ -55,22 +55,22 @@ def is_of_person(invoice: Invoice) -> bool:
 
 
 def _needs_excerpt(content: bytes, pages: Sequence[str], invoices: Sequence[Invoice]) -> bool:
-    """Return whether a PDF, whose pages read so, is nothing but invoices and cannot be shown whole.
+    """Return whether a PDF, given the text of its ``pages``, has only invoices and cannot be shown whole.
 
     A party that was not read may be a person. An excerpt would lose a page that belongs to no invoice.
     """
     packed = ["".join(page.split()) for page in pages]
-    if "发票" not in "".join(packed) or not all(any(i.short_number in p for i in invoices) for p in packed):
+    if "发票" not in "".join(packed):
         return False
+    for page in packed:
+        if not any(invoice.short_number in page for invoice in invoices):
+            return False
     if not all(invoice.seller for invoice in invoices):
         return True
-    # In the order in which it is seen, and in that in which it is drawn, which the guard will read.
+    # Scan the text both in reading order and in drawing order, which is what the privacy guard will read.
     seen = [Piece(line) for page in pages for line in page.splitlines()]
-    drawn = [
-        piece
-        for piece in read_file("", content)
-        if isinstance(piece, Piece) and "page:" in (piece.where or "")
-    ]
+    pieces = (extracted for extracted in read_file("", content) if isinstance(extracted, Piece))
+    drawn = [piece for piece in pieces if "page:" in (piece.where or "")]
     return bool(LeakScanner().scan("", [*seen, *drawn], is_content=True))
 
 

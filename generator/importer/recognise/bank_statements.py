@@ -51,10 +51,9 @@ def may_count_twice(first: ParsedTable, other: ParsedTable) -> bool:
         return True
     if _is_statement(first) != _is_statement(other):
         # The bank and the village may have different names for one account.
-        return any(may_be_one_book(_by_kind(first_book.book), two.book) for first_book, two in pairs)
-    return any(
-        may_be_one_book(first_book.book, two.book) for first_book, two in pairs
-    ) and share_most_payments(first, other)
+        return any(may_be_one_book(_by_kind(left.book), right.book) for left, right in pairs)
+    has_common_book = any(may_be_one_book(left.book, right.book) for left, right in pairs)
+    return has_common_book and share_most_payments(first, other)
 
 
 def _by_kind(book: Book) -> Book:
@@ -109,6 +108,5 @@ def _payments(draft: ParsedTable) -> Counter[Decimal]:
 def may_share_account(first: ParsedTable, other: ParsedTable) -> bool:
     """Return whether two tables may have an account in common. An unnamed owner or account may be any."""
     return any(
-        may_be_one_book(first_book.book, two.book)
-        for first_book, two in product(_books(first), _books(other))
+        may_be_one_book(left.book, right.book) for left, right in product(_books(first), _books(other))
     )

@@ -131,7 +131,7 @@ def draft_table(
     _refuse_other_titles(sheet, first, grid, name)
     item, time, titles = _identify(sheet, table, first, grid, name)
     village, village_error = _village_of_table(sheet, table, first, grid)
-    # A title above the first table speaks for all tables of the sheet.
+    # A title above the first table applies to all tables of the sheet.
     above = [text for text in table_texts(grid, first) if text.role is not TextRole.NOTE]
     texts = [*above, *table_texts(grid, table)]
     if misfiled := meaning_finding(texts, grid, item, slug, village, sheet):
@@ -327,9 +327,10 @@ def _category_sources(
     )
     if village is None:
         return sources
+    is_unclassified = period is not None and context.is_unclassified(village, item, period)
     return replace(
         sources,
-        is_unclassified=period is not None and context.is_unclassified(village, item, period),
+        is_unclassified=is_unclassified,
         published=lambda day: context.published(village, item.name).get(day, ()),
         words=lambda: context.words(village),
     )
@@ -341,10 +342,10 @@ def _identify(
     """Return the version of the item ``name`` that governs a table, its time, and the titles that apply."""
     latest = sheet.context.directory.items[name][-1]
     titles = table.titles or first.titles
-    if table is not first and not any(
-        mention.spans or mention.parts or mention.years for mention in map(date_mentions_in, titles)
-    ):
-        titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
+    if table is not first:
+        mentions = map(date_mentions_in, titles)
+        if not any(mention.spans or mention.parts or mention.years for mention in mentions):
+            titles = [*titles, *first.titles]  # 二、支出 takes the month stated above 一、收入
     name_dates = [date_mentions_in(grid.name), date_mentions_in(sheet.stem, sheet.name)]
     years = [] if table is first else years_in(first.titles)
     if years:
@@ -401,12 +402,11 @@ def _cell_dispositions(
     for record in table_rows.records:
         block = plan.blocks[record.block]
         # An opening's label and amount may appear in any column.
-        whole = (
-            dict.fromkeys(range(block.first, block.last + 1), _("brought forward"))
-            if record.is_opening
-            else {}
-        )
-        imported.setdefault(record.row, []).append(whole or fields[record.block])
+        if record.is_opening:
+            used = dict.fromkeys(range(block.first, block.last + 1), _("brought forward"))
+        else:
+            used = fields[record.block]
+        imported.setdefault(record.row, []).append(used)
     return classify_cells(grid, rows, imported, table_rows.skipped)
 
 

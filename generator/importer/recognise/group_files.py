@@ -79,7 +79,8 @@ def _new_slug(group: str, drafts: Sequence[ParsedTable], stored: Sequence[Resour
     if any(_may_be_stored_book(group, draft, resource) for draft in group_drafts for resource in stored):
         return ""
     slug, _initials = typed(group).rsplit(maxsplit=1)
-    return slug if is_slug(slug) and all(resource.slug != slug for resource in stored) else ""
+    is_free = all(resource.slug != slug for resource in stored)
+    return slug if is_slug(slug) and is_free else ""
 
 
 def _may_be_stored_book(group: str, draft: ParsedTable, stored: Resource) -> bool:

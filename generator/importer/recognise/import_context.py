@@ -28,44 +28,43 @@ from generator.read.grids.proposals.proposal import Proposal
 
 @dataclass(frozen=True, slots=True)
 class ImportContext:
-    """The county's data and lookups for one import.
+    """The county's data and lookups for one import."""
 
-    ``directory`` indexes villages and items, ``confirmed`` returns saved column mappings, ``renamed`` maps
-    former account names to current ones, and ``hides`` tests a text for personal data. ``closings`` returns
-    the previous period's closing balances, ``earlier`` an item's existing rows up to a period. ``answers``
-    returns the clerk's answers about labels, ``usual`` the saved defaults for missing columns. ``rows`` are
-    the roles that the clerk gives rows in this import, by file and sheet, then by cell. ``referred``
-    returns the row numbers of a table, named by its stem, that other records point to, and ``stored`` the
-    files of a period by their slugs. ``names_books`` tells if a village's ledgers name entity and account,
-    ``is_unclassified`` whether a period is on record without categories. ``published`` returns the
-    stored rows of an item by day. ``paid_totals`` are the clerk's control figures that name no table.
-    """
-
-    directory: CountyIndex
+    directory: CountyIndex  # the villages and items
+    # The saved column mapping of a village's item.
     confirmed: Callable[[Village | None, str], ColumnMapping] = lambda _village, _item: ColumnMapping()
-    renamed: Mapping[str, str] = field(default_factory=dict)
-    hides: Callable[[str], bool] = lambda _text: False
+    renamed: Mapping[str, str] = field(default_factory=dict)  # current account names, by their former ones
+    hides: Callable[[str], bool] = lambda _text: False  # whether a text has personal data
+    # The previous period's closing balances.
     closings: Callable[[Village, DisclosureItem, Period], Mapping[tuple[str, ...], Decimal]] = (
         lambda _village, _item, _period: {}
     )
+    # An item's existing rows up to a period.
     earlier: Callable[[Village, DisclosureItem, Period], Sequence[Mapping[str, str]]] = (
         lambda _village, _item, _period: ()
     )
+    # The clerk's answers about labels, and the saved defaults for missing columns.
     answers: Callable[[Village | None, str], ItemAnswers] = lambda _village, _item: ItemAnswers()
     usual: Callable[[Village | None, str], Mapping[str, str]] = lambda _village, _item: {}
+    # The roles that the clerk gives to rows in this import, by file and sheet, then by cell.
     rows: Mapping[tuple[str, str], Mapping[str, Role]] = field(default_factory=dict)
+    # The row numbers of a table, named by its stem, that other records refer to.
     referred: Callable[[Village, DisclosureItem, str], Collection[str]] = lambda _village, _item, _stem: ()
+    # The stored files of a period, by their slugs.
     stored: Callable[[Village, DisclosureItem, Period], Mapping[str, Resource]] = (
         lambda _village, _item, _period: {}
     )
     today: date = date.max
+    # Whether a village's ledgers name both entity and account.
     names_books: Callable[[Village, DisclosureItem], bool] = lambda _village, _item: True
+    # Whether a period is stored without categories.
     is_unclassified: Callable[[Village, DisclosureItem, Period], bool] = lambda _village, _item, _period: (
         False
     )
+    # The stored rows of an item, by date.
     published: Callable[[Village, str], Mapping[str, Sequence[Cells]]] = lambda _village, _item: {}
     words: Callable[[Village], Sequence[WordLine]] = lambda _village: ()
-    paid_totals: Collection[Decimal] = ()
+    paid_totals: Collection[Decimal] = ()  # the clerk's control figures that name no table
     # The mappings that a village saved for particular headings, and the proposals that the clerk accepted.
     headed: Callable[[Village, str], Sequence[ColumnMapping]] = lambda _village, _item: ()
     accepted: Sequence[int | str] = ()

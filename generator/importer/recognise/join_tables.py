@@ -70,13 +70,13 @@ def closings_before(drafts: Sequence[ParsedTable], closings: Closings) -> Closin
     """Return a lookup like ``closings`` that knows the earlier periods among the unfinished ``drafts``."""
 
     def before(village: Village, item: DisclosureItem, period: Period) -> Mapping[Series, Decimal]:
-        copies = [
-            ("", replace(draft, records=tuple(replace(r, cells=dict(r.cells)) for r in draft.records)))
-            for draft in drafts
-            if series_columns(item)
-            and (draft.village, draft.item.name) == (village, item.name)
-            and draft.period.end < period.start
-        ]
+        copies = []
+        for draft in drafts:
+            is_same_ledger = (draft.village, draft.item.name) == (village, item.name)
+            if is_same_ledger and series_columns(item) and draft.period.end < period.start:
+                # Joining fills in balances in place, so it works on copies of the records.
+                records = tuple(replace(record, cells=dict(record.cells)) for record in draft.records)
+                copies.append(("", replace(draft, records=records)))
         finished = [draft for _file, draft in joined_tables(copies, closings)]
         return closings_of(finished, closings)(village, item, period)
 
@@ -153,7 +153,7 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
         # Income and expense of one account, each in the order of its days.
         kind = first.item.schema.name_of("category") or ""
         openings = opening_words(first.item.schema)
-        records.sort(key=lambda r: (r.cells[column.name], r.cells.get(kind) not in openings))
+        records.sort(key=lambda record: (record.cells[column.name], record.cells.get(kind) not in openings))
     serial = next((column for column in first.item.schema.fields if is_serial(column)), None)
     if serial is not None:
         records = list(renumbered(records, serial))
@@ -165,6 +165,8 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
     if not is_one_table and not any(finding.finding.code == "sheet-joined" for finding in findings):
         message_args = {"period": first.period.title}
         findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **message_args), first.sheet))
+    if not is_one_table:
+        parts = (*parts, (file, draft.sheet))
     return replace(
         first,
         records=tuple(records),
@@ -173,7 +175,7 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
         findings=tuple(findings),
         added=(*first.added, *draft.added),
         opening=first.opening if draft.opening is None else draft.opening,
-        parts=parts if is_one_table else (*parts, (file, draft.sheet)),
+        parts=parts,
         headings={**first.headings, **draft.headings},
         mapping=first.mapping or draft.mapping,
         claims=(*first.claims, *draft.claims),
@@ -186,8 +188,7 @@ def _continue_unnamed_books(draft: ParsedTable, last: Mapping[Series, Decimal]) 
     if not fields or not last or draft.opening is not None:
         return
     rows = [
-        FlowRow(flow_record.book, flow_record.net_amount, flow_record.balance, flow_record.is_opening)
-        for flow_record in draft.records
+        FlowRow(record.book, record.net_amount, record.balance, record.is_opening) for record in draft.records
     ]
     shared = shared_books(rows, fields, last)
     for record in draft.records:
@@ -211,7 +212,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
     accounts = by_account(draft.records)
     if any(not name for series in accounts for name in series):
         return draft  # the clerk is asked for the account, which may give the opening balance
-    states_balance = draft.opening is not None or any(r.cells[balance.name] for r in draft.records)
+    states_balance = draft.opening is not None or any(record.cells[balance.name] for record in draft.records)
     if item.is_ledger and not (
         states_balance or draft.claims or last or latest(draft.village, item, draft.period)
     ):

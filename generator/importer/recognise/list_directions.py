@@ -27,12 +27,15 @@ def with_direction_questions(
     result = []
     for file, draft in drafts:
         assumed = draft.assumed_direction
-        is_doubted = assumed and (
+        if not assumed:
+            result.append((file, draft))
+            continue
+        is_doubted = (
             not _shows_side(assumed.side, file, sheets[file, draft.sheet], context)
             or any(_are_rivals(draft, other) for _file, other in drafts)
             or _is_unlike_record(draft, context)
         )
-        questions = assumed.questions() if assumed and is_doubted else ()
+        questions = assumed.questions() if is_doubted else ()
         result.append((file, replace(draft, findings=(*draft.findings, *questions)) if questions else draft))
     return result
 

@@ -98,7 +98,7 @@ def read_mapped(
             any(finding.finding.code == "sheet-date" for finding in _errors(recognised))
             and is_currency_open()
         ):
-            # Later on, one missing day is a typo. In a village's first ledger it may be a habit.
+            # In a later ledger, a missing date is a typo. In a village's first ledger it may be a habit.
             proposals = [proposal for proposal in propose(mapping) if "date" in proposal.mapping.optional]
         elif mapping.headings and context.accepted:
             proposals = propose(ColumnMapping())  # a new answer overrides the saved one
@@ -242,6 +242,8 @@ def _guessed_field(heading: str, draft: ParsedTable, vocabulary: Vocabulary) -> 
     name = draft.headings.get(normalise_label(heading)) or None
     sides = {field.name for field in vocabulary.sides.values()}
     names = list(draft.headings.values())
-    if names.count(name or "") > 1 or (name in sides and not sides.issubset(names)):
+    is_repeated = names.count(name or "") > 1
+    is_lone_side = name in sides and not sides.issubset(names)
+    if is_repeated or is_lone_side:
         return None
     return name

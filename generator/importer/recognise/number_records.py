@@ -44,8 +44,9 @@ def numbered_records(
 ) -> Iterator[Record]:
     """Yield the records, each with a number; ``earlier`` are the rows of this period and those before it.
 
-    A contract keeps its number for good. A row with the same required text cells is the same contract.
-    A new one gets none of the numbers, in lower case, that other records have ``referred`` to.
+
+    A contract keeps its number permanently. A row with the same required text cells is the same contract.
+    A new row gets none of the numbers that other records refer to; ``referred`` has them in lower case.
     """
     if digits_asked(column):
         yield from renumbered(records, column)
@@ -60,13 +61,10 @@ def numbered_records(
     ]
     earlier_numbers = {tuple(row.get(name, "") for name in identifying): row[column.name] for row in earlier}
     used = {row[column.name] for row in earlier} | {record.cells[column.name] for record in records}
-    unused_numbers = (
-        text
-        for n in count(1)
-        if (text := serial_text(column, n, period.start.year)) not in used and text.lower() not in referred
-    )
+    numbers = (serial_text(column, serial, period.start.year) for serial in count(1))
+    unused_numbers = (text for text in numbers if text not in used and text.lower() not in referred)
     for record in records:
-        number = record.cells[column.name] or earlier_numbers.pop(
-            tuple(record.cells[name] for name in identifying), ""
-        )
+        number = record.cells[column.name]
+        if not number:
+            number = earlier_numbers.pop(tuple(record.cells[name] for name in identifying), "")
         yield replace(record, cells={**record.cells, column.name: number or next(unused_numbers)})

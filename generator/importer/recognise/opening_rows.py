@@ -64,12 +64,12 @@ def _brought_forward(source: Record, draft: ParsedTable) -> Record:
         is_kept = column.name in kept or column.role == "balance"
         cells[column.name] = source.cells[column.name] if is_kept else by_role.get(column.role, "")
     return Record(
-        cells,
-        source.row,
-        source.block,
-        source.village,
-        source.file,
-        source.sheet,
+        cells=cells,
+        row=source.row,
+        block=source.block,
+        village=source.village,
+        file=source.file,
+        sheet=source.sheet,
         is_opening=True,
         has_balance=source.has_balance,
         ledger_columns=source.ledger_columns,

@@ -36,7 +36,8 @@ class _SheetList:
             # The rows of a summary name places, or nobody.
             if person and not is_place_name(person):
                 self.payments[batch, person, amount] += 1
-                self.groups.update(filter(None, [group]))
+                if group:
+                    self.groups.add(group)
         self.errors += sum(finding.finding.is_error for finding in draft.findings)
 
     def includes(self, other: _SheetList) -> bool:

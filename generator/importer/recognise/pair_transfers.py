@@ -24,9 +24,10 @@ _ROLES = ("category", "account", "date", "lead")
 def with_paired_transfers(file: str, draft: ParsedTable) -> ParsedTable:
     """Return ``draft`` with each guessed category corrected where the other account shows the same money.
 
-    Where the amounts match and the words do not say so, the clerk is asked: counted as income and expense,
-    a transfer inflates both. Where transfers do not cancel out, each that only its words made one gets a
-    reminder.
+
+    If the amounts match but the descriptions do not show a transfer, the clerk is asked, because a transfer
+    that is counted as income and expense inflates both. An entry that only its description made a transfer
+    gets a warning if it has no other half.
     """
     if not transfer_categories(draft.item):
         return draft
@@ -72,13 +73,14 @@ class _DraftEntries:
         item = self._draft.item
         category, account, day, summary = (item.schema.name_of(role) or "" for role in _ROLES)
         balance = item.schema.name_of("balance") or ""
+        owner_columns = [name for name in series_columns(item) if name != account]
         for record in self._draft.records:
             cells = record.cells
             is_called = record.meaning(category) in self._transfers
             if record.net_amount and (is_called or category in record.inferred):
                 half = Half(
                     day=date.fromisoformat(cells[day]) if cells[day] else None,
-                    owner=tuple(cells[name] for name in series_columns(item) if name != account),
+                    owner=tuple(cells[name] for name in owner_columns),
                     account=cells[account],
                     flow=record.net_amount,
                     is_called=is_called,

@@ -52,17 +52,7 @@ class AssumedDirection:
 
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
-    """The draft of one record file; it is not written while ``findings`` holds an error.
-
-    ``columns`` gives each field's sheet column, from 0, for each block; ``added`` are the columns that the
-    sheet lacks. ``opening`` is the balance brought forward that a title states. ``parts`` are the file and
-    sheet of each joined table. A draft that ``says_nothing`` has no records and becomes only a register line.
-    ``claims`` are totals and balances stated outside the records; ``ends_early`` is the row that announces a
-    missing next page; ``unit`` is the sheet's unit of money unless it is 元.
-    ``names`` are its titles and the names of its sheet and file; ``subject`` are the words in them that
-    all parts of one table share. ``shorter_span`` quotes a title or name that tells of only a part of the
-    period; the table ``is_partial`` unless a text before that one tells of the whole.
-    """
+    """The draft of one record file; it is not written while ``findings`` holds an error."""
 
     sheet: str
     item: DisclosureItem
@@ -70,20 +60,32 @@ class ParsedTable:
     period: Period
     slug: str
     records: tuple[Record, ...]
+    # For each block, the sheet column of each field, counted from 0.
     columns: tuple[Mapping[str, int], ...]
     footer: Footer = field(default_factory=Footer)
     findings: tuple[CellFinding, ...] = ()
     skipped: tuple[SkippedCells, ...] = ()
+    # The columns that the sheet lacks.
     added: tuple[AddedColumns, ...] = ()
+    # The balance brought forward that a title states.
     opening: Decimal | None = None
+    # The file and sheet of each table that was joined into this one.
     parts: tuple[tuple[str, str], ...] = ()
+    # The sheet declares 本期无, so the draft has no records and becomes only a line of the register.
     says_nothing: bool = False
+    # The totals and balances that are stated outside the records.
     claims: tuple[Claim, ...] = ()
+    # The row that announces a next page, if that page is missing.
     ends_early: int | None = None
+    # The sheet's unit of money, unless it is 元.
     unit: str = ""
+    # The table's titles, and the names of its sheet and file.
     names: tuple[str, ...] = ()
+    # The words in ``names`` that all parts of one table share.
     subject: frozenset[str] = frozenset()
+    # A title or name that covers only a part of the period.
     shorter_span: str = ""
+    # True if there is a ``shorter_span``, and no text before it covers the whole period.
     is_partial: bool = False
     headings: Mapping[str, str] = field(default_factory=dict)
     # The unit of money that a column's heading states, unless it is 元.
@@ -204,6 +206,8 @@ def drafts_of(
             rows = earlier(villages[slug], origin.item, periods[text])
             taken = referred(villages[slug], origin.item, periods[text].text)
             group = list(numbered_records(group, numbered, origin.item.schema, periods[text], rows, taken))
+        is_first = number == 0
+        is_last = number == len(groups) - 1
         yield ParsedTable(
             sheet=reporter.sheet,
             item=origin.item,
@@ -214,11 +218,11 @@ def drafts_of(
             columns=positions,
             footer=reading.footer,
             findings=shared,
-            skipped=tuple(reading.skipped) if number == 0 else (),
+            skipped=tuple(reading.skipped) if is_first else (),
             added=_added(plan, origin, reporter),
-            opening=origin.opening if number == 0 else None,
+            opening=origin.opening if is_first else None,
             says_nothing=says_nothing,
-            claims=_claims(reading.claims, group, is_first=number == 0, is_last=number == len(groups) - 1),
+            claims=_claims(reading.claims, group, is_first=is_first, is_last=is_last),
             ends_early=reading.ends_early,
             unit=origin.unit,
             column_unit=unit_in_headings(plan),
@@ -245,17 +249,17 @@ def _claims(
 ) -> tuple[Claim, ...]:
     """Return the stated totals and balances that belong to ``records``, one period of a split table."""
     rows = {record.row for record in records}
-    return tuple(
-        claim
-        for claim in claims
-        if (
-            claim.after in rows
-            if claim.after is not None
-            else is_first
-            if claim.role is Role.OPENING
-            else is_last
-        )
-    )
+    kept = []
+    for claim in claims:
+        if claim.after is not None:
+            belongs = claim.after in rows
+        elif claim.role is Role.OPENING:
+            belongs = is_first
+        else:
+            belongs = is_last
+        if belongs:
+            kept.append(claim)
+    return tuple(kept)
 
 
 def _added(plan: ColumnPlan, origin: TableContext, reporter: FindingFactory) -> tuple[AddedColumns, ...]:
@@ -269,7 +273,8 @@ class NoDraftError(Exception):
 
     def __init__(self, findings: Sequence[CellFinding], skipped: Sequence[SkippedCells]) -> None:
         super().__init__()
-        self.findings, self.skipped = findings, skipped
+        self.findings = findings
+        self.skipped = skipped
 
 
 def _village(
@@ -307,7 +312,7 @@ def date_field(item: DisclosureItem) -> Field | None:
     """Return the column that dates a record, or None; a due date does not count."""
     due = {rule.due for rule in item.rules(Ageing)}
     days = [column for column in item.schema.fields if column.type == "date" and column.name not in due]
-    return next((c for c in days if c.role == "date"), days[0] if len(days) == 1 else None)
+    return next((column for column in days if column.role == "date"), days[0] if len(days) == 1 else None)
 
 
 def _period(
@@ -324,7 +329,9 @@ def _period(
     if any(finding.finding.code == MONTHS_MISSING for finding in plan.findings):
         return None  # the record has only a temporary date
     text = record.cells.get(column.name, "")
-    index = next((c.index for c in plan.blocks[record.block].columns if c.field is column), None)
+    index = next(
+        (mapped.index for mapped in plan.blocks[record.block].columns if mapped.field is column), None
+    )
     if not text and not record.month:
         if not any(finding.finding.place.line == record.row + 1 for finding in findings):
             findings.append(reporter.finding("sheet-period-row", record.row, index, under=column.name))

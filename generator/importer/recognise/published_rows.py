@@ -46,8 +46,9 @@ def rows_like(
 ) -> list[Cells]:
     """Return those of the ``published`` rows of its day that ``record`` may stand for.
 
-    They have its summary. Of several, it is the one with the same amounts, else those that no other of that
-    day's ``records`` stands for.
+
+    They have the same summary. Among several, those with the same amounts are preferred, and then those
+    that match none of the day's other ``records``.
     """
     lead = schema.name_of("lead") or ""
     money = [name for role in ("income", "expense") if (name := schema.name_of(role))]
@@ -69,11 +70,10 @@ def rows_like(
     if same and len(same) == len(twins):
         # Only their order tells equal payments apart.
         return [row for row, twin in zip(same, twins, strict=True) if twin is record]
-    return (
-        same
-        or [row for row in old if all(amounts(row) != amounts(new_record.cells) for new_record in new)]
-        or old
-    )
+    if same:
+        return same
+    unmatched = [row for row in old if all(amounts(row) != amounts(other.cells) for other in new)]
+    return unmatched or old
 
 
 def agreed(cells: Iterable[str]) -> str:

@@ -110,11 +110,11 @@ def with_quiet_months(
                 other for other in tables.values() if other is long_table or long_table.is_beside(other)
             ]
             others = [
-                parsed_table
-                for at in parts
-                if at != key
-                for parsed_table in parts[at]
-                if _is_same_ledger(parsed_table, long_table.first)
+                other
+                for other_key, other_drafts in parts.items()
+                if other_key != key
+                for other in other_drafts
+                if _is_same_ledger(other, long_table.first)
             ]
             months = _completed(long_table, beside, others, read(long_table.first.village))
         completed += [(key[0], draft) for draft in months]
@@ -137,11 +137,11 @@ def _completed(
     ``others`` are the drafts of all other tables of the village's ledger in this import.
     """
     months = sorted({month for long_table in beside for month in long_table.months})
-    everyone = [account for long_table in beside for account in long_table.accounts.values()]
-    overlapping = [parsed_table for parsed_table in others if any(map(parsed_table.period.overlaps, months))]
+    all_accounts = [account for long_table in beside for account in long_table.accounts.values()]
+    overlapping = [other for other in others if any(map(other.period.overlaps, months))]
     # This table alone does not give the balance of an account that also has rows in another table.
-    shared = {series for parsed_table in overlapping for series in by_account(parsed_table.records)}
-    declared = [parsed_table.period for parsed_table in overlapping if parsed_table.says_nothing]
+    shared = {series for other in overlapping for series in by_account(other.records)}
+    declared = [other.period for other in overlapping if other.says_nothing]
     declared += [read_stem(line.stem)[0] for line in nil_lines(package, table.first.item.name)]
     blank = replace(table.first, records=(), claims=(), skipped=(), opening=None)
     for month in months:
@@ -150,7 +150,7 @@ def _completed(
             account
             for series, account in table.accounts.items()
             if series not in shared
-            and _is_idle(account, everyone, month)
+            and _is_idle(account, all_accounts, month)
             and not _is_stored_without(series, draft, package, is_reimported=series in table.reimported)
         ]
         if idle and not any(map(month.overlaps, declared)):
@@ -222,13 +222,10 @@ def _since_start(
     if start is None or start >= account.first_month or not account.opening:
         return account
     # The account may be another one of the sheet under a new name.
-    others = (other_account for other_account in accounts.values() if other_account is not account)
-    if account.opening in (
-        other_account.closing
-        for other_account in others
-        if max(other_account.last_rows) <= account.first_month
-    ):
-        return account
+    for other in accounts.values():
+        has_ended = other is not account and max(other.last_rows) <= account.first_month
+        if has_ended and other.closing == account.opening:
+            return account
     earlier = [
         resource for resource in stored if start.start <= resource.period.end < account.first_month.start
     ]
@@ -242,7 +239,7 @@ def _since_start(
     )
 
 
-def _is_idle(account: _Account, everyone: Sequence[_Account], month: Period) -> bool:
+def _is_idle(account: _Account, all_accounts: Sequence[_Account], month: Period) -> bool:
     """Return whether an account exists in a month, and has no row in it."""
     if month in account.last_rows or month < account.first_month:
         return False
@@ -250,8 +247,8 @@ def _is_idle(account: _Account, everyone: Sequence[_Account], month: Period) -> 
     if month < last:
         return True
     # After its last row, an account may have been emptied, or have gone on under another name.
-    start = min(other.first_month for other in everyone)
-    for other in everyone:
+    start = min(other.first_month for other in all_accounts)
+    for other in all_accounts:
         if other is account or not other.opening or not last <= other.first_month <= month:
             continue
         if other.first_month > start or (other.opening == account.closing and not other.has_opening_row):

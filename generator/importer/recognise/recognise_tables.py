@@ -107,9 +107,8 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
-        likely = _(", ").join(map(translate_term, likely_items(county_index, grid, village))) or _(
-            "no known item"
-        )
+        titles = _(", ").join(map(translate_term, likely_items(county_index, grid, village)))
+        likely = titles or _("no known item")
         facts: dict[str, Any] = {"items": likely, **error.facts}
         question = sheet.reporter.finding(error.code, **facts)
         is_unknown = error.code == "sheet-item-unknown"
@@ -271,18 +270,14 @@ def _empty_period(
         village = village_of(sheet.context.directory, sheet.asked, [" ".join(titles), grid.name, sheet.stem])
     if time.period is None:
         raise UnidentifiedTableError("sheet-header-absent", item=item.title, columns="")
-    skipped = [
-        SkippedCells(
-            grid.name,
-            number + 1,
-            None,
-            _("Title") if number < row else _("Say “nothing this period”"),
-            is_understood=True,
-            kind=SkippedKind.TITLE if number < row else None,
-        )
-        for number in range(len(grid.rows))
-        if row_texts(grid, number)
-    ]
+    skipped = []
+    for number in range(len(grid.rows)):
+        if not row_texts(grid, number):
+            continue
+        is_title = number < row
+        why = _("Title") if is_title else _("Say “nothing this period”")
+        kind = SkippedKind.TITLE if is_title else None
+        skipped.append(SkippedCells(grid.name, number + 1, None, why, is_understood=True, kind=kind))
     return ParsedTable(
         sheet=grid.name,
         item=item,
@@ -307,9 +302,8 @@ def _item(
             name = given.item
             slug = ""
         title_slug = slug if name == given.item else ""
-        return given.item, given.slug or title_slug or sheet.name.slug or _scheme_of_folders(
-            sheet, given.item
-        )
+        slug = given.slug or title_slug or sheet.name.slug or _scheme_of_folders(sheet, given.item)
+        return given.item, slug
     if sheet.name.item:
         return sheet.name.item, given.slug or sheet.name.slug
     export = item_of_export(grid, county_index)

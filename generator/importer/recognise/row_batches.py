@@ -39,18 +39,14 @@ _YEAR = lazy_regex("(20[0-9]{2})(?:年度?)?")
 
 @dataclass(frozen=True, slots=True)
 class RowBatches:
-    """What the rows of one table state, by row, and the ``columns`` that hold nothing else.
+    """What the rows of one table state about their batches. Mappings are keyed by row."""
 
-    ``stated`` is the time in the table's titles, names or options. ``spans`` are whole months, and come from
-    ``time_column``. If they ``are_paydays``, they tell when the money was paid and not what it was paid for.
-    """
-
-    stated: TableTime
-    spans: Mapping[int, Span] = field(default_factory=dict)
+    stated: TableTime  # the time in the table's titles, names or options
+    spans: Mapping[int, Span] = field(default_factory=dict)  # whole months
     words: Mapping[int, BatchWords] = field(default_factory=dict)
-    columns: frozenset[int] = frozenset()
-    time_column: int | None = None
-    are_paydays: bool = False
+    columns: frozenset[int] = frozenset()  # the columns that state nothing but the batch
+    time_column: int | None = None  # the column from which the spans were read
+    are_paydays: bool = False  # the spans say when the money was paid, not what it was paid for
     # The texts from which the spans were read.
     times: Mapping[int, str] = field(default_factory=dict)
     years: Mapping[int, int] = field(default_factory=dict)
@@ -89,13 +85,12 @@ def read_row_batches(
     fields = {label: vocabulary.field_of(label.upper, label.lower) for label in all_labels}
     if sum(column is not None and column.role == "person" for column in fields.values()) > 1:
         return RowBatches(time)  # in lists that stand side by side, a row has several payments
-    labels = [
-        label
-        for label, column in fields.items()
-        if not (column and (column.role or column.is_required))
-        and vocabulary.answer(label.text) is None
-        and not vocabulary.personal_kind(label.upper, label.lower)
-    ]
+    labels = []
+    for label, column in fields.items():
+        if column and (column.role or column.is_required):
+            continue
+        if vocabulary.answer(label.text) is None and not vocabulary.personal_kind(label.upper, label.lower):
+            labels.append(label)
     texts = {label: column_texts(grid, table.rows, label.column) for label in labels}
     words, columns = _read_words(texts, item)
     unmapped = [label for label in labels if fields[label] is None and not heads_schemes(label.text, item)]
@@ -122,10 +117,10 @@ def _with_times(batches: RowBatches, texts: _Texts, item: DisclosureItem) -> Row
     paydays = [label for label in texts if DAY_OF_PAYING.search(label.text)]
     for label in (*months, *schemes, *paydays):
         spans = _read_spans(texts[label], label, years, batches.stated.year)
+        if not spans:
+            continue
         # A year in a scheme's name does not divide a list.
-        if not spans or (
-            label in schemes and all(first.month != last.month for first, last in spans.values())
-        ):
+        if label in schemes and all(first.month != last.month for first, last in spans.values()):
             continue
         used = (*periods, *paydays) if label in months else paydays
         return replace(
@@ -144,8 +139,9 @@ def _unknown_kinds(label: HeadingLabel, cells: Mapping[int, str]) -> list[int]:
     """Return the rows with an unknown word, if the column gives other rows their kind."""
     parsed = {text: batch_words(text) for text in set(cells.values())}
     known = {text for text, words in parsed.items() if not words.rest or _REGULAR.fullmatch(text)}
-    has_kinds = any(parsed[text].kind for text in known) or (known and _OF_KINDS.search(label.text))
-    if not has_kinds:
+    has_kinds = any(parsed[text].kind for text in known)
+    is_headed_as_kinds = known and _OF_KINDS.search(label.text)
+    if not has_kinds and not is_headed_as_kinds:
         return []
     return [row for row, text in cells.items() if text not in known and not DONE.fullmatch(text)]
 
@@ -200,7 +196,9 @@ def _cell_words(text: str, label: HeadingLabel, *, is_scheme: bool) -> BatchWord
     if len(text) <= 2 and _OF_NUMBERS.search(label.text) and batch_words(f"第{text}批").number:
         text = f"第{text}批"
     words = batch_words(text)
-    return words if words.rest != text and (is_scheme or not words.rest) else None
+    if words.rest == text:
+        return None
+    return words if is_scheme or not words.rest else None
 
 
 def _read_spans(

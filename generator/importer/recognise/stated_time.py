@@ -52,10 +52,10 @@ def stated_end(drafts: Sequence[ParsedTable], closing: Decimal, as_of: date) -> 
     _start, end = last.stated_span
     month = Period.holding(end, "month")
     own_sheets = {(record.file, record.sheet) for record in last.records}
+    closings = [claim for claim in last.claims if claim.role is Role.CLOSING and claim.amount == closing]
     is_stated = any(
         (claim.file, claim.sheet) in own_sheets and period_kind_in(claim.label) != "month"
-        for claim in last.claims
-        if claim.role is Role.CLOSING and claim.amount == closing
+        for claim in closings
     )
     return month if is_stated and end == month.end and end <= as_of else None
 

@@ -43,24 +43,22 @@ _POINT_IN_TIME_LAYOUTS = ("register", "project", "statement")
 
 @dataclass(frozen=True, slots=True)
 class GivenIdentity:
-    """The identity that the caller gives a sheet; empty values are read from the sheet.
-
-    ``folders`` are the names of those that the file is in, below its village's: they may say what it holds.
-    A period that ``is_proposed`` was read from the file's path, not specified by the user.
-    ``outer_folders`` are the rest of its path; None for a file that a person picked, and so has looked at.
-    ``usual_village`` is taken for a sheet that names none, or only a name that it shares.
-    A period that ``is_reviewed`` was given at the desk, where a second person sees what it overrules.
-    """
+    """The identity that the caller gives a sheet; empty values are read from the sheet."""
 
     item: str = ""
     village: Village | None = None
     period: Period | None = None
     slug: str = ""
     sheet: str = ""
+    # The folders that the file is in, below its village's folder. Their names may say what it holds.
     folders: tuple[str, ...] = ()
+    # The period was read from the file's path, not specified by the user.
     is_proposed: bool = False
+    # The rest of the file's path. None for a file that a person picked, and so has looked at.
     outer_folders: tuple[str, ...] | None = None
+    # The village for a sheet that names none, or only a name that several villages share.
     usual_village: Village | None = None
+    # The period was given at the desk, where a reviewer sees which title it overrules.
     is_reviewed: bool = False
 
     @property
@@ -99,11 +97,13 @@ class CountyIndex:
         match = _IN_VILLAGE.fullmatch(words)
         place = match[1] if match else ""
         for start in range(len(place)):
-            if (start == 0 or place[start - 1] in "县区市镇乡道") and (
-                villages := self.called.get(place[start:], [])
-            ):
-                if len(villages) == 1:
-                    return villages
+            # The village's name begins the text, or follows that of a county or township.
+            if start > 0 and place[start - 1] not in "县区市镇乡道":
+                continue
+            villages = self.called.get(place[start:], [])
+            if len(villages) == 1:
+                return villages
+            if villages:
                 return [village for village in villages_in(self, place) if village in villages]
         return []
 
@@ -121,7 +121,8 @@ class UnidentifiedTableError(Exception):
 
     def __init__(self, code: str, **facts: object) -> None:
         super().__init__(code)
-        self.code, self.facts = code, facts
+        self.code = code
+        self.facts = facts
 
 
 @dataclass(frozen=True, slots=True)
@@ -205,21 +206,23 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
 
 
 def _of_the_time(villages: list[Village], given: GivenIdentity, texts: Sequence[str]) -> list[Village]:
-    """Return those of several namesakes that existed at the table's time: a village that moved is two."""
+    """Return the namesakes that existed at the table's time. A village that moved has two entries."""
     if len({village.name for village in villages}) > 1:
         return villages
     stated = (times_of([find_dates(text)], None).fitting for text in texts)
     periods = (given.period,) if given.period else next(filter(None, stated), ())
-    # 2026年10月 says more than the day on which the sheet was made.
+    # A period such as 2026年10月 is preferred to a single date, which may be when the sheet was made.
     periods = tuple(period for period in periods if period.kind != "day") or periods
     existing = [
-        village for village in villages if any(village.exists_during(p.start, p.end) for p in periods)
+        village
+        for village in villages
+        if any(village.exists_during(period.start, period.end) for period in periods)
     ]
     return existing or villages
 
 
 def foreign_namesake(county_index: CountyIndex, text: str, villages: Sequence[Village]) -> str:
-    """Return what ``text`` calls a village that is not the one ``villages`` in it; "" if nothing says so.
+    """Return the name in ``text`` if it only resembles one of ``villages``; otherwise "".
 
     大王庄村 is not 王庄村, and 白云乡王庄村 is not the 王庄村 of another township.
     """
@@ -354,7 +357,11 @@ def _period_conflict(
     """Return the error that quotes two periods as the texts write them."""
 
     def written(period: Period) -> str:
-        texts = (m.text for m in mentions if period in times_of([m], kind, period.start.year).fitting)
+        texts = (
+            mention.text
+            for mention in mentions
+            if period in times_of([mention], kind, period.start.year).fitting
+        )
         return next((as_quoted(words) for words in map(written_time, texts) if words), period.title)
 
     if written(first) == written(other):

@@ -1,4 +1,4 @@
-"""What an import writes in place of a word that a closed list does not have."""
+"""Maps other spellings and keywords to the values that a column allows."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
         for kind, words in kinds.items():
             for word in decisive_words(kind, words):
                 by_spelling.setdefault(word, set()).add(kind)
-    general = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if by_spelling else (), "")
-    return general | {
-        word: kinds.pop() if len(kinds) == 1 and kinds.isdisjoint(item.natures) else ""
-        for word, kinds in by_spelling.items()
-    }
+    categories = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if by_spelling else (), "")
+    for word, candidates in by_spelling.items():
+        is_unambiguous = len(candidates) == 1 and candidates.isdisjoint(item.natures)
+        categories[word] = candidates.pop() if is_unambiguous else ""
+    return categories
 
 
 def spellings_for(

@@ -29,7 +29,9 @@ def plan_displays(
 ) -> dict[Path, bytes]:
     """Return the registers that give the report's lists their days; hold all back if one has an error.
 
-    Raises StatementError for what may be no correction of a stored list, unless the clerk ``replaces`` it.
+
+    Unless the clerk ``replaces`` it, raises StatementError for a list that may not be a correction of the
+    stored one.
     """
     for table in report.placed:
         # Only a person can give the reason for a correction, where the county asks for one.
@@ -133,15 +135,16 @@ def _statement(
         publication.stem in (draft.stem, draft.period.text)
         for publication in nil_lines(package, draft.item.name)
     )
-    is_posted = footer.posted_from is not None and footer.posted_to is not None and until is None
-    return replace(
+    statement = replace(
         online,
         kind=RegisterKind.CORRECTED if was_nil else "",
         prepared_by=footer.prepared_by,
         reviewed_by=footer.reviewed_by,
         reviewed_on=footer.reviewed_on if footer.reviewed_by else None,
-        posted_from=footer.posted_from if is_posted else start,
-        posted_to=footer.posted_to if is_posted else online.posted_to,
-        location=cells.get("地点", "") if is_posted else ONLINE,
         note=cells.get("说明", ""),
+    )
+    if footer.posted_from is None or footer.posted_to is None or until is not None:
+        return statement
+    return replace(
+        statement, posted_from=footer.posted_from, posted_to=footer.posted_to, location=cells.get("地点", "")
     )

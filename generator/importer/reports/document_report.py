@@ -108,10 +108,10 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool, is_br
             )
             yield "  " + _("Fill in the missing or uncertain fields with: {options}").format(options=options)
         elif document.lines and table.state != "same" and (lead := draft.item.schema.name_of("lead")):
-            advice = _("Compare with the original; to change a field: {options}").format(
-                options=f"--set {names.column(lead)}=…"
-                + ("" if is_dry or not table.is_sound else " --replace")
-            )
+            options = f"--set {names.column(lead)}=…"
+            if table.is_sound and not is_dry:
+                options += " --replace"
+            advice = _("Compare with the original; to change a field: {options}").format(options=options)
             if not (is_brief and is_advised):
                 yield "  " + advice
             is_advised = True

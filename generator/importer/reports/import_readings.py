@@ -1,4 +1,4 @@
-"""Says what each imported record holds and whether it was checked, so that the two never disagree."""
+"""Reports the figures of each imported record together with its verdict, so that the two never disagree."""
 
 from __future__ import annotations
 
@@ -62,7 +62,8 @@ def figure_lines(table: ImportedTable) -> Iterator[str]:
     sentences = []
     if _has_verdict(table):
         # The verdict says what the figures were compared with, so the reading need not.
-        sentences += [reading.figures] if reading else []
+        if reading:
+            sentences.append(reading.figures)
         sentences.append(table.verdict.status())
     elif reading:
         sentences.append(reading.sentence)

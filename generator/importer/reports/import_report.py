@@ -3,7 +3,7 @@
 The ``*_facts`` functions return JSON objects, the ``*_lines`` functions text. In a report, ``placed`` are the
 recognised tables (a ``draft`` is the parsed content), ``following`` the existing ones whose balances are
 recomputed, ``nothing`` the periods with nothing to report, and ``read_back`` the values filled in by rule. A
-cell's disposition says whether it was imported; the ``account_*`` functions report these. A table is proved
+cell's disposition says whether it was imported; the ``account`` lists all these. A table is proved
 if its sums agree with a total, a balance or a bank figure. The register is publications.csv.
 """
 
@@ -64,45 +64,54 @@ def report_facts(report: ImportReport, language: str = "") -> dict[str, object]:
 
 
 def _report_values(report: ImportReport, language: str) -> dict[str, object]:
-    return {
-        "rows": [row for imported in report.placed for row in _named_rows(imported, language)],
-        "findings": [
-            _finding_json(file, finding, language)
-            for file, finding in report.in_own_cells(report.all_findings())
-        ],
-        "skipped": [
-            {
-                "file": file,
-                "sheet": skipped.sheet,
-                "row": skipped.row,
-                "column": skipped.column,
-                "why": skipped.why,
-                "amounts": names_in(language).record(dict(skipped.amounts)),
-            }
-            for file, skipped in report.skipped
-        ],
-        "files": [{"file": file, "form": form} for file, form in report.forms.items()],
-        "tables": [_table_json(imported, language) for imported in report.placed],
-        "nothing": [
-            {
-                "file": empty.file,
-                "sheet": empty.draft.sheet,
-                "village": empty.draft.village.slug,
-                "item": empty.draft.item.name,
-                "period": empty.draft.period.text,
-                "register": empty.shown_register,
-                "registered": empty.is_registered,
-            }
-            for empty in report.nothing
-        ],
-        "filled": [
-            _finding_json(file, finding, language) | {"severity": "note"}
-            for file, finding in report.in_own_cells(report.read_back())
-        ],
-        "account": account_facts(report, language),
-        **following_facts(report),
-        "documents": [document_facts(document, language) for document in report.documents],
+    rows = [row for imported in report.placed for row in _named_rows(imported, language)]
+    findings = [
+        _finding_json(file, finding, language) for file, finding in report.in_own_cells(report.all_findings())
+    ]
+    skipped = [
+        {
+            "file": file,
+            "sheet": cells.sheet,
+            "row": cells.row,
+            "column": cells.column,
+            "why": cells.why,
+            "amounts": names_in(language).record(dict(cells.amounts)),
+        }
+        for file, cells in report.skipped
+    ]
+    files = [{"file": file, "form": form} for file, form in report.forms.items()]
+    tables = [_table_json(imported, language) for imported in report.placed]
+    empty_periods = [
+        {
+            "file": empty.file,
+            "sheet": empty.draft.sheet,
+            "village": empty.draft.village.slug,
+            "item": empty.draft.item.name,
+            "period": empty.draft.period.text,
+            "register": empty.shown_register,
+            "registered": empty.is_registered,
+        }
+        for empty in report.nothing
+    ]
+    notes = [
+        _finding_json(file, finding, language) | {"severity": "note"}
+        for file, finding in report.in_own_cells(report.read_back())
+    ]
+    account = [_span_json(file, span, language) for file, span in report.dispositions]
+    values: dict[str, object] = {
+        "rows": rows,
+        "findings": findings,
+        "skipped": skipped,
+        "files": files,
+        "tables": tables,
+        "nothing": empty_periods,
+        "filled": notes,
+        "account": account,
     }
+    if report.following:
+        values["following"] = list(map(_recomputed_table_json, report.following))
+    values["documents"] = [document_facts(document, language) for document in report.documents]
+    return values
 
 
 def _named_rows(imported: ImportedTable, language: str) -> list[dict[str, str]]:
@@ -143,7 +152,7 @@ def _table_json(imported: ImportedTable, language: str) -> dict[str, object]:
 
 def findings_to_print(report: ImportReport) -> list[tuple[str, CellFinding]]:
     """Return the findings for a text report, in which a proposal replaces the errors that it answers."""
-    # A line of the register is the next step, and no fault of the sheet.
+    # A missing line of the register is printed as the next step, because it is not a fault of the sheet.
     findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
     return report.in_own_cells(without_answered(findings))
 
@@ -169,7 +178,8 @@ def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) 
     yield from document_lines(report.documents, is_dry=is_dry, is_brief=is_brief)
     yield from following_lines(report, is_dry=is_dry)
     for following in report.following:
-        yield from () if following.is_registered else _register_lines(report, following)
+        if not following.is_registered:
+            yield from _register_lines(report, following)
     for empty in report.nothing:
         title = join_texts(
             " ", (empty.draft.village.name, translate_term(empty.draft.item.title), empty.draft.period.title)
@@ -267,20 +277,16 @@ def _register_lines(report: ImportReport, imported: ImportedTable | EmptyPeriod)
     if imported.is_registered:
         yield "  " + _("Disclosure register: {line}").format(line=imported.shown_register)
         return
-    findings = (finding.finding for _file, finding in report.all_findings())
-    reminder = next(
-        (
-            f
-            for f in findings
-            if f.code == "sheet-register-open"
-            and f.facts["line"] == imported.shown_register
-            and imported.draft.village.folder in f.place.file
-        ),
-        None,
-    )
-    if reminder is not None and imported.entry is not None:
-        text = _("Next, add a line to {path}: {line} (fill in the actual {missing})")
-        yield "  " + text.format_map({**reminder.facts, "line": proposed_line(imported.entry)})
+    if imported.entry is None:
+        return
+    for _file, located in report.all_findings():
+        finding = located.finding
+        if finding.code != "sheet-register-open" or finding.facts["line"] != imported.shown_register:
+            continue
+        if imported.draft.village.folder in finding.place.file:
+            text = _("Next, add a line to {path}: {line} (fill in the actual {missing})")
+            yield "  " + text.format_map({**finding.facts, "line": proposed_line(imported.entry)})
+            return
 
 
 def _readers_cell(finding: CellFinding) -> str:
@@ -354,11 +360,6 @@ def _difference_lines(imported: ImportedTable) -> Iterator[str]:
         yield "  " + _("Same rows in a different order")
 
 
-def following_facts(report: ImportReport) -> dict[str, object]:
-    """Return what ``--format json`` says of the recomputed tables; nothing when there are none."""
-    return {"following": list(map(_recomputed_table_json, report.following))} if report.following else {}
-
-
 def _recomputed_table_json(table: ImportedTable) -> dict[str, object]:
     return {
         **identity_facts(table),
@@ -405,11 +406,6 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
 def _changed_row_count(table: ImportedTable) -> int:
     changes = table.target.difference
     return len(changes.added) + len(changes.changed) + len(changes.followed)
-
-
-def account_facts(report: ImportReport, language: str = "") -> list[dict[str, object]]:
-    """Return the disposition of every filled cell, in spans of one column."""
-    return [_span_json(file, span, language) for file, span in report.dispositions]
 
 
 def _span_json(file: str, span: CellSpan, language: str) -> dict[str, object]:

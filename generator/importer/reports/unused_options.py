@@ -92,7 +92,7 @@ def _why_heading(heading: str, name: str, draft: ParsedTable, texts: set[str]) -
     vocabulary = Vocabulary(draft.item.schema)
     label = normalise_label(heading)
     # A heading of two rows is the text of two cells.
-    is_stacked = any(label[:at] in texts and label[at:] in texts for at in range(1, len(label)))
+    is_stacked = any(label[:split] in texts and label[split:] in texts for split in range(1, len(label)))
     if not (label in texts or is_stacked or label in map(vocabulary.in_chinese, texts)):
         return _("the sheet has no such heading")
     is_english = name.isascii() and vocabulary.field_called(name)

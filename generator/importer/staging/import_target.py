@@ -58,11 +58,9 @@ def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
     """Return the file of ``draft``; None for a list of persons in a county without a private folder."""
     settings = config.settings
     base = settings.private_content if draft.item.is_private else settings.content
-    return (
-        None
-        if base is None
-        else stored_table(base / draft.village.folder, draft.item.name, draft.stem, config)
-    )
+    if base is None:
+        return None
+    return stored_table(base / draft.village.folder, draft.item.name, draft.stem, config)
 
 
 def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
@@ -77,9 +75,8 @@ def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:
     canonical = canonical_csv(existing, schema, display_path, mappings) if existing else b""
     # The blank form has these columns, and most villages leave them empty.
     seldom = set(map(schema.name_of, ("link", "meeting", "for_period", "off_books")))
-    header = {name for positions in draft.columns for name in positions if name not in seldom} | set(
-        header_of(canonical)
-    )
+    header = {name for positions in draft.columns for name in positions if name not in seldom}
+    header.update(header_of(canonical))
     written = parse_table_rows(canonical, schema, display_path) if existing else None
     before = written and stored_rows(canonical, display_path, draft.village, config)
     content = csv_content(schema, without_unsaid(draft.rows, schema, written or (), before or ()), header)
@@ -99,11 +96,11 @@ def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:
     names = [field.name for field in draft.item.schema.fields]
     if REMARKS not in names:
         return rows
-    at = names.index(REMARKS)
+    remarks = names.index(REMARKS)
     # A sheet that has marks of its own may have been edited to add one.
     if any(has_mark(record.cells[REMARKS]) for record in draft.records):
         return rows
-    return [(*row[:at], without_mark(row[at]), *row[at + 1 :]) for row in rows]
+    return [(*row[:remarks], without_mark(row[remarks]), *row[remarks + 1 :]) for row in rows]
 
 
 def is_outside(path: Path, base: Path) -> bool:

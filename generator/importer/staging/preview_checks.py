@@ -73,8 +73,11 @@ def public_phone_numbers(
 ) -> frozenset[str]:
     """Return the offices' phone numbers and e-mail address that are public for ``village``."""
     contacts = [*config.settings.contacts]
-    contacts += [c for t in townships for c in t.contacts if village is None or t.folder == village.township]
-    contacts += village.contacts if village is not None else ()
+    for township in townships:
+        if village is None or township.folder == village.township:
+            contacts += township.contacts
+    if village is not None:
+        contacts += village.contacts
     return office_lines(public_contacts(config, contacts))
 
 
@@ -147,17 +150,17 @@ def check_drafts(
     )
     with_drafts = replace(package, resources=tuple(with_books(resources)))
     whole = with_staged(with_drafts, waiting, ()) if waiting else with_drafts
-    checked = {r.path: r for r in check_village(whole, config, as_of).package.resources}
+    checked = {resource.path: resource for resource in check_village(whole, config, as_of).package.resources}
     by_draft = []
     for draft, target in drafts:
         strict = map(_strict, checked[target.display_path].findings)
-        findings = sorted(strict, key=lambda f: f.place.sort_key)
+        findings = sorted(strict, key=lambda finding: finding.place.sort_key)
         overlap = overlap_finding(checked[target.display_path], resources)
         if overlap and target.display_path not in old:
             findings = [overlap]
         lines = {line: index for index, line in enumerate(_lines(draft))}
         by_draft.append([_locate(finding, draft, lines) for finding in findings])
-    # What the sheet states is kept, unless the existing tables of its item do without.
+    # Derivable cells that the sheet states are kept, unless the item's stored tables leave such cells empty.
     shortened = shortened_items(package)
     derivable = derivable_cells(with_drafts)
     changes = {
@@ -248,7 +251,9 @@ def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable
         key = key if key in resources else record_key(table.display_path)
         resources[key] = _staged_resource(village, table, resources.get(key))
         package = replace(package, words=(*package.words, *table.words))
-    ordered = sorted(resources.values(), key=lambda r: (r.item.name, r.period, r.slug))
+    ordered = sorted(
+        resources.values(), key=lambda resource: (resource.item.name, resource.period, resource.slug)
+    )
     # A staged table may join the other files of its period, so all files are labelled again.
     unlabelled = [
         replace(resource, position=0, owner="") if resource.position else resource for resource in ordered
@@ -290,9 +295,9 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
     width = len(draft.item.schema.fields)
     columns: list[tuple[str, ...]] = list(zip(*draft.rows, strict=True)) if draft.rows else [()] * width
     if marked := _rows_to_mark(draft):
-        at = [field.name for field in draft.item.schema.fields].index(REMARKS)
-        columns[at] = tuple(
-            with_mark(text, "") if row in marked else text for row, text in enumerate(columns[at])
+        remarks = [field.name for field in draft.item.schema.fields].index(REMARKS)
+        columns[remarks] = tuple(
+            with_mark(text, "") if row in marked else text for row, text in enumerate(columns[remarks])
         )
     table, findings = reader.read(columns, lines, target.display_path)
     table = replace(table, unconfirmed_unit=_unconfirmed_unit(draft))

@@ -77,15 +77,17 @@ def entry_for(
     elif existing and not is_correction:
         return None
     footer = draft.footer
+    if draft.says_nothing:
+        kind = RegisterKind.NOTHING_TO_REPORT
+    elif existing:
+        kind = RegisterKind.CORRECTED
+    else:
+        kind = RegisterKind.PUBLISHED
     cells = {
         "项目": draft.item.title,
         "期间": draft.stem,
         "次": str(max((line.attempt for line in existing), default=0) + 1),
-        "类型": RegisterKind.NOTHING_TO_REPORT
-        if draft.says_nothing
-        else RegisterKind.CORRECTED
-        if existing
-        else RegisterKind.PUBLISHED,
+        "类型": kind,
         "编制": footer.prepared_by,
         "审核": footer.reviewed_by,
         "审核日": _iso(footer.reviewed_on),
@@ -101,12 +103,9 @@ def entry_for(
         # Only a person can give the reason for a correction.
         missing.append("说明")
     # Only the register can say 本期无, take it back, or give a list its days of display.
-    is_demanded = (
-        config.settings.requires_register
-        or draft.says_nothing
-        or any(line in standing_nil_lines(lines) for line in existing)
-        or (draft.item.is_private and not existing)
-    )
+    corrects_nil = any(line in standing_nil_lines(lines) for line in existing)
+    is_new_list = draft.item.is_private and not existing
+    is_demanded = config.settings.requires_register or draft.says_nothing or corrects_nil or is_new_list
     ordered = {column.name: cells.get(column.name, "") for column in columns}
     language = config.settings.language
     item = named_line(ordered, config.catalogue, language)["项目"]

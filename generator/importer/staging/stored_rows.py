@@ -1,4 +1,4 @@
-"""Converts between a stored table, which may leave book and category unsaid, and rows that say them."""
+"""Converts between a stored table, which may leave book and category empty, and rows that state them."""
 
 from __future__ import annotations
 
@@ -31,7 +31,11 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
     item, fields = record.item, record.schema.fields
     mappings = mappings_of(record)
     rows = parse_table_rows(content, record.schema, file, mappings)
-    if not rows or not item or all(row[at] for at, f in enumerate(fields) if f.default for row in rows):
+    if (
+        not rows
+        or not item
+        or all(row[index] for index, field in enumerate(fields) if field.default for row in rows)
+    ):
         return rows
     table = read_csv(content, file, TableReader(item.schema, mappings=mappings))[0]
     if len(table) != len(rows):
@@ -40,9 +44,8 @@ def stored_rows(content: bytes, file: str, village: Village, config: CountyConfi
     resource = Resource(
         village=village, item=item, period=record.period, slug=record.slug, path=file, sha256="", table=table
     )
-    table = with_books([*(ledger for ledger in ledgers if ledger.period < resource.period), resource])[
-        -1
-    ].table
+    earlier = [ledger for ledger in ledgers if ledger.period < resource.period]
+    table = with_books([*earlier, resource])[-1].table
     columns = (
         table.texts[field.name] if field.name in table.unstated else cells
         for field, cells in zip(fields, zip(*rows, strict=True), strict=True)
@@ -78,12 +81,12 @@ def _named(canonical: bytes, names: Names) -> bytes:
 def spelt_like(models: Sequence[Row], rows: Sequence[Row], schema: TableSchema) -> list[Row]:
     """Return ``rows`` with each choice in the language in which the rows ``models`` have it."""
     columns = list(zip(*rows, strict=True))
-    for at, field in enumerate(schema.fields if rows else ()):
-        written = dict.fromkeys(row[at] for row in models)
+    for index, field in enumerate(schema.fields if rows else ()):
+        written = dict.fromkeys(row[index] for row in models)
         spellings = {standard_choice(field, cell): cell for cell in written}
-        columns[at] = tuple(
+        columns[index] = tuple(
             cell if cell in written else spellings.get(standard_choice(field, cell), cell)
-            for cell in columns[at]
+            for cell in columns[index]
         )
     return list(zip(*columns, strict=True))
 
@@ -96,13 +99,13 @@ def without_unsaid(
     That file's rows are given as ``written`` and as ``meant``.
     """
     columns = list(zip(*rows, strict=True))
-    for at, field in enumerate(schema.fields if rows else ()):
+    for index, field in enumerate(schema.fields if rows else ()):
         if not field.default:
             continue
         if field.name not in (schema.rows.accounts or ()):
-            columns[at] = tuple("" if cell == field.default else cell for cell in columns[at])
+            columns[index] = tuple("" if cell == field.default else cell for cell in columns[index])
             continue
-        unsaid = {full[at] for row, full in zip(written, meant, strict=True) if not row[at]}
-        if len(unsaid) <= 1 and set(columns[at]) == (unsaid or {field.default}):
-            columns[at] = ("",) * len(rows)
+        unsaid = {full[index] for row, full in zip(written, meant, strict=True) if not row[index]}
+        if len(unsaid) <= 1 and set(columns[index]) == (unsaid or {field.default}):
+            columns[index] = ("",) * len(rows)
     return list(zip(*columns, strict=True))

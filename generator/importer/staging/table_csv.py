@@ -48,14 +48,15 @@ def csv_content(schema: TableSchema, rows: Sequence[Row], header: Container[str]
     ``rows`` have a cell for each column of the schema. An optional column is written when ``header`` names it
     or any row fills it.
     """
-    indexes = [
-        index
-        for index, column in enumerate(schema.fields)
-        if not column.is_optional or column.name in header or any(row[index] for row in rows)
-    ]
-    has_all_columns = len(indexes) == len(schema.fields)
-    body = rows if has_all_columns else ([row[index] for index in indexes] for row in rows)
-    return format_csv([[schema.fields[index].name for index in indexes], *body]).encode()
+    indexes = []
+    for index, column in enumerate(schema.fields):
+        if not column.is_optional or column.name in header or any(row[index] for row in rows):
+            indexes.append(index)
+    names = [schema.fields[index].name for index in indexes]
+    if len(indexes) == len(schema.fields):
+        return format_csv([names, *rows]).encode()
+    shortened = ([row[index] for index in indexes] for row in rows)
+    return format_csv([names, *shortened]).encode()
 
 
 def parse_table_rows(
@@ -100,20 +101,25 @@ def difference(
     if isinstance(table_diff, CompareProblem):
         table_diff = compare_tables(old, new, schema, key=())
     assert not isinstance(table_diff, CompareProblem), "a schema names each column once"
-    followed = (
-        _derived_change_lines(table_diff, old, new, item)
-        if item is not None and table_diff.changed
-        else set()
-    )
-    edited = [row for row in table_diff.changed if row.after.line not in followed]
+    followed_lines: set[int] = set()
+    if item is not None and table_diff.changed:
+        followed_lines = _derived_change_lines(table_diff, old, new, item)
+    edited = []
+    edited_cells = []
+    followed = []
+    for row in table_diff.changed:
+        versions = (row.before.cells, row.after.cells)
+        if row.after.line in followed_lines:
+            followed.append(versions)
+        else:
+            edited.append(versions)
+            edited_cells.append(row.cells)
     changes = RowsDiff(
         added=tuple(row.cells for row in table_diff.added),
         removed=tuple(row.cells for row in table_diff.removed),
-        changed=tuple((row.before.cells, row.after.cells) for row in edited),
-        changed_cells=tuple(row.cells for row in edited),
-        followed=tuple(
-            (row.before.cells, row.after.cells) for row in table_diff.changed if row.after.line in followed
-        ),
+        changed=tuple(edited),
+        changed_cells=tuple(edited_cells),
+        followed=tuple(followed),
     )
     return replace(changes, is_reordered=table_diff.is_reordered and not changes)
 
@@ -127,7 +133,7 @@ def _derived_change_lines(
     if item.has_check(RunningBalance):
         flows = [index for index, column in enumerate(item.schema.fields) if column.role in MONEY_ROLES]
         reported |= {
-            row.after.line for row in table_diff.changed if not any(row.after.cells[at] for at in flows)
+            row.after.line for row in table_diff.changed if not any(row.after.cells[index] for index in flows)
         }
     if not reported and not manual_changes:
         reported = {table_diff.changed[0].after.line}

@@ -44,28 +44,25 @@ class GivenFigure:
 
 @dataclass(frozen=True, slots=True)
 class TableSums:
-    """The sums of one account of a ledger, or of a whole list; ``result`` is its closing or its total.
-
-    A list has no ``opening``, and counts its rows as ``incomes``. ``transfers`` are the parts of income and
-    expense that only moved between the village's accounts. With ``has_lone_opening`` the entries equal their
-    totals, but nothing confirms the opening, and so the closing. With ``has_lone_first_entry`` the running
-    balances confirm all the other entries, but no balance comes before the first.
-    """
+    """The sums of one account of a ledger, or of a whole list."""
 
     names: tuple[str, ...]
-    result: Decimal
-    opening: Decimal | None = None
+    result: Decimal  # the account's closing balance, or the list's total
+    opening: Decimal | None = None  # None for a list
     income: Decimal = Decimal(0)
-    incomes: int = 0
+    incomes: int = 0  # the number of entries of income, or of a list's rows
     expense: Decimal = Decimal(0)
     expenses: int = 0
     witnesses: tuple[Witness, ...] = ()
     given: GivenFigure | None = None
-    counts: str = ""
+    counts: str = ""  # what a list's rows are called, such as "households"
+    # The parts of income and of expense that only moved between the village's accounts.
     transfers: tuple[Decimal, Decimal] = (Decimal(0), Decimal(0))
+    # The entries equal their totals, but nothing confirms the opening balance, and so the closing balance.
     has_lone_opening: bool = False
+    # The running balances confirm all the other entries, but no balance comes before the first.
     has_lone_first_entry: bool = False
-    defaults: tuple[str, ...] = ()
+    defaults: tuple[str, ...] = ()  # the schema's names for a book that the sheet does not name
 
     @property
     def stated_names(self) -> tuple[str, ...]:
@@ -79,7 +76,7 @@ class TableSums:
 
     @property
     def differs(self) -> bool:
-        """Return whether the figure from outside is another than the table's."""
+        """Return whether the clerk's control figure differs from the table's result."""
         return self.given is not None and self.given.amount != self.result
 
     def transfers_note(self) -> str:
@@ -125,10 +122,10 @@ class TableVerdict:
     @property
     def is_proved(self) -> bool:
         """Return whether every amount is proved, and no figure from outside differs."""
+        if not self.tallies:
+            return False
         is_identified = self.is_understood or all(sums.given for sums in self.tallies)
-        return (
-            is_identified and bool(self.tallies) and all(s.witnesses and not s.differs for s in self.tallies)
-        )
+        return is_identified and all(sums.witnesses and not sums.differs for sums in self.tallies)
 
     @property
     def witnesses(self) -> tuple[Witness, ...]:
@@ -144,28 +141,26 @@ class TableVerdict:
                 for witness in self.witnesses
             )
             return _("Checked: agrees with {witnesses}").format(witnesses=by)
+        if not self.tallies:
+            return _("Not checked: cunwu computes no control total for this table")
         if any(sums.differs for sums in self.tallies):
             return _("Not checked: differs from {given}").format(given=translate_message(given))
-        if not self.is_understood and self.tallies and all(sums.witnesses for sums in self.tallies):
+        if not self.is_understood and all(sums.witnesses for sums in self.tallies):
             return _(
                 "Not reconciled: the rows match the sheet's total, "
                 "but its title or name has words that are not understood"
             )
-        if self.tallies and all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
+        if all(sums.witnesses or sums.has_lone_opening for sums in self.tallies):
             return _(
                 "Not verified: the entries equal the sheet's totals, "
                 "but no other figure confirms the opening balance"
             )
-        if self.tallies and all(sums.witnesses or sums.has_lone_first_entry for sums in self.tallies):
+        if all(sums.witnesses or sums.has_lone_first_entry for sums in self.tallies):
             return _(
                 "Partly checked: the sheet's balances confirm every entry but the first. "
                 "To check that one too, add a row with the opening balance"
             )
-        return (
-            _("Not checked: the sheet has no total or balance that covers every entry")
-            if self.tallies
-            else _("Not checked: cunwu computes no control total for this table")
-        )
+        return _("Not checked: the sheet has no total or balance that covers every entry")
 
     def categories_note(self) -> str:
         """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""

@@ -54,7 +54,7 @@ _UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
     TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20}),
 }
 _ENCODINGS = ("utf-8", "gb18030")
-# The first bytes of files that are no workbooks.
+# The first bytes of files that are not workbooks.
 _MAGIC_BYTES: tuple[tuple[bytes, str], ...] = (
     (b"%PDF", N_("PDF file")),
     (b"\x89PNG", N_("image")),
@@ -72,7 +72,7 @@ _MAGIC_BYTES: tuple[tuple[bytes, str], ...] = (
     (b"L\0\0\0\x01\x14\x02\0", N_("a shortcut, not the file itself")),
     (b"\0\x05\x16\x07", N_("a companion file left by an Apple computer")),
 )
-# Markers near the start of text files that are no CSV, in lower case.
+# Markers near the start of text files that are not CSV, in lower case.
 _TEXT_MARKERS: tuple[tuple[bytes, str], ...] = (
     (b"urn:schemas-microsoft-com:office:spreadsheet", N_("an Excel 2003 XML spreadsheet")),
     (b"multipart/related", N_("a single web page (MHTML)")),
@@ -269,7 +269,7 @@ def _repair_grid(grid: Grid, repaired: dict[str, str]) -> Grid:
         return replace(cell, text=repaired[cell.text]) if cell.text in repaired else cell
 
     return replace(
-        grid, name=_repair_text(grid.name) or grid.name, rows=[list(map(repair, r)) for r in grid.rows]
+        grid, name=_repair_text(grid.name) or grid.name, rows=[list(map(repair, row)) for row in grid.rows]
     )
 
 
@@ -337,19 +337,19 @@ def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFindin
 
 
 def _picture_cells(grid: Grid) -> list[tuple[int, int]]:
-    return [
-        (row, column)
-        for row, cells in enumerate(grid.rows)
-        for column, cell in enumerate(cells)
-        if (cell.kind in (Kind.ERROR, Kind.UNCOUNTED) or "(" in cell.text)
-        and _PICTURE.match(grid.formulas.get((row, column)) or cell.text)
-    ]
+    positions = []
+    for row, cells in enumerate(grid.rows):
+        for column, cell in enumerate(cells):
+            may_be_picture = cell.kind in (Kind.ERROR, Kind.UNCOUNTED) or "(" in cell.text
+            if may_be_picture and _PICTURE.match(grid.formulas.get((row, column)) or cell.text):
+                positions.append((row, column))
+    return positions
 
 
 def with_doubtful_months(grid: Grid) -> Grid:
-    """Return ``grid`` with 2024.1 as a number, of which a column of months asks whether it was 2024.10.
+    """Return ``grid`` with texts such as 2024.1 as numbers, so that the clerk is asked if 2024.10 is meant.
 
-    Where a 2024.10 has kept its zero, the others in its column have too.
+    A column that has a 2024.10 has not lost its zeros, and is left alone.
     """
     month_texts = {
         (row, column): cell.text

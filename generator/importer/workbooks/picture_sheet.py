@@ -74,8 +74,9 @@ def _grid(text: PictureText, name: str) -> Grid:
         for number, row in enumerate(rows)
         for column, cell in row.items()
     }
-    cells = tuple(
-        tuple(text_cell(row[column].text) if column in row else BLANK for column in range(width))
-        for row in rows
-    )
-    return Grid(name, cells, seen=seen)
+    cells = []
+    for row in rows:
+        cells.append(
+            tuple(text_cell(row[column].text) if column in row else BLANK for column in range(width))
+        )
+    return Grid(name, tuple(cells), seen=seen)

@@ -86,13 +86,13 @@ def caught_up_contents(
     if is_opening_behind and is_same_book:
         yield _follow(table, ({}, {}), known, follows_new=True)[1]
     if check := statement_by_rows(table.item):
-        # A statement has the opening from which its closing was reckoned.
+        # A statement by rows contains the opening from which its closing was computed.
         keys = table.table.keys((*check.by, check.label))
         amounts = table.table.amounts(check.amount)
         opened = {keys[row]: amounts[row] for row in rows_where(table.table, {check.kind: [check.opening]})}
         yield _follow(table, (opened, known[1]), known, follows_new=False)[1]
     for former in formers:
-        # What a period that is now missing once gave is not written out.
+        # Skip a former state whose figures came from a period that is now missing.
         if _derived_figures(table, *former).keys() <= now.keys():
             yield _follow(table, former, known, follows_new=False)[1]
 
@@ -151,7 +151,12 @@ class _DependencyWalker:
             return
         figures = _derived_figures(table, *known)
         table = _with_figures(
-            table, {position: n for position, n in figures.items() if _stated_amount(table, position) is None}
+            table,
+            {
+                position: amount
+                for position, amount in figures.items()
+                if _stated_amount(table, position) is None
+            },
         )
         # A sum over a period is unknown unless all of the period's files are reliable.
         if not any(map(self._is_unreliable, files)):
@@ -231,18 +236,15 @@ def _shifted_closings(table: Resource, now: Figures, recomputed: Sequence[Spot])
 def _canonical_with(table: Resource, figures: Figures, derivable: Container[Spot]) -> bytes | None:
     """Return a canonical table with ``figures``, or None when no cell changes; empty cells stay empty."""
     schema = table.item.schema
-    cells = {
-        position: written(Decimal(amount), schema.field_named(position[0])) or f"{amount:f}"
-        for position, amount in figures.items()
-        if (
-            position not in derivable
-            if _stated_amount(table, position) is None
-            else _stated_amount(table, position) != amount
-        )
-    }
-    rows = (
-        read_rows(table.committed, schema, table.path, table.mappings) if cells and table.committed else None
-    )
+    cells = {}
+    for (name, row), amount in figures.items():
+        stated = _stated_amount(table, (name, row))
+        if stated == amount or (stated is None and (name, row) in derivable):
+            continue
+        cells[name, row] = written(Decimal(amount), schema.field_named(name)) or f"{amount:f}"
+    if not cells or not table.committed:
+        return None
+    rows = read_rows(table.committed, schema, table.path, table.mappings)
     if rows is None:
         return None
     lines = rows.by_column()
@@ -259,11 +261,9 @@ def with_missing_rows(summary: Resource, before: Others, after: Others) -> Resou
     if check is None:
         return summary
     missing = list(_missing_row_keys(summary, check.kind, before, after))
-    rows = (
-        read_rows(summary.committed, schema, summary.path, summary.mappings)
-        if missing and summary.committed
-        else None
-    )
+    if not missing or not summary.committed:
+        return summary
+    rows = read_rows(summary.committed, schema, summary.path, summary.mappings)
     if rows is None or len(schema.primary_key) != 1:
         return summary
     key, label = schema.primary_key[0], check.label

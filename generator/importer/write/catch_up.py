@@ -52,12 +52,24 @@ def catch_up(package: Package, config: CountyConfig, as_of: date) -> CaughtUp:
 
     A table changes only if that rids it of all its errors, and takes no figure from a table that has one.
     """
-    tables = [r for r in package.resources if r.item.has_check(Continuity) and not r.item.is_private]
-    names = {r.item.name for r in tables}
+    tables = [
+        resource
+        for resource in package.resources
+        if resource.item.has_check(Continuity) and not resource.item.is_private
+    ]
+    names = {resource.item.name for resource in tables}
     # A balance sheet or an audit quotes a balance, but only its author knows what else changes with it.
-    quoting = [r for r in package.resources if any(rule.item in names for rule in r.item.rules(CrossTotal))]
-    names |= {r.item.name for r in quoting} | {rule.item for r in tables for rule in r.item.rules(CrossTotal)}
-    package = start = replace(package, resources=tuple(r for r in package.resources if r.item.name in names))
+    quoting = [
+        resource
+        for resource in package.resources
+        if any(rule.item in names for rule in resource.item.rules(CrossTotal))
+    ]
+    names |= {resource.item.name for resource in quoting} | {
+        rule.item for resource in tables for rule in resource.item.rules(CrossTotal)
+    }
+    package = start = replace(
+        package, resources=tuple(resource for resource in package.resources if resource.item.name in names)
+    )
     history = cache(lambda: [sources_of(state) for state in _earlier_states(start, config)])
 
     def formers(path: str) -> Iterator[Known]:
@@ -138,7 +150,13 @@ def _earlier_states(package: Package, config: CountyConfig) -> Iterator[Package]
     with BlobReader(folder) as reader:
         for commit in git_lines(folder, "rev-list", f"--max-count={_COMMITS}", "HEAD", "--", *items):
             state = state_at_commit(folder, config.display_path(folder), commit, "", reader)
-            versions = ((r, state.read(r.path)) for r in package.resources if r.path in state.content_ids)
-            changed = (CarriedTable(r, old) for r, old in versions if old and old != r.committed)
+            versions = (
+                (resource, state.read(resource.path))
+                for resource in package.resources
+                if resource.path in state.content_ids
+            )
+            changed = (
+                CarriedTable(resource, old) for resource, old in versions if old and old != resource.committed
+            )
             package = with_staged(package, map(staged_table, changed), ())
             yield package

@@ -95,9 +95,10 @@ def _replaced_closings(table: ImportedTable) -> tuple[tuple[Decimal, Decimal], .
 def _states_closing(table: ImportedTable) -> bool:
     """Return whether the new sheet, or a figure that the clerk gave with it, states a closing balance."""
     draft = table.draft
-    return (
-        any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in draft.claims)
-        or any(record.has_stated_closing for record in draft.records)
-        or any(record.has_balance for record in draft.records[-1:])
-        or any(tally.given is not None for tally in table.verdict.tallies)
-    )
+    if any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in draft.claims):
+        return True
+    if any(record.has_stated_closing for record in draft.records):
+        return True
+    if draft.records and draft.records[-1].has_balance:
+        return True
+    return any(tally.given is not None for tally in table.verdict.tallies)

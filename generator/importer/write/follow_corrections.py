@@ -141,10 +141,8 @@ def _follow_up_table(
         ),
         parts=tuple(sheet for table in causes for sheet in table.sheets),
     )
-    old, new = (
-        parse_table_rows(text or b"", item.schema, resource.path, resource.mappings) or []
-        for text in (resource.committed, carried.content)
-    )
+    old = parse_table_rows(resource.committed or b"", item.schema, resource.path, resource.mappings) or []
+    new = parse_table_rows(carried.content, item.schema, resource.path, resource.mappings) or []
     path = stored_table(config.settings.content / resource.village.folder, item.name, draft.stem, config)
     changes = difference(item.schema, old, new, item)
     target = TargetFile(

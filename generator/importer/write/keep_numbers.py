@@ -29,9 +29,11 @@ def with_kept_numbers(
 ) -> ParsedTable:
     """Return ``draft`` with the number that each row has in the existing file; a new row gets the next.
 
-    Receipts, questions and the page of corrections all name a row by its number, so a row that is put in
-    must not shift the others, nor get a number that is still ``referred`` to. Where there is no file, the
-    table that was ``reverted`` stands for it. Our own file, edited, has the numbers already.
+
+    Receipts, questions and the page of corrections all name a row by its number, so an inserted row must
+    not shift the others, nor get a number that is still ``referred`` to. If there is no file, the table that
+    was ``reverted`` takes its place. A sheet that ``is_own_file`` is the stored file with the clerk's edits,
+    and has the numbers already.
     """
     schema = draft.item.schema
     path = path_of(draft, config)
@@ -75,7 +77,7 @@ def _is_row_counter(item: DisclosureItem, key: Field, numbers: Sequence[str]) ->
 def _numbers(
     old: Sequence[str], new: Sequence[str], pairs: Mapping[int, int], referred: set[int]
 ) -> list[str]:
-    """Return each row's number; that of a row taken out is not given to another."""
+    """Return each row's number. The number of a removed row is not given to another row."""
     last = max(map(int, old))
     width = min(map(len, old))
     beyond_last = {
@@ -85,7 +87,10 @@ def _numbers(
     }
     used = referred | set(map(int, beyond_last.values()))
     free = (str(number).zfill(width) for number in count(last + 1) if number not in used)
-    return [
-        old[pairs[index]] if index in pairs else beyond_last.get(index) or next(free)
-        for index in range(len(new))
-    ]
+    numbers = []
+    for index in range(len(new)):
+        if index in pairs:
+            numbers.append(old[pairs[index]])
+        else:
+            numbers.append(beyond_last.get(index) or next(free))
+    return numbers

@@ -1,4 +1,4 @@
-"""Works out the private file that says who is named beside the rows of an imported ledger."""
+"""Builds the private file with the payee, handler and approver of each row of an imported ledger."""
 
 from __future__ import annotations
 
@@ -70,13 +70,11 @@ def names_beside(draft: ParsedTable, stored: bytes, config: CountyConfig) -> Nam
     table = read_csv(stored, f"{draft.stem}.csv", TableReader(draft.item.schema, mappings=mappings))[0]
     old = fit_lines(lines, entry_keys(table))[0]
     places = range(len(NOBODY))
-    return (
-        {index: _within(parties, columns) for index, parties in old.items()},
-        {
-            index: Parties(*(_without_numbers(record.parties.get(at, "")) for at in places))
-            for index, record in enumerate(draft.records)
-        },
-    )
+    stored_names = {index: _within(parties, columns) for index, parties in old.items()}
+    sheet_names = {}
+    for index, record in enumerate(draft.records):
+        sheet_names[index] = Parties(*(_without_numbers(record.parties.get(place, "")) for place in places))
+    return stored_names, sheet_names
 
 
 def _path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
@@ -129,12 +127,12 @@ def keep_parties(
     new_lines = (
         _line(
             key,
-            named.get(at, NOBODY),
-            stored.last.get(at, NOBODY),
-            former.get(at, NOBODY),
+            named.get(index, NOBODY),
+            stored.last.get(index, NOBODY),
+            former.get(index, NOBODY),
             config.settings.language,
         )
-        for at, key in enumerate(keys)
+        for index, key in enumerate(keys)
         if key.amount
     )
     content = party_content(new_lines, before, config.settings.language)
@@ -164,7 +162,7 @@ def _match_stored(
     """Match the ``lines`` of the private file, which belong to the ``old`` rows, with the ``new`` rows."""
     carried, lost = _carried(lines, old, new, has_payees=0 in columns, is_own_file=is_own_file)
     # A name that the sheet replaces under a row's number is remembered, however much else of the row changed.
-    numbered = {at: _within(parties, columns) for at, parties in _by_number(lines, old, new).items()}
+    numbered = {index: _within(parties, columns) for index, parties in _by_number(lines, old, new).items()}
     return _StoredParties(carried, lost, numbered | carried)
 
 
@@ -181,7 +179,7 @@ def _merge_names(
         given = {place: _without_numbers(name) for place, name in record.parties.items()}
         if given != record.parties:
             rows_with_numbers += 1
-        parties = Parties(*(given.get(at, old) for at, old in enumerate(carried.get(index, NOBODY))))
+        parties = Parties(*(given.get(place, old) for place, old in enumerate(carried.get(index, NOBODY))))
         if keys[index].amount and any(parties):
             named[index] = parties
     if rows_with_numbers:
@@ -196,9 +194,11 @@ def _warn_about_names(
     if rows := _repeating(table.draft, named):
         table.report("sheet-parties-public", count=len(rows), rows=_(", ").join(map(str, rows[:_MOST_NAMED])))
     columns = _party_columns(table.draft)
-    stayed = {at for parties in carried.values() for at, name in enumerate(parties) if name} - columns
+    stayed = {place for parties in carried.values() for place, name in enumerate(parties) if name} - columns
     if columns and stayed:
-        table.report("sheet-parties-stayed", columns=_(", ").join(HEADER[4 + at] for at in sorted(stayed)))
+        table.report(
+            "sheet-parties-stayed", columns=_(", ").join(HEADER[4 + place] for place in sorted(stayed))
+        )
 
 
 def _count_overwritten(stored: _StoredParties, named: Mapping[int, Parties]) -> int:
@@ -217,7 +217,8 @@ def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping
         table.findings += _receipts_of_others(draft, stored.last, named)
     columns = _party_columns(draft)
     remaining = {*named.values(), *stored.last.values()}
-    if count := sum(gone != _within(gone, columns) or gone not in remaining for gone in stored.lost):
+    vanished = [gone for gone in stored.lost if gone != _within(gone, columns) or gone not in remaining]
+    if count := len(vanished):
         table.report("sheet-parties-lost", count=count)
     if named:
         finding = Finding.of("sheet-parties-kept", Place(table.file), count=len(named))
@@ -225,7 +226,7 @@ def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping
 
 
 def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:
-    """Return the sheet's rows whose public cells have the name of a person who stands beside any row."""
+    """Return the sheet's rows whose public cells contain a person who is a party of any row."""
     names = {name for parties in named.values() for cell in parties for name in persons_named(cell)}
     starts = {name[0] for name in names}
     lengths = set(map(len, names))
@@ -233,12 +234,17 @@ def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:
     return [
         row
         for row, text in texts
-        if any(text[at : at + n] in names for at, sign in enumerate(text) if sign in starts for n in lengths)
+        if any(
+            text[start : start + length] in names
+            for start, letter in enumerate(text)
+            if letter in starts
+            for length in lengths
+        )
     ]
 
 
 def _within(parties: Parties, columns: Container[int]) -> Parties:
-    return Parties(*(name if at in columns else "" for at, name in enumerate(parties)))
+    return Parties(*(name if place in columns else "" for place, name in enumerate(parties)))
 
 
 def _by_number(
@@ -255,9 +261,8 @@ def _receipts_of_others(
     """Yield a finding for each row with receipts whose payee is replaced."""
     column = draft.item.schema.name_of(ROLE) or ""
     for index, before in last.items():
-        if before.payee not in ("", named.get(index, NOBODY).payee) and draft.records[index].cells.get(
-            column
-        ):
+        is_replaced = before.payee not in ("", named.get(index, NOBODY).payee)
+        if is_replaced and draft.records[index].cells.get(column):
             yield moved_finding(draft, draft.records[index], column, [HEADER[4]])
 
 
@@ -271,10 +276,12 @@ def _carried(
 ) -> tuple[dict[int, Parties], list[Parties]]:
     """Return the stored parties by index of the new row, and those whose row is gone or in doubt.
 
-    A row keeps its number through an import, and is the same while two of day, summary and amount are.
-    A changed one is in doubt if another has what it had, or like rows came, went or changed places.
-    Unless the sheet ``has_payees``, like rows that changed places may have exchanged their amounts.
-    In our own file, edited, the numbers leave no such doubt.
+
+    A row keeps its number through an import, and counts as the same row while two of its date, summary and
+    amount are unchanged. A changed row is in doubt if another row now has its former values, or if rows
+    with its date and summary (its *matter*) were added, removed or reordered. Unless the sheet
+    ``has_payees``, such reordered rows may have exchanged their amounts. If the sheet ``is_own_file``, the
+    row numbers leave no doubt.
     """
     fitted, unfit = fit_lines(lines, old)
     rest = [line for line in lines if line.line in unfit]
@@ -286,20 +293,25 @@ def _carried(
     now = _numbers_by_matter(new)
     unsettled = {matter for matter, numbers in now.items() if was.get(matter, numbers) != numbers}
     places = {key.number: index for index, key in enumerate(old)}
-    orders = ((matter, [places[x] for x in now[matter] if x in places]) for matter in unsettled)
+    orders = (
+        (matter, [places[number] for number in now[matter] if number in places]) for matter in unsettled
+    )
     shuffled = set() if has_payees else {matter for matter, order in orders if order != sorted(order)}
     for index, parties in fitted.items():
         description = old[index][1:]
-        at = numbered.get(old[index].number)
-        tells = description if at is None else new[at][1:]
-        if tells == description:
+        new_index = numbered.get(old[index].number)
+        new_description = description if new_index is None else new[new_index][1:]
+        if new_description == description:
             is_certain = before[description] == after[description] and description[:2] not in shuffled
         else:
-            is_certain = (before[description], after[description], before[tells]) == (1, 0, 0)
-            is_certain &= description[2] == tells[2] or description[:2] not in unsettled
-        is_certain &= sum(a == b for a, b in zip(description, tells, strict=True)) > 1
-        if at is not None and (is_certain or is_own_file):
-            carried[at] = parties
+            is_certain = (before[description], after[description], before[new_description]) == (1, 0, 0)
+            is_certain &= description[2] == new_description[2] or description[:2] not in unsettled
+        is_certain &= (
+            sum(old_cell == new_cell for old_cell, new_cell in zip(description, new_description, strict=True))
+            > 1
+        )
+        if new_index is not None and (is_certain or is_own_file):
+            carried[new_index] = parties
         else:
             lost.append(parties)
     return carried, lost
@@ -320,7 +332,7 @@ def _without_numbers(name: str) -> str:
 
 
 def _line(key: EntryKey, parties: Parties, last: Parties, earlier: Parties, language: str) -> PartyLine:
-    """Return a row's line, without its summary if that would tell of a person's illness or welfare."""
+    """Return a row's line, without its summary if that would reveal a person's illness or welfare."""
     cells = [names_to_store(*names, language) for names in zip(parties, last, earlier, strict=True)]
     parties = Parties(*(name for name, _former in cells))
     former = Parties(*(names for _name, names in cells))

@@ -68,10 +68,10 @@ def consequences_of(
     """Return what follows when ``changes`` are put into ``package``; a change without bytes is a removal."""
     changes = [change for change in changes if _is_table(change.item)]
     paths = {change.display_path for change in changes}
-    if not any(r.path not in paths and rests_on(r, changes) for r in package.resources):
+    if not any(resource.path not in paths and rests_on(resource, changes) for resource in package.resources):
         return Consequences()
     before = _only_affected_items(package, changes)
-    valid = {r.path: r for r in before.resources if r.path not in paths}
+    valid = {resource.path: resource for resource in before.resources if resource.path not in paths}
     checked_before = _checked(before, config, as_of)
     for path in _first_errors(checked_before):
         valid.pop(path, None)
@@ -89,11 +89,11 @@ def consequences_of(
         followed = _with_changes(after, map(staged_table, carried))
         checked = _checked(followed, config, as_of)
         errors = _first_errors(checked)
-        broken = [
-            BrokenTable(resource, refusals.get(path, finding), resource.item.name in items)
-            for path, (resource, finding) in errors.items()
-            if path in valid or (path in paths and finding.code in ("continuity", "cross-total"))
-        ]
+        broken = []
+        for path, (resource, finding) in errors.items():
+            is_changed_and_inconsistent = path in paths and finding.code in ("continuity", "cross-total")
+            if path in valid or is_changed_and_inconsistent:
+                broken.append(BrokenTable(resource, refusals.get(path, finding), resource.item.name in items))
         # A summary that is wrong even so stays as its author wrote it, and so do those after it.
         carried_paths = {table.resource.path for table in carried}
         summaries = [table.resource for table in broken if not table.is_same_item]
@@ -130,11 +130,12 @@ def broken_by(
     # Without a fault in any other table, there is no need to check the village as it was.
     checked_before = _checked(package, config, as_of) if (after.keys() | disagreeing) - paths else checked
     before = _first_errors(checked_before)
-    broken = [
-        BrokenTable(resource, finding, _is_table(resource.item) and resource.item.name in items)
-        for path, (resource, finding) in after.items()
-        if (finding.code == "continuity" if path in paths else path not in before)
-    ]
+    broken = []
+    for path, (resource, finding) in after.items():
+        is_caused = finding.code == "continuity" if path in paths else path not in before
+        if is_caused:
+            is_same_item = _is_table(resource.item) and resource.item.name in items
+            broken.append(BrokenTable(resource, finding, is_same_item))
     return broken + _new_disagreements(checked_before, checked, {*paths, *after})
 
 
@@ -177,7 +178,9 @@ def _sources(item: DisclosureItem) -> set[str]:
 
 def _with_changes(package: Package, changes: Iterable[StagedTable]) -> Package:
     by_path = {change.display_path: change for change in changes}
-    others = replace(package, resources=tuple(r for r in package.resources if r.path not in by_path))
+    others = replace(
+        package, resources=tuple(resource for resource in package.resources if resource.path not in by_path)
+    )
     return with_staged(others, (change for change in by_path.values() if change.content), ())
 
 
@@ -186,7 +189,9 @@ def _only_affected_items(package: Package, changes: Sequence[StagedTable]) -> Pa
     items = [change.item for change in changes]
     items += [resource.item for resource in package.resources if rests_on(resource, changes)]
     names = {name for item in items for name in (item.name, *_sources(item))}
-    return replace(package, resources=tuple(r for r in package.resources if r.item.name in names))
+    return replace(
+        package, resources=tuple(resource for resource in package.resources if resource.item.name in names)
+    )
 
 
 def _checked(package: Package, config: CountyConfig, as_of: date) -> Package:
@@ -195,8 +200,10 @@ def _checked(package: Package, config: CountyConfig, as_of: date) -> Package:
 
 def _first_errors(checked: Package) -> Mapping[str, tuple[Resource, Finding]]:
     """Return by path each table that is held back or loses the balance, with its first error."""
-    return {
-        resource.path: (resource, error)
-        for resource in checked.resources
-        if (error := next((f for f in resource.findings if f.is_error or f.code == "balance-gap"), None))
-    }
+    errors = {}
+    for resource in checked.resources:
+        for finding in resource.findings:
+            if finding.is_error or finding.code == "balance-gap":
+                errors[resource.path] = (resource, finding)
+                break
+    return errors

@@ -1,4 +1,4 @@
-"""Says which row of a stored table each row of an imported one is."""
+"""Matches the rows of an imported table with those of its stored version."""
 
 from __future__ import annotations
 
@@ -26,11 +26,11 @@ def paired_rows(
 ) -> dict[int, int]:
     """Return the index in ``before`` of each row of ``after`` that it has too."""
     schema = item.schema
-    compared = [
-        column
-        for column in schema.fields
-        if column is not key and not (column.is_optional or column.is_derived or column.role == "balance")
-    ]
+    compared = []
+    for column in schema.fields:
+        is_ignored = column is key or column.is_optional or column.is_derived or column.role == "balance"
+        if not is_ignored:
+            compared.append(column)
     # The columns in which two different rows seldom agree.
     distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
     # The two placeholders differ, so that rows never match merely because both name nobody.
@@ -38,22 +38,30 @@ def paired_rows(
     new = _comparable_rows(item, compared, after, names[1], nobody=" ")
     pairing = RowMatching(old, new)
     if is_own_file:
-        at = schema.fields.index(key)
-        numbered = {row[at]: index for index, row in enumerate(before)}
-        same = {index: numbered[row[at]] for index, row in enumerate(after) if row[at] in numbered}
+        position = schema.fields.index(key)
+        numbered = {row[position]: index for index, row in enumerate(before)}
+        same = {
+            index: numbered[row[position]] for index, row in enumerate(after) if row[position] in numbered
+        }
         if len(same) == len(before) == len(after):
             return same
         # With other rows, the file may be another version than the stored one.
-        pairing.pair((x, y) for x, y in same.items() if 2 * _agreement(old[y], new[x], distinctive) > 1)
+        pairing.pair(
+            (new_index, old_index)
+            for new_index, old_index in same.items()
+            if 2 * _agreement(old[old_index], new[new_index], distinctive) > 1
+        )
     if item.is_ledger:
         _pair_like_entries(pairing, compared, has_parties=all(names))
-    every = range(len(compared))
+    all_columns = range(len(compared))
     # The column that says who or what a row is about. A person's name is better evidence than the row's
     # position in the table, and a description is worse.
-    subject = [at for role in ("person", "lead") for at in every if compared[at].role == role][:1]
-    pairing.pair_equal(every)
-    for changed in (at for at in every if subject and at not in subject):
-        pairing.pair_equal([at for at in every if at != changed])
+    subject = [
+        position for role in ("person", "lead") for position in all_columns if compared[position].role == role
+    ][:1]
+    pairing.pair_equal(all_columns)
+    for changed in (position for position in all_columns if subject and position not in subject):
+        pairing.pair_equal([position for position in all_columns if position != changed])
     if subject and schema.name_of("person"):
         pairing.pair_equal(subject)
     pairing.pair(_similar_neighbours(old, new, pairing.pairs, distinctive))
@@ -74,7 +82,10 @@ def _comparable_rows(
     positions = [(item.schema.fields.index(column), column.is_numeric) for column in compared]
     comparable = {}
     for index, row in enumerate(rows):
-        cells = (normalise_number(row[at]) if is_number else row[at] for at, is_number in positions)
+        cells = (
+            normalise_number(row[position]) if is_number else row[position]
+            for position, is_number in positions
+        )
         names = parties.get(index, ())
         everyone = "\n".join(names).strip()
         payee = "".join(names[:1]).strip()
@@ -97,16 +108,19 @@ def _similar_neighbours(
 
 def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_parties: bool) -> None:
     """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
-    every = list(range(len(fields)))
+    all_columns = list(range(len(fields)))
     parties = len(fields)
     payee = len(fields) + 1
-    voucher = [at for at in every if fields[at].role == "voucher"]
-    matter = [at for at in every if fields[at].role in ("date", "lead")]
-    text_columns = [at for at in every if at not in voucher]
+    voucher = [position for position in all_columns if fields[position].role == "voucher"]
+    matter = [position for position in all_columns if fields[position].role in ("date", "lead")]
+    text_columns = [position for position in all_columns if position not in voucher]
 
     def pair_groups(columns: list[int], fit: Callable[[list[Row], list[Row]], bool]) -> None:
         for before, after in pairing.groups(columns):
-            if fit([pairing.old[at][:parties] for at in before], [pairing.new[at][:parties] for at in after]):
+            if fit(
+                [pairing.old[position][:parties] for position in before],
+                [pairing.new[position][:parties] for position in after],
+            ):
                 pairing.pair(zip(after, before, strict=True))
 
     def pair_named(columns: list[int], *named: int) -> None:
@@ -116,13 +130,13 @@ def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_par
             pair_groups([*text_columns, name], _are_renumbered)
             pairing.pair_equal([*columns, name])
 
-    pair_named(every, parties, payee)
+    pair_named(all_columns, parties, payee)
     pair_named(text_columns, parties, payee)
-    # Where only names changed, the rows stay; else a payee counts for more than an amount.
+    # Rows in which only the names changed keep their places. Otherwise a payee outweighs an amount.
     pair_groups(matter, eq)
     pair_named(matter, payee)
     pair_groups(text_columns, _are_renumbered)
-    pairing.pair_equal(every)
+    pairing.pair_equal(all_columns)
     pairing.pair_edited(matter, voucher, text_columns)
 
 

@@ -1,6 +1,6 @@
-"""Finds what a village's public records say of the rows of one table: questions, and citations of things.
+"""Finds the questions and citations in a village's public records that refer to the rows of one table.
 
-Such a reference outlives its row, so its number must not be given to another.
+A reference remains after its row is removed, so that row's number must not be given to another row.
 """
 
 from __future__ import annotations

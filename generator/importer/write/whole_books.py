@@ -118,17 +118,16 @@ def _lost(draft: ParsedTable, stored: Sequence[Cells]) -> list[_Transaction]:
     accounts = _accounts(draft.item, _cells(draft))
     sides = {move.side for move in new} | {name for positions in draft.columns for name in positions}
     if new and len(gone) == len(old) and not any(record.is_opening for record in draft.records):
-        # Nothing in common and no beginning of its own: an empty column, or an empty week, says nothing.
+        # The sheet shares no entry with the stored ledger and has no opening row, so it may be another part
+        # of the period. An empty column, or a missing week, then does not mean that entries were removed.
         sides = {move.side for move in new}
-        if len(old) > 1 and max(move.day for move in old) < min(move.day for move in new):
+        last_old_day = max((move.day for move in old), default="")
+        if len(old) > 1 and last_old_day < min(move.day for move in new):
             return gone
     # Entries that turn up under another account or side were moved there: that is a correction.
     moved = {(move.series, move.side) for move in kept}
-    return [
-        move
-        for move in gone
-        if (move.series not in accounts or move.side not in sides) and (move.series, move.side) not in moved
-    ]
+    uncovered = [move for move in gone if move.series not in accounts or move.side not in sides]
+    return [move for move in uncovered if (move.series, move.side) not in moved]
 
 
 def _matching_old_entries(old: Iterable[_Transaction], new: Iterable[_Transaction]) -> set[_Transaction]:
@@ -175,12 +174,13 @@ def _read_stored_rows(path: Path, draft: ParsedTable, config: CountyConfig) -> l
 def _movements(item: DisclosureItem, rows: Sequence[Cells]) -> list[_Transaction]:
     day, lead, *sides = (item.schema.name_of(role) or "" for role in ("date", "lead", "income", "expense"))
     names = series_columns(item)
-    return [
-        _Transaction(tuple(row[name] for name in names), side, row[day], row[lead], amount)
-        for row in rows
-        for side in sides
-        if (amount := _amount(row[side]))
-    ]
+    movements = []
+    for row in rows:
+        for side in sides:
+            if amount := _amount(row[side]):
+                series = tuple(row[name] for name in names)
+                movements.append(_Transaction(series, side, row[day], row[lead], amount))
+    return movements
 
 
 def _amount(text: str) -> Decimal:

@@ -1,4 +1,4 @@
-"""Asks before a part of a list, or of a period, stands for the whole.
+"""Asks the clerk before a part of a list, or of a period, is stored as the whole.
 
 A *draft* is a parsed table that is not written yet.
 """
@@ -29,9 +29,9 @@ ONLY_ONCE = "这一期", "只有这一次"
 
 
 def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str]) -> Finding | None:
-    """Return the question about a table that tells of only a part of its period.
+    """Return the question about a table that covers only a part of its period.
 
-    A record does not keep which part it was, so equal rows may as well be the next month's.
+    A stored record does not say which part it covered, so equal rows may also be the next month's payments.
     """
     draft = table.draft
     facts = {"stated": as_quoted(draft.shorter_span), "period": draft.period.title}
@@ -85,7 +85,8 @@ def missing_rows(
 ) -> tuple[int, str]:
     """Return how many of the ``old`` rows the ``new`` ones lack, and the lost groups in brackets, or "".
 
-    Rows are told by their person or subject, since every sheet numbers its own from 1.
+
+    Rows are identified by their person or subject, because every sheet numbers its rows from 1.
     """
     subject = schema.name_of("person") or schema.name_of("lead")
     group = schema.name_of("group") or ""

@@ -69,7 +69,7 @@ def _update_disposition(
         if any(
             normalise_label(text) in field_texts.get(name, "") for text in (line.text, masked_text(line.text))
         ):
-            # Its words are published, whatever became of its counts.
+            # The line's words are still published as running text, although its values were changed.
             return replace(line, fields=(name,))
         return replace(line, disposition=LEFT_OUT, why=_("differs from the form; what you typed is used"))
     return line

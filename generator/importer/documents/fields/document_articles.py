@@ -41,7 +41,8 @@ _QUESTIONABLE = (
 def take_articles(reading: DocumentReading) -> None:
     """Take numbered articles into the numbered list; what appears before the first one is left unassigned."""
     parts = reading.item.parts.items()
-    articles_part = next(((p, s) for p, s in parts if s.name_of("number") and s.name_of("text")), None)
+    numbered_parts = ((name, part) for name, part in parts if part.name_of("number") and part.name_of("text"))
+    articles_part = next(numbered_parts, None)
     if articles_part is None or articles_part[0] in reading.lengths:
         return
     list_name, schema = articles_part
@@ -60,7 +61,7 @@ def take_articles(reading: DocumentReading) -> None:
         articles.insert(0, WrittenArticle(0, UNNUMBERED, {}, {first: preamble[first]}))
     if not schema.name_of("label"):
         # An older schema cannot mark a passage as unnumbered, so passages would displace the written numbers.
-        numbered = [numbered for numbered in articles if numbered.label != UNNUMBERED]
+        numbered = [article for article in articles if article.label != UNNUMBERED]
         articles = numbered if numbered or broken_at is not None else articles
     for row, (article, cells) in enumerate(zip(articles, article_rows(articles, schema), strict=True)):
         reading.fields |= {field_name(list_name, row, name): cell for name, cell in cells.items()}

@@ -51,16 +51,18 @@ _CAPTION_LENGTH = 30
 
 
 def _list_of(reading: DocumentReading) -> tuple[str, TableSchema] | None:
-    return next(
-        ((p, schema) for p, schema in reading.item.parts.items() if schema.name_of("nominated")), None
-    )
+    """Return the name and the schema of the item's list of candidates, if it has one."""
+    for name, schema in reading.item.parts.items():
+        if schema.name_of("nominated"):
+            return name, schema
+    return None
 
 
 def round_at(reading: DocumentReading, index: int, column: Field) -> str:
     """Return the round of voting that a block is about; "" where the text above leaves it in doubt."""
     first, *later = map(str, column.constraints["enum"])
-    above = [(n, line.text) for n, line in reading.paragraphs() if n <= index and not line.cells]
-    for _n, text in reversed(above):
+    above = [line.text for position, line in reading.paragraphs() if position <= index and not line.cells]
+    for text in reversed(above):
         named = [word for word in later if word in text] or re.findall("第[二三2-3][轮次]", text)
         if named:
             # A heading opens a round; a sentence may only announce one.
@@ -91,9 +93,8 @@ def take_candidates(reading: DocumentReading) -> None:
     for index, line in list(reading.unassigned_lines()):
         post, candidates = _candidates_in(line.text)
         if not candidates or is_of_other_event(words_before(reading, index, 0)):
-            are_elected = bool(_WINNERS.search(line.text)) and not re.search(
-                "[未落]当?选(?:人|名单)", line.text
-            )
+            mentions_losers = re.search("[未落]当?选(?:人|名单)", line.text)
+            are_elected = bool(_WINNERS.search(line.text)) and not mentions_losers
             caption = post_above(reading, index + 1)
             continue
         voting_round = round_at(reading, index, rounds)
@@ -105,8 +106,10 @@ def take_candidates(reading: DocumentReading) -> None:
             cells = {role: match[role] or "" for role in ("candidate", "votes", "against", "abstained")}
             cells |= {"round": voting_round, "post": match["post"] or post or caption}
             cells["votes"] = cells["votes"].replace(",", "")
-            is_elected = match["won"] or are_elected or line.text.startswith(won)
-            cells["outcome"] = lost if match["lost"] else won if is_elected else ""
+            if match["lost"]:
+                cells["outcome"] = lost
+            elif match["won"] or are_elected or line.text.startswith(won):
+                cells["outcome"] = won
             reading.add_row(
                 index, list_name, {schema.name_of(role) or "": text for role, text in cells.items() if text}
             )
@@ -117,12 +120,13 @@ def _candidates_in(text: str) -> tuple[str, list[re.Match[str]]]:
     match = _OF_POST.fullmatch(text)
     if match is None or re.sub(r"\W", "", _CANDIDATE.sub("", match[2])):
         return "", []
-    matches = list(_CANDIDATE.finditer(match[2]))
-    is_valid = all(
-        not _NO_NAME.search(m["candidate"]) and (match[1] or m["verb"] or m["won"] or m["lost"])
-        for m in matches
-    )
-    return match[1] or "", matches if is_valid else []
+    post = match[1] or ""
+    candidates = list(_CANDIDATE.finditer(match[2]))
+    for candidate in candidates:
+        is_about_election = post or candidate["verb"] or candidate["won"] or candidate["lost"]
+        if not is_about_election or _NO_NAME.search(candidate["candidate"]):
+            return post, []
+    return post, candidates
 
 
 def take_winners_without_votes(reading: DocumentReading) -> None:
@@ -167,9 +171,12 @@ def _listed_winners(text: str) -> list[Winner]:
 
 def _continues_list(reading: DocumentReading, index: int, text: str) -> bool:
     """Return whether a line begins with a post, or has names and follows a line of winners."""
-    follows_winners = index - 1 in reading.row_blocks.values()
+    if starts_with_post(text):
+        return True
+    if index - 1 not in reading.row_blocks.values():
+        return False
     has_english_name = _FULL_NAME.search(text) is not None and not _ENGLISH_SIGNER.fullmatch(text)
-    return starts_with_post(text) or (follows_winners and (has_english_name or len(names_in(text)) > 1))
+    return has_english_name or len(names_in(text)) > 1
 
 
 def _winners_in_sentence(text: str) -> list[Winner]:
@@ -184,7 +191,9 @@ def _winners_in_sentence(text: str) -> list[Winner]:
             # If an earlier clause names a post, it may have a winner who could not be read.
             is_whole = not re.search(f"当选为?\\w*?(?:{POST})(?!会)|(?:{POST})[：为]", text.replace(rest, ""))
             is_announced = before.endswith("：") and announces_winners(before)
-            return winners if is_whole and (is_announced or ELECTED in rest) else []
+            if is_whole and (is_announced or ELECTED in rest):
+                return winners
+            return []
     return []
 
 
@@ -193,10 +202,9 @@ def doubt_unread_candidates(reading: DocumentReading) -> None:
     candidates_part = _list_of(reading)
     if candidates_part is None:
         return
-    recorded_votes = {
-        row.get(candidates_part[1].name_of("votes") or "")
-        for row in rows_of(reading.fields, candidates_part[0])
-    }
+    list_name, schema = candidates_part
+    votes_column = schema.name_of("votes") or ""
+    recorded_votes = {row.get(votes_column) for row in rows_of(reading.fields, list_name)}
     for index, line in list(reading.unassigned_lines()):
         votes = {"".join(counts).replace(",", "") for counts in _VOTES_WON.findall(line.text)}
         if votes - recorded_votes and not line.cells:

@@ -57,11 +57,12 @@ def _take_dates_of_rules(reading: DocumentReading) -> None:
     _name, title_notes = without_brackets(title)
     dating = dating_texts(find_articles(list(reading.unassigned_lines())))
     amendment = latest_amendment([title, *dating])
-    blocks = {
-        day.isoformat(): index
-        for index, line in reading.paragraphs()
-        for words in DAY.findall(with_numeric_days(line.text))
-        if index not in reading.dispositions and (day := day_in(words, None))
-    }
+    blocks = {}
+    for index, line in reading.paragraphs():
+        if index in reading.dispositions:
+            continue
+        for words in DAY.findall(with_numeric_days(line.text)):
+            if day := day_in(words, None):
+                blocks[day.isoformat()] = index
     for name, text in stated_dates([*title_notes, *dating], head, amendment).items():
         reading.quote(blocks.get(text, 0), name, text)

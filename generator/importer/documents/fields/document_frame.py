@@ -1,4 +1,4 @@
-"""Takes title, number, issuer and day from what frames a text."""
+"""Takes the title, number, issuer and date from a text's masthead and sign-off."""
 
 from __future__ import annotations
 
@@ -19,9 +19,7 @@ def take_masthead(reading: DocumentReading) -> None:
     name = reading.item.schema.name_of("lead")
     unassigned = dict(reading.unassigned_lines())
     head = read_masthead(
-        numbered_paragraph
-        for numbered_paragraph in reading.paragraphs()
-        if numbered_paragraph[0] in unassigned or numbered_paragraph[1].cells
+        (index, line) for index, line in reading.paragraphs() if index in unassigned or line.cells
     )
     if name and not reading.fields.get(name) and head.title:
         reading.fields[name] = head.text
@@ -41,7 +39,8 @@ def take_masthead(reading: DocumentReading) -> None:
             reading.put(index, _NUMBER, line.text)
     named = [(index, normalise_label(line.text).removesuffix("文件")) for index, line in head.letterhead]
     reading.dispositions |= {index: (UNDERSTOOD, _("letterhead")) for index, _words in named}
-    named += [(head.title[0][0], head.text.partition("关于")[0])] if "关于" in head.text else []
+    if "关于" in head.text:
+        named.append((head.title[0][0], head.text.partition("关于")[0]))
     if not _has_field(reading, ISSUER):
         return
     for index, words in named:

@@ -92,7 +92,7 @@ def _take(
 ) -> bool:
     """Fill the field of a label, and return whether the pair was consumed completely."""
     stem = label if label in names else label_stem(label)
-    # 会议通知 is 通知, but the longer label says more than the field.
+    # A label such as 会议通知 fills the field 通知 that it ends with, but is not consumed: it says more.
     longer = next((column for name, column in names.items() if len(name) > 1 and stem.endswith(name)), None)
     column = names.get(stem) or (None if is_of_other_event(label) else longer)
     if column is None or not text:
@@ -102,9 +102,9 @@ def _take(
     day = day_in(words[0], signed if column.role == "date" else None) if len(words) == 1 else None
     if day:
         rest = text.replace(words[0], "")
-        is_consumed = is_consumed and (
-            not rest.strip() or (column.role == "date" and bool(_CLOCK.fullmatch(rest)))
-        )
+        is_time_of_day = column.role == "date" and _CLOCK.fullmatch(rest)
+        if rest.strip() and not is_time_of_day:
+            is_consumed = False
     elif column.type == "date" and stem not in names:
         return False
     return reading.quote(index, column.name, day.isoformat() if day else text) and is_consumed
@@ -116,7 +116,7 @@ def _pairs(line: Paragraph) -> list[tuple[str, str]]:
         return []
     parts = [part for text in line.cells or (line.text,) for part in _NEXT.split(text) if part]
     matches = [_LABELLED.fullmatch(part) for part in parts]
-    return [(m[1], m[2]) if m else ("", part) for m, part in zip(matches, parts, strict=True)]
+    return [(match[1], match[2]) if match else ("", part) for match, part in zip(matches, parts, strict=True)]
 
 
 def _cell_pairs(line: Paragraph, names: Mapping[str, Field], item: DisclosureItem) -> list[tuple[str, str]]:
@@ -130,8 +130,14 @@ def _cell_pairs(line: Paragraph, names: Mapping[str, Field], item: DisclosureIte
     if column is not None and len(cells) == 3 and cells[2].startswith(kind_of(column)):
         # The third column of our blank form says how to fill in the second.
         return [(cells[0], cells[1])]
-    cells = [text for text in cells if text] if sum(map(bool, cells)) == 2 else cells
-    pairs = [
-        (cells[n], "".join(cells[n + 1 : n + 2])) for n in range(0, len(cells), 2) if any(cells[n : n + 2])
-    ]
-    return [pair if pair[1] or label_stem(pair[0]) in names else ("", pair[0]) for pair in pairs]
+    if sum(map(bool, cells)) == 2:
+        cells = [text for text in cells if text]
+    pairs = []
+    for position in range(0, len(cells), 2):
+        label = cells[position]
+        value = "".join(cells[position + 1 : position + 2])
+        if value or (label and label_stem(label) in names):
+            pairs.append((label, value))
+        elif label:
+            pairs.append(("", label))
+    return pairs

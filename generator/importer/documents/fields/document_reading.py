@@ -18,24 +18,19 @@ from generator.read.formats.office.text_blocks import Block, Paragraph
 
 @dataclass(slots=True)
 class DocumentReading:
-    """The fields read so far, and what became of each block, by its index.
-
-    ``consumed_by`` lists the fields that hold all that a block says; ``values_by_block`` has each field with
-    the value that it got from a block, even from a few words of it. ``dispositions`` has disposition and
-    reason of other blocks, ``lengths`` the number of rows added to each list, and ``row_blocks`` the block
-    that each of those rows came from.
-    """
+    """The fields read so far, and what became of each block. Blocks are identified by their index."""
 
     item: DisclosureItem
     blocks: Sequence[Block]
     fields: dict[str, str] = field(default_factory=dict)
-    consumed_by: dict[int, list[str]] = field(default_factory=dict)
-    rows: dict[tuple[int, int], list[str]] = field(default_factory=dict)
+    consumed_by: dict[int, list[str]] = field(default_factory=dict)  # the fields that hold a whole block
     notes: list[str] = field(default_factory=list)
+    # Each field with the value that it got from a block, even from a few words of the block.
     values_by_block: dict[int, list[tuple[str, str]]] = field(default_factory=dict)
+    # The disposition and the reason of the blocks that no field consumed.
     dispositions: dict[int, tuple[str, str]] = field(default_factory=dict)
-    lengths: dict[str, int] = field(default_factory=dict)
-    row_blocks: Lines = field(default_factory=dict)
+    lengths: dict[str, int] = field(default_factory=dict)  # the number of rows added to each list
+    row_blocks: Lines = field(default_factory=dict)  # the block that each of those rows came from
     village: Village | None = None
 
     def put(self, index: int, name: str, text: str) -> bool:
@@ -75,7 +70,7 @@ class DocumentReading:
 
     def paragraphs(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield all lines of text."""
-        yield from ((n, block) for n, block in enumerate(self.blocks) if isinstance(block, Paragraph))
+        yield from ((index, block) for index, block in enumerate(self.blocks) if isinstance(block, Paragraph))
 
     def unassigned_lines(self) -> Iterator[tuple[int, Paragraph]]:
         """Yield the lines that have no disposition yet."""

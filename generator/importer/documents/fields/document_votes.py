@@ -31,7 +31,7 @@ _WORDS = {
     "registered": ("应到选民", "登记的选民", "共有选民"),
     "voted": ("实到选民",),
 }
-# Only these words may stand between a name and its count: 同意由张某等3人办理 is no vote.
+# Only these words may come between a label and its count: 同意由张某等3人办理 is not a vote.
 _BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任|委员|选?票|[人户总数共计有为是、]){0,8}"
 _COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
 _BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9A-Za-z%余多]|[.,，\s][0-9])"
@@ -81,15 +81,20 @@ def take_votes(reading: DocumentReading) -> None:
     if day:
         cells[schema.name_of("date") or ""] = day.isoformat()
     cells |= _round_and_body(reading, schema, counted_lines, texts)
-    # Without a cell there would be no row, and no question.
-    cells = cells if any(cells.values()) else {next(iter(mentions), ""): "？"}
+    if not any(cells.values()):
+        # The checks ask about a row only if it has a cell, so give it a placeholder.
+        cells = {next(iter(mentions), ""): "？"}
     for row in range(len(rows) or 1):
         reading.fields |= {field_name(list_name, row, name): text for name, text in cells.items() if name}
 
 
 def _countable_texts(reading: DocumentReading) -> dict[int, str]:
     """Return the lines to search for counts: all but the table rows that already filled a field or a list."""
-    return {n: line.text for n, line in reading.paragraphs() if not (line.cells and n in reading.consumed_by)}
+    return {
+        index: line.text
+        for index, line in reading.paragraphs()
+        if not (line.cells and index in reading.consumed_by)
+    }
 
 
 def _counts_by_list(reading: DocumentReading, texts: Mapping[int, str]) -> dict[str, Mentions]:
@@ -139,7 +144,9 @@ def _round_and_body(
 
 def _question(list_name: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
     hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
-    words = "、".join(hit.words for hit in hits[:_MAX_QUOTED]) + "…" * (len(hits) > _MAX_QUOTED)
+    words = "、".join(hit.words for hit in hits[:_MAX_QUOTED])
+    if len(hits) > _MAX_QUOTED:
+        words += "…"
     return _("{cells} left empty: {why}. The text says: {words}. Fill in the counts for this vote").format(
         cells="".join(f"「{list_name}.1.{name}」" for name in names), why=why, words=words
     )
@@ -178,11 +185,9 @@ def _unread_counts(
                 hit = CountMention(index, match.start(), match[0], "")
                 if name not in settled and not _is_cited(reading, hit, None):
                     unread.setdefault(name, []).append(hit)
-    return (
-        [_question(list_name, _("the figure in the text is uncertain"), list(unread), unread)]
-        if unread
-        else []
-    )
+    if not unread:
+        return []
+    return [_question(list_name, _("the figure in the text is uncertain"), list(unread), unread)]
 
 
 def _counts(schema: TableSchema, texts: Mapping[int, str]) -> Mentions:
@@ -301,10 +306,11 @@ def _vote_doubt(
     reading: DocumentReading, schema: TableSchema, mentions: Mentions, hits: Sequence[CountMention]
 ) -> str:
     """Return why the counts may not all belong to a single vote, or ""."""
-    yes, no, abstained, present = (
-        int(role_mentions[0].count) if (role_mentions := mentions.get(schema.name_of(role) or "")) else None
-        for role in ("yes", "no", "abstained", "present")
-    )
+    counts: dict[str, int] = {}
+    for role in ("yes", "no", "abstained", "present"):
+        if role_mentions := mentions.get(schema.name_of(role) or ""):
+            counts[role] = int(role_mentions[0].count)
+    yes, no, abstained, present = map(counts.get, ("yes", "no", "abstained", "present"))
     motions, outcomes, is_unanimous = _stated_outcomes(reading, hits)
     if motions > 1 or len(set(outcomes)) > 1:
         return several_votes()
@@ -312,14 +318,15 @@ def _vote_doubt(
     # Where two bodies attended, the vote may be that of either.
     if any(int(hit.count) == cast for hit in mentions.get(schema.name_of("present") or "", ())):
         present = cast
-    if present is not None and (cast > present or (cast < present and None not in (yes, no, abstained))):
-        return _("the votes do not add up to the {present} present").format(present=present)
+    if present is not None:
+        has_all_counts = None not in (yes, no, abstained)
+        if cast > present or (cast < present and has_all_counts):
+            return _("the votes do not add up to the {present} present").format(present=present)
     is_contrary = bool(outcomes) and yes is not None and present and outcomes[0] != (yes * 2 > present)
-    return (
-        _("the votes do not agree with the outcome that the text states")
-        if is_contrary or (is_unanimous and (no or abstained))
-        else ""
-    )
+    has_dissent = no or abstained
+    if is_contrary or (is_unanimous and has_dissent):
+        return _("the votes do not agree with the outcome that the text states")
+    return ""
 
 
 def _stated_outcomes(reading: DocumentReading, hits: Sequence[CountMention]) -> tuple[int, list[bool], bool]:

@@ -85,14 +85,15 @@ def _unmapped_columns(
 ) -> dict[int, str]:
     """Return the heading, or else the number, of each column whose cells in the ``filled`` rows are lost."""
     known = {index for group in groups for index in group.columns}
-    return {
-        index: headings[index] if index < len(headings) and headings[index] else str(index + 1)
-        for number in filled
-        for index, text in enumerate(table.rows[number])
-        if text
-        and index not in known
-        and normalise_label("".join(headings[index : index + 1])) not in ROW_NUMBERS
-    }
+    unmapped = {}
+    for number in filled:
+        for index, text in enumerate(table.rows[number]):
+            if not text or index in known:
+                continue
+            heading = headings[index] if index < len(headings) else ""
+            if normalise_label(heading) not in ROW_NUMBERS:
+                unmapped[index] = heading or str(index + 1)
+    return unmapped
 
 
 def _total_disposition(total: Sequence[str], rows: Sequence[Sequence[str]]) -> tuple[str, str]:
@@ -115,7 +116,7 @@ def find_list_heading(item: DisclosureItem, table: DocumentTable) -> tuple[str, 
     parts = sorted(item.parts.items(), key=lambda entry: not _names_list(table.name, *entry))
     for number, row in enumerate(table.rows[:10]):
         if any(read_amount(text) for text in row):
-            # 应到｜35｜实到｜31 is no heading.
+            # A row with figures, such as 应到｜35｜实到｜31, is not a heading.
             continue
         for list_name, schema in parts:
             groups = _column_groups(schema, row)
@@ -172,11 +173,11 @@ def list_records(
 def _is_total_or_footer(row: Sequence[str], column_count: int) -> bool:
     """Return whether a row is a total, a footer or a note of a single cell."""
     filled = [text for text in row if text]
-    return bool(filled) and (
-        is_total(filled[0])
-        or is_signers(row_text(row))
-        or (len(filled) == 1 and (column_count > 2 or is_footer(filled[0])))
-    )
+    if not filled:
+        return False
+    if is_total(filled[0]) or is_signers(row_text(row)):
+        return True
+    return len(filled) == 1 and (column_count > 2 or is_footer(filled[0]))
 
 
 def _yes_no_value(heading: str, column: Field, text: str) -> str:

@@ -12,8 +12,8 @@ def words_before(reading: DocumentReading, index: int, start: int) -> str:
     """Return a paragraph up to ``start``, prefixed with the caption above it, if any."""
     above = reading.blocks[index - 1] if index else None
     line = reading.blocks[index]
-    is_caption = (
-        isinstance(above, Paragraph) and not above.cells and not re.search(r"。|\d[年月]", above.text)
-    )
-    caption = above.text if is_caption and isinstance(above, Paragraph) else ""
-    return f"{caption}。{line.text[:start] if isinstance(line, Paragraph) else ''}"
+    caption = ""
+    if isinstance(above, Paragraph) and not above.cells and not re.search(r"。|\d[年月]", above.text):
+        caption = above.text
+    words = line.text[:start] if isinstance(line, Paragraph) else ""
+    return f"{caption}。{words}"

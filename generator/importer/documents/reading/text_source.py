@@ -107,12 +107,15 @@ def grid_blocks(grid: Grid) -> Iterator[Block]:
                 texts[row][merge.left] = texts[merge.top][merge.left]
     while kept and sum(map(bool, texts[kept[0]])) == 1:
         yield Paragraph("".join(texts[kept.pop(0)]))
-    exact = {
-        (number, column): cell.exact or f"{cell.number:f}"
-        for number, row in enumerate(kept)
-        for column, cell in enumerate(grid.rows[row])
-        if cell.is_rounded and texts[row][column] and (cell.exact or cell.number is not None)
-    }
+    exact = {}
+    for number, row in enumerate(kept):
+        for column, cell in enumerate(grid.rows[row]):
+            if not cell.is_rounded or not texts[row][column]:
+                continue
+            if cell.exact:
+                exact[number, column] = cell.exact
+            elif cell.number is not None:
+                exact[number, column] = f"{cell.number:f}"
     if kept:
         rows = tuple(tuple(texts[row]) for row in kept)
         yield DocumentTable(rows, grid.name, exact=exact, sheet_rows=tuple(row + 1 for row in kept))
@@ -127,7 +130,7 @@ def _is_unseen(grid: Grid, row: int, column: int) -> bool:
 
 def _cell(cell: Cell) -> str:
     if cell.kind in (Kind.ERROR, Kind.UNCOUNTED, Kind.LOST):
-        # Left empty, it would count as 0.
+        # An empty text would count as 0, so such a cell must stay visibly broken.
         return cell.text or "#N/A"
     return str(cell.day) if cell.day is not None else cell.text.strip()
 

@@ -76,18 +76,7 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
         if not any(row.amounts.values()) and not _is_zero_net_value(row, entries):
             understand(reading, row.place, _("row without figures"))
         elif _SUBTOTAL.search(row.label):
-            runs = [entries[start:] for start in range(len(entries) + 1)]
-            partly_matching = [
-                run for run in runs if any(_sum(run, c) == row.amount(c) != 0 for c in _COLUMNS)
-            ]
-            _check(
-                reading,
-                row,
-                next(
-                    (run for run in runs if _adds_up(row, run)),
-                    partly_matching[0] if partly_matching else entries,
-                ),
-            )
+            _check(reading, row, _subtotal_rows(row, entries))
         elif _NET.search(row.label) and (gross := _gross(row, entries)):
             _check(reading, row, gross)
             for earlier in gross:
@@ -97,6 +86,18 @@ def _entries(reading: DocumentReading, rows: Sequence[StatementRow]) -> list[Sta
             entries.append(replace(row, amounts={column: -amount for column, amount in row.amounts.items()}))
         else:
             entries.append(row)
+    return entries
+
+
+def _subtotal_rows(subtotal: StatementRow, entries: list[StatementRow]) -> list[StatementRow]:
+    """Return the last entries that a subtotal covers. If no run of them adds up, return the likeliest run."""
+    runs = [entries[start:] for start in range(len(entries) + 1)]
+    for run in runs:
+        if all(subtotal.amount(column) == _sum(run, column) for column in _COLUMNS):
+            return run
+    for run in runs:
+        if any(_sum(run, column) == subtotal.amount(column) != 0 for column in _COLUMNS):
+            return run
     return entries
 
 
@@ -123,10 +124,6 @@ def _gross(net: StatementRow, entries: Sequence[StatementRow]) -> Sequence[State
 
 def _sum(rows: Sequence[StatementRow], column: str) -> Decimal:
     return sum((row.amount(column) for row in rows if row.prefix != "其中"), ZERO)
-
-
-def _adds_up(total: StatementRow, rows: Sequence[StatementRow]) -> bool:
-    return all(total.amount(column) == _sum(rows, column) for column in _COLUMNS)
 
 
 def _check(reading: DocumentReading, total: StatementRow, rows: Sequence[StatementRow]) -> None:

@@ -93,7 +93,8 @@ def _verified_amounts(
     unverified: dict[str, Decimal] = {}
     for result, added, deducted in _RESULTS:
         known = unverified | amounts
-        computed = sum((known.get(n, ZERO) for n in added), ZERO) - sum(known.get(n, ZERO) for n in deducted)
+        total_added = sum((known.get(name, ZERO) for name in added), ZERO)
+        computed = total_added - sum(known.get(name, ZERO) for name in deducted)
         unverified |= {name: known.get(name, ZERO) for name in (*added, *deducted)} | {result: computed}
         row = lines.get(result)
         # A form for part of a year may leave the distribution empty.

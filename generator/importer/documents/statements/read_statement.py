@@ -121,17 +121,11 @@ def take_statement(
         problem = _("These amounts are in {currency}, but would be published in {unit}")
         doubt(reading, heading_rows[0], problem.format(currency=currency, unit="CNY"))
     elif len(units) > 1 and not all(side.has_units for side in sides):
-        doubt(
-            reading,
-            heading_rows[0],
-            _("Several units are named: {units}").format(units=_(", ").join(sorted(units))),
-        )
+        problem = _("Several units are named: {units}")
+        doubt(reading, heading_rows[0], problem.format(units=_(", ").join(sorted(units))))
     elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
-        doubt(
-            reading,
-            heading_rows[0],
-            _("This statement is for {period}, not for the whole year").format(period=period.title),
-        )
+        problem = _("This statement is for {period}, not for the whole year")
+        doubt(reading, heading_rows[0], problem.format(period=period.title))
     elif kind == INCOME:
         take_income(reading, rows, columns, is_annual=_is_annual(period, above.values()))
     else:
@@ -147,10 +141,11 @@ def _is_annual(period: Period | None, titles: Iterable[Sequence[str]]) -> bool:
         return False
     mentions = (find_dates(text) for row in titles for text in row)
     whole = (period.start, period.end)
-    return any(
-        whole in mention.spans or (mention.years and not mention.spans and not mention.parts)
-        for mention in mentions
-    )
+    for mention in mentions:
+        is_bare_year = mention.years and not mention.spans and not mention.parts
+        if whole in mention.spans or is_bare_year:
+            return True
+    return False
 
 
 def _statement_kind(reading: DocumentReading, tables: Mapping[int, DocumentTable]) -> str:
@@ -182,14 +177,11 @@ def _take_balance_sheet(
     if OPENING not in columns:
         rows = [replace(row, amounts={**row.amounts, OPENING: row.amount(BEGINNING)}) for row in rows]
         if not is_yearly:
-            doubt(
-                reading,
-                heading_row,
-                _(
-                    "The opening figures were assumed to mean the start of the year; if it does not, "
-                    "enter the figures for the start of the year"
-                ),
+            problem = _(
+                "The opening figures were assumed to mean the start of the year; if it does not, "
+                "enter the figures for the start of the year"
             )
+            doubt(reading, heading_row, problem)
     take_balance(reading, rows, "年末" if is_yearly else "期末")
 
 
@@ -197,13 +189,8 @@ def _mark_heading(reading: DocumentReading, heading_rows: Sequence[int], columns
     """Record that the heading was understood, or that its column for the previous period is left out."""
     for index in heading_rows:
         if EARLIER in columns:
-            reading.dispositions.setdefault(
-                index,
-                (
-                    LEFT_OUT,
-                    _("the column of the earlier year or period is left out, and its sums are not checked"),
-                ),
-            )
+            why = _("the column of the earlier year or period is left out, and its sums are not checked")
+            reading.dispositions.setdefault(index, (LEFT_OUT, why))
         understand(reading, index, _("heading"))
 
 
@@ -213,9 +200,10 @@ def _find_heading(cells: Mapping[int, Sequence[str]]) -> tuple[list[int], list[S
         lower = cells.get(index + 1, ())
         if len(lower) == len(upper) and not any(re.search(r"\d", text) for text in lower):
             joined = sides_of([below or above for above, below in zip(upper, lower, strict=True)])
-            if sum(len(side.kinds) for side in joined) > sum(len(s.kinds) for s in sides_of(upper)) and not (
-                sides_of(lower) and lower[0] != upper[0]
-            ):
+            joined_columns = sum(len(side.kinds) for side in joined)
+            upper_columns = sum(len(side.kinds) for side in sides_of(upper))
+            # A lower row that is a heading by itself, with another label, does not continue the upper row.
+            if joined_columns > upper_columns and not (sides_of(lower) and lower[0] != upper[0]):
                 return [index, index + 1], joined
         if sides := sides_of(upper):
             return [index], sides

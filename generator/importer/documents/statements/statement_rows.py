@@ -95,7 +95,7 @@ def doubt_sum(reading: DocumentReading, row: StatementRow, stated: Decimal, comp
 
 
 def sides_of(headings: Sequence[str]) -> list[StatementSide]:
-    """Return the sides that a row heads, none where it is no statement's heading."""
+    """Return the sides that a row heads, or [] if the row is not a statement's heading."""
     sides: list[StatementSide] = []
     for index, heading in enumerate(headings):
         words = without_brackets(heading)[0]
@@ -125,7 +125,8 @@ def statement_rows(
         if any(text for column, text in enumerate(cells) if column not in known):
             doubt(reading, index, _("Some cells are not under a known heading"))
         for side, listed in zip(sides, by_side[-len(sides) :], strict=True):
-            listed.extend(filter(None, [_row(reading, index, cells, side, factor)]))
+            if row := _row(reading, index, cells, side, factor):
+                listed.append(row)
         if not any(listed and listed[-1].place == index for listed in by_side):
             understand(reading, index, _("row without figures"))
     return [row for listed in by_side for row in listed]

@@ -16,7 +16,9 @@ def answers_for(
 ) -> tuple[dict[tuple[str, str], dict[str, Role]], list[CellFinding]]:
     """Return the answers about ``workbook`` by file and sheet, and a finding for each that names no cell."""
     filled = {
-        grid.name: grid for grid in workbook.grids if any(not c.is_blank for row in grid.rows for c in row)
+        grid.name: grid
+        for grid in workbook.grids
+        if any(not sheet_cell.is_blank for row in grid.rows for sheet_cell in row)
     }
     by_sheet: dict[tuple[str, str], dict[str, Role]] = {}
     findings = []

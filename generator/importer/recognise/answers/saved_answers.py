@@ -67,7 +67,8 @@ class SavedAnswers:
     """The answers of all villages; each file is loaded on first use."""
 
     def __init__(self, config: CountyConfig, given: Mapping[tuple[str, str], str]) -> None:
-        self._config, self._given = config, given
+        self._config = config
+        self._given = given
         self._loaded: dict[Path, dict[str, Topics]] = {}
         self._learnt: dict[tuple[str, str], Topics] = {}
         self._all: dict[tuple[str, str, str], set[str]] | None = None
@@ -148,8 +149,10 @@ def _to_yaml(answers: Mapping[tuple[str, str, str], str], config: CountyConfig) 
         named_topic, named_answer = names[item].written(topic, answer)
         texts = (names[item].written_reference(topic, text) for text in (wording, named_answer))
         quoted = [json.dumps(text, ensure_ascii=False) for text in (named_topic, *texts)]
-        lines += [f"{item}:"] if item != last[0] else []
-        lines += [f"  {quoted[0]}:"] if (item, topic) != last else []
+        if item != last[0]:
+            lines.append(f"{item}:")
+        if (item, topic) != last:
+            lines.append(f"  {quoted[0]}:")
         lines.append(f"    {quoted[1]}: {quoted[2]}")
         last = (item, topic)
     return "\n".join(lines) + "\n"

@@ -78,7 +78,8 @@ class SavedMappings:
 
     def __init__(self, config: CountyConfig, new: ColumnMapping) -> None:
         new = replace(new, values=dict(_in_schema_words(*answer, config) for answer in new.values.items()))
-        self._config, self._new = config, new
+        self._config = config
+        self._new = new
         self._loaded: dict[str, dict[str, ColumnMapping]] = {}
         self.answers = SavedAnswers(config, new.values)
         # An answer about an open list leaves the word in its cell, unless the word may name somebody.
@@ -157,12 +158,14 @@ class SavedMappings:
         """Return the new answers about words that a table has in its open lists."""
         item = draft.item
         lead = item.schema.name_of("lead") if item.ledger else None
-        return tuple(
-            line
-            for line in self.words
-            if line.item == (item.ledger or item).name
-            and any(record.cells.get(lead or line.column) == line.word for record in draft.records)
-        )
+        lines = []
+        for line in self.words:
+            if line.item != (item.ledger or item).name:
+                continue
+            column = lead or line.column
+            if any(record.cells.get(column) == line.word for record in draft.records):
+                lines.append(line)
+        return tuple(lines)
 
     def word_file(self, village: Village, lines: Sequence[WordLine]) -> dict[Path, bytes]:
         """Return the village's words.csv by its path, if ``lines`` change it."""
@@ -200,9 +203,9 @@ class SavedMappings:
         after = dict(saved)
         for item in items:
             applicable = ColumnMapping(
-                self._public_columns(village, item),
-                self._public_values(village, item),
-                {
+                columns=self._public_columns(village, item),
+                values=self._public_values(village, item),
+                constants={
                     name: word
                     for name, word in self._reusable_constants(self._new_constants(item), item).items()
                     if word in self._fields(item)[name].constraints.get("enum", ())

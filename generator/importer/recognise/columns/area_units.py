@@ -39,12 +39,12 @@ _NOTE_CELLS = 2
 def read_areas(draft: BlockDraft) -> set[int]:
     """Convert areas to their field's unit, or report failure; return the columns that had another unit."""
     labels = {label.column: label for label in draft.labels}
-    areas = [
-        (labels[column.index], column.field)
-        for column in draft.columns
-        if column.field.unit in _MU_PER_UNIT
-        or (column.field.role == "quantity" and "面积" in column.heading and not draft.in_role("measure"))
-    ]
+    areas = []
+    for mapped in draft.columns:
+        field = mapped.field
+        is_area_quantity = field.role == "quantity" and "面积" in mapped.heading
+        if field.unit in _MU_PER_UNIT or (is_area_quantity and not draft.in_role("measure")):
+            areas.append((labels[mapped.index], field))
     if not areas:
         return set()
     stated = _stated_units(draft)
@@ -54,7 +54,9 @@ def read_areas(draft: BlockDraft) -> set[int]:
         heading_unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
         if heading_unit and heading_unit not in _MU_PER_UNIT:
             continue
-        default_units = [heading_unit] if heading_unit else stated or [column.unit or "亩"]
+        default_units = stated or [column.unit or "亩"]
+        if heading_unit:
+            default_units = [heading_unit]
         if _read_column(draft, label, column, default_units, row_units):
             handled.add(label.column)
     return handled

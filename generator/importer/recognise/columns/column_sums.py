@@ -30,7 +30,9 @@ _INSTALMENT = lazy_regex("[0-9一二三四五六七八九十]+(?:月|季|批|次
 
 def are_equal(first: Figures, other: Figures) -> bool:
     """Return whether two columns hold figures, and the same in every row."""
-    return bool(first and other) and all(first.get(row, 0) == other.get(row, 0) for row in {*first, *other})
+    if not first or not other:
+        return False
+    return all(first.get(row, 0) == other.get(row, 0) for row in {*first, *other})
 
 
 def sums_to(
@@ -81,14 +83,15 @@ def are_twins(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> bool:
     unqualified = [
         label for label in labels if not any(words.search(label.text) for words in (DUE, PAID, TOTAL))
     ]
-    is_one_area = all(map(counts_things, labels)) and len({label.upper for label in labels}) == 1
-    only_upper_differs = (
-        len({label.upper for label in labels}) > 1 and len({label.lower for label in labels}) == 1
-    )
+    upper_count = len({label.upper for label in labels})
+    lower_count = len({label.lower for label in labels})
+    is_one_area = all(map(counts_things, labels)) and upper_count == 1
+    only_upper_differs = upper_count > 1 and lower_count == 1
     paid_flags = {bool(PAID.search(label.text)) for label in labels}
     if only_upper_differs and len(paid_flags) == 1:
         return False
-    return len({label.text for label in labels}) == len(labels) and (len(unqualified) < 2 or is_one_area)
+    have_distinct_headings = len({label.text for label in labels}) == len(labels)
+    return have_distinct_headings and (len(unqualified) < 2 or is_one_area)
 
 
 def sums_of(draft: BlockDraft) -> tuple[Sums, ...]:

@@ -88,13 +88,11 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         elif content := _significant_content(draft, label):
             draft.ask("sheet-column-matters", label, holds=content, **_supplement_hints(draft, label))
         elif is_unpublished:
-            is_subject = "科目" in label.text and bool(draft.vocabulary.sides)
-            draft.leave(
-                label,
-                _("an account, used only to choose the category")
-                if is_subject
-                else _("Handled by, approved by, receipts and the like: the pages have no such column"),
-            )
+            if "科目" in label.text and vocabulary.sides:
+                why = _("an account, used only to choose the category")
+            else:
+                why = _("Handled by, approved by, receipts and the like: the pages have no such column")
+            draft.leave(label, why)
         elif _holds_personal_numbers(draft, label):
             draft.leave(label, _("personal information, not read"))
             draft.report("sheet-personal-column", None, label.column, kind=_("long numbers"))
@@ -212,11 +210,8 @@ def _has_unexplained_months(draft: BlockDraft, label: HeadingLabel) -> bool:
     if amount is None or not _MONTHS_PAID.search(label.text) or set(months.values()) <= {0, 1}:
         return False
     amounts = draft.cells.figures(amount)
-    others = [
-        figures
-        for heading in draft.labels
-        if heading not in (label, amount) and (figures := draft.cells.figures(heading))
-    ]
+    other_labels = [heading for heading in draft.labels if heading not in (label, amount)]
+    others = list(filter(None, map(draft.cells.figures, other_labels)))
     factors = (*combinations(others, 1), *combinations(others, 2))
     is_due = any(is_product(due, [months, *factor]) for due in (amounts, *others) for factor in factors)
     # Amounts that differ just as the months do are one rate times the months.
@@ -232,10 +227,12 @@ def _has_other_categories(draft: BlockDraft, label: HeadingLabel) -> bool:
     allowed = schema.field_named(kind).constraints.get("enum", ())
     texts = set(draft.cells.texts(label).values())
     named = {text if text in allowed else draft.answers.spellings.get((kind, text)) for text in texts}
-    return any(
-        word and word != draft.plan.stated.get(kind) and not any(word[:2] in text for text in draft.above)
-        for word in named
-    )
+    for word in named:
+        if not word or word == draft.plan.stated.get(kind):
+            continue
+        if not any(word[:2] in text for text in draft.above):
+            return True
+    return False
 
 
 def _is_unreconciled_money(draft: BlockDraft, label: HeadingLabel) -> bool:
@@ -257,16 +254,20 @@ def _is_unreconciled_money(draft: BlockDraft, label: HeadingLabel) -> bool:
         return False
     others = [heading for heading in draft.labels if heading != label and cells.figures(heading)]
     if REPAID.search(label.text):
-        # 金额 ＝ 已还 ＋ 尚欠 holds too, but only a figure from which it was taken off is what remains.
+        # Only a remainder is reconciled by a repayment, although 金额 ＝ 已还 ＋ 尚欠 also holds for the
+        # original amount.
         remainders = [heading for heading in money if REPAID.search(heading.text) or "欠" in heading.text]
         return not any(
             label in signs for heading in remainders for signs in sums_to(heading, [label, *others], cells)
         )
-    return not OTHER_TIME.search(label.text) and not any(
-        any(label in signs for signs in sums_to(heading, [label, *others], cells))
-        or any(is_product(cells.figures(heading), [figures, cells.figures(count)]) for count in others)
-        for heading in money
-    )
+    if OTHER_TIME.search(label.text):
+        return False
+    for heading in money:
+        if any(label in signs for signs in sums_to(heading, [label, *others], cells)):
+            return False
+        if any(is_product(cells.figures(heading), [figures, cells.figures(count)]) for count in others):
+            return False
+    return True
 
 
 def _is_sum_of_group(draft: BlockDraft, label: HeadingLabel, amounts: Figures) -> bool:
@@ -334,10 +335,10 @@ def _is_unexplained_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     if vocabulary.sides:
         # Beside a single amount, a column that fills the other entries is the other side. The first row
         # is ignored, because it may be an opening balance.
-        if len(money) == 1 and any(
-            cells.figures(label).get(row) and row not in amounts for row in cells.entries[1:]
-        ):
-            return True
+        if len(money) == 1:
+            other_entries = (row for row in cells.entries[1:] if row not in amounts)
+            if any(map(cells.figures(label).get, other_entries)):
+                return True
         # A running balance would break if the column were part of the entries.
         return draft.in_role("balance") is None
     return _may_change_amount(draft, label, money[0], amounts)
@@ -350,7 +351,9 @@ def _may_change_amount(
     cells = draft.cells
     if OWN_COST.search(label.text) or (TOTAL.search(label.text) and _is_sum_of_group(draft, label, amounts)):
         return False
-    if PAID.search(amount.lower) or any(r.finding.code == "sheet-heading-twice" for r in draft.plan.findings):
+    if PAID.search(amount.lower) or any(
+        located.finding.code == "sheet-heading-twice" for located in draft.plan.findings
+    ):
         return False
     is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
     if draft.vocabulary.is_confirmed(amount.upper, amount.lower):
@@ -391,10 +394,11 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
     numeric = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
     money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
-    others = (
-        unit for unit in sorted(units) if is_foreign_currency(unit) or (is_of_money and "元" not in unit)
-    )
-    if money and (foreign := next(others, "")):
+
+    def is_not_yuan(unit: str) -> bool:
+        return is_foreign_currency(unit) or (is_of_money and "元" not in unit)
+
+    if money and (foreign := next(filter(is_not_yuan, sorted(units)), "")):
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
     elif money and units and all(money_factor(unit) for unit in units):
         draft.leave(label, _("the unit of each row's amounts"))
@@ -430,19 +434,23 @@ def may_match_unmapped_field(
     grid: Grid, label: HeadingLabel, table: SheetTable, vocabulary: Vocabulary, taken: Collection[str]
 ) -> bool:
     """Return whether a heading and its cells may be those of a column that is not ``taken``."""
-    unmapped = [c for c in vocabulary.schema.fields if c.name not in taken and not is_serial(c)]
+    unmapped = [
+        field for field in vocabulary.schema.fields if field.name not in taken and not is_serial(field)
+    ]
     cells = [grid.rows[index][label.column] for index in table.rows]
     is_number = any(cell.number is not None or read_amount(cell.text) is not None for cell in cells)
     is_voucher = all(_VOUCHER.fullmatch(normalise_label(cell.text)) for cell in cells if not cell.is_blank)
-    return any(
-        _may_match(column, is_number=is_number, is_ledger=bool(vocabulary.sides))
-        or (is_voucher and column.role == "voucher")
-        for column in unmapped
-    )
+    for column in unmapped:
+        if _may_match(column, is_number=is_number, is_ledger=bool(vocabulary.sides)):
+            return True
+        if is_voucher and column.role == "voucher":
+            return True
+    return False
 
 
 def _may_match(column: Field, *, is_number: bool, is_ledger: bool) -> bool:
     """Return whether an unknown heading may stand for the missing ``column``."""
     if column.is_numeric:
-        return is_number and (column.is_required or (is_ledger and column.role in _MONEY))
+        is_ledger_money = is_ledger and column.role in _MONEY
+        return is_number and (column.is_required or is_ledger_money)
     return column.is_required and not column.constraints.get("enum") and not is_number

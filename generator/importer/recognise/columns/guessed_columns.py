@@ -53,13 +53,15 @@ _MAX_GROUP_NUMBER = 99
 def take_guesses(draft: BlockDraft) -> None:
     """Map and report each heading that contains the name of one unmapped field."""
     vocabulary = draft.vocabulary
-    unmapped = {column.name for column in vocabulary.schema.fields} - {c.field.name for c in draft.columns}
-    likely = {
-        label: column
-        for label in draft.unplaced
-        if not vocabulary.is_unshown(label.upper, label.lower) and (column := _likely(draft, label, unmapped))
-    }
-    likely = {label: c for label, c in likely.items() if _fits(draft, label, c)}
+    unmapped = {column.name for column in vocabulary.schema.fields}
+    unmapped -= {mapped.field.name for mapped in draft.columns}
+    likely = {}
+    for label in draft.unplaced:
+        if vocabulary.is_unshown(label.upper, label.lower):
+            continue
+        field = _likely(draft, label, unmapped)
+        if field and _fits(draft, label, field):
+            likely[label] = field
     # The amount comes first, since quantities are checked against it.
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1
@@ -67,7 +69,7 @@ def take_guesses(draft: BlockDraft) -> None:
         if column.is_numeric and not is_unpaid and _fits_arithmetic(draft, label, column):
             should_map = not draft.labels_of(column.name)
         elif column.role == "quantity" and draft.is_of_payments and draft.in_role("amount"):
-            # Beside a rate the item's product judges it; without one the amounts do not need it.
+            # With a rate, the item's product checks the quantity. Without one, no amount depends on it.
             should_map = is_sole and (
                 bool(draft.in_role("standard")) or _is_unambiguous(draft, label, column)
             )
@@ -87,7 +89,11 @@ def take_product(draft: BlockDraft) -> None:
     missing = [role for role, label in known.items() if label is None]
     cells = draft.cells
     free = [label for label in draft.unplaced if cells.figures(label)]
-    free = [x for x in free if not any(words.search(x.text) for words in (OTHER_TIME, OWN_COST, DEDUCTED))]
+    free = [
+        label
+        for label in free
+        if not any(words.search(label.text) for words in (OTHER_TIME, OWN_COST, DEDUCTED))
+    ]
     if not draft.is_of_payments or not product_of(draft):
         return
     schema = draft.vocabulary.schema
@@ -96,7 +102,7 @@ def take_product(draft: BlockDraft) -> None:
         way = dict(zip(missing, chosen, strict=True))
         quantity, rate, amount = (label or way[role] for role, label in known.items())
         counts, rates, amounts = map(cells.figures, (quantity, rate, amount))
-        # The product holds either way round, and of a purchase as well as of a payment.
+        # A product does not show which factor is the rate, or whether it is a purchase or a payment.
         is_rate = bool(_PARTIAL_OR_RATE.search(rate.text)) or names_money(rate)
         signs = (is_rate, counts_things(quantity), len(set(rates.values())) == 1)
         is_paid = known["amount"] or _BENEFIT.search(amount.text) or not names_money(amount)
@@ -149,7 +155,7 @@ def _signs_of_names(draft: BlockDraft, label: HeadingLabel) -> tuple[bool, ...]:
 
 
 def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field | None:
-    """Return the field that a heading holds the name of; else a list's amount, for a benefit of its time."""
+    """Return the field whose name a heading contains, or a list's amount if the heading names a benefit."""
     vocabulary = draft.vocabulary
     amount = str(draft.vocabulary.schema.name_of("amount"))
     is_quarterly = draft.is_of_payments and draft.span_word == "季"
@@ -157,10 +163,13 @@ def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field
     field = vocabulary.likely(words, unmapped)
     if field or not draft.is_of_payments or counts_things(label) or not _BENEFIT.search(words):
         return field
-    # One figure for all, beside a count, may be the rate; a sum may hold what was paid before.
+    # A figure that is equal for everybody, beside a count, may be the rate. Beside a column about another
+    # time, it may include earlier payments.
     is_flat = len(set(draft.cells.figures(label).values())) == 1
-    doubts = (OTHER_TIME.search(x.text) or (is_flat and _COUNT.search(x.text)) for x in draft.labels)
-    return None if any(doubts) else vocabulary.likely(words + amount, unmapped)
+    for other in draft.labels:
+        if OTHER_TIME.search(other.text) or (is_flat and _COUNT.search(other.text)):
+            return None
+    return vocabulary.likely(words + amount, unmapped)
 
 
 def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
@@ -170,12 +179,10 @@ def _fits(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
         return bool(figures) and not _is_other_figure(label, column)
     if not _has_allowed_word(draft, label, column):
         return False
-    if (
-        figures
-        and column.role == "group"
-        and any(figure % 1 or figure > _MAX_GROUP_NUMBER for figure in figures.values())
-    ):
-        return False
+    if column.role == "group":
+        for figure in figures.values():
+            if figure % 1 or figure > _MAX_GROUP_NUMBER:
+                return False
     return not (figures and _NUMERIC_WORDS.search(_extra_words(label, column)))
 
 

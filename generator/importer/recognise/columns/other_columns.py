@@ -113,5 +113,7 @@ def _sums_in_words(draft: BlockDraft, label: HeadingLabel) -> dict[int, Decimal]
         return {}
     # A merged cell holds the sum of several rows, so it cannot be compared with one of them.
     merges = [merge for merge in draft.grid.merges if merge.left == label.column]
-    shared = {row for m in merges if m.bottom > m.top for row in range(m.top, m.bottom + 1)}
+    shared = {
+        row for merge in merges if merge.bottom > merge.top for row in range(merge.top, merge.bottom + 1)
+    }
     return {row: read for row, read in sums.items() if row not in shared}

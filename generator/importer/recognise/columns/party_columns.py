@@ -20,17 +20,21 @@ from generator.read.registers.party_file import joined_names, party_name
 def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: Vocabulary) -> dict[int, int]:
     """Return the party in each such column, the surest first, and note in ``plan`` what becomes of them."""
     taken = {column.index for block in plan.blocks for column in block.columns} | set(grid.hidden_columns)
-    party_places = sorted(
-        (party, label.column)
-        for label in table.heading.labels
-        if label.column not in taken
-        and not vocabulary.is_left_out(label.upper, label.lower)
-        and (party := party_headed(vocabulary.answer(label.text) or label.text) or party_headed(label.lower))
-        and any(not grid.rows[row][label.column].is_blank for row in table.rows)
-    )
+    party_places = []
+    for label in table.heading.labels:
+        if label.column in taken or vocabulary.is_left_out(label.upper, label.lower):
+            continue
+        party = party_headed(vocabulary.answer(label.text) or label.text) or party_headed(label.lower)
+        if party and any(not grid.rows[row][label.column].is_blank for row in table.rows):
+            party_places.append((party, label.column))
+    party_places.sort()
     names = {column_name(column) for _party, column in party_places}
     why = _("the payee, handler and approver are not included in the public table")
-    plan.skipped = [replace(s, why=why) if s.row is None and s.column in names else s for s in plan.skipped]
+    skipped = []
+    for cells in plan.skipped:
+        is_party_column = cells.row is None and cells.column in names
+        skipped.append(replace(cells, why=why) if is_party_column else cells)
+    plan.skipped = skipped
     plan.findings = [
         finding
         for finding in plan.findings
@@ -50,7 +54,12 @@ def with_parties(
     grid = reading.grid
     names: dict[int, list[str]] = {}
     for column in columns:
-        merged = {row for m in grid.merges if m.left == column for row in range(m.top + 1, m.bottom + 1)}
+        merged = {
+            row
+            for merge in grid.merges
+            if merge.left == column
+            for row in range(merge.top + 1, merge.bottom + 1)
+        }
         above = ""
         names[column] = []
         for row, cells in enumerate(grid.rows):
@@ -73,7 +82,7 @@ def with_parties(
                 has_own_name |= is_ours and bool(names[column][record.row])
                 name = "" if is_ours else names[column][record.row]
                 parties.setdefault(PLACES[party], []).append(name)
-        joined = {at: joined_names(at, names) for at, names in parties.items()}
+        joined = {place: joined_names(place, names) for place, names in parties.items()}
         records.append(replace(record, parties=joined))
         if has_own_name and not joined[PLACES[PAYEE]]:
             rows_left_out.append(record.row)

@@ -113,10 +113,10 @@ def place_monthly_sum(draft: BlockDraft) -> None:
         _ask_if_rate(draft, label, column, {"月"})
         return
     household_sizes = {
-        n
+        size
         for heading in draft.labels
         if re.search("人[数口]", heading.text)
-        for n in draft.cells.figures(heading).values()
+        for size in draft.cells.figures(heading).values()
     }
     # The same figure for families of any size is a rate per person.
     may_be_rate = bool(household_sizes - {1}) and len(set(draft.cells.figures(label).values())) == 1
@@ -146,20 +146,14 @@ def doubt_amounts(draft: BlockDraft) -> None:
         elif re.search("[年月]", label.text) or rate_units(label.text):
             continue
         elif word := _non_annual_words(draft):
-            draft.ask_meaning(
-                label,
-                column,
-                _("does not say that it is for one year, and the sheet says “{word}”").format(word=word),
-            )
+            doubt = _("does not say that it is for one year, and the sheet says “{word}”")
+            draft.ask_meaning(label, column, doubt.format(word=word))
         elif _may_cover_whole_term(draft, label):
-            draft.ask_meaning(
-                label,
-                column,
-                _(
-                    "does not say whether it is for one year or for the whole term (which is the contract's"
-                    " total)"
-                ),
+            doubt = _(
+                "does not say whether it is for one year or for the whole term (which is the contract's"
+                " total)"
             )
+            draft.ask_meaning(label, column, doubt)
         elif draft.in_role("standard") is None and label.text != column.name:
             draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
@@ -200,13 +194,8 @@ def _check_repaid_in_remarks(draft: BlockDraft) -> None:
     repaid = next(filter(None, map(_REPAID.search, texts)), None)
     if repaid and not draft.vocabulary.is_confirmed(closing.upper, closing.lower):
         column = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("closing")))
-        draft.ask_meaning(
-            closing,
-            column,
-            _("does not show whether what the sheet calls “{word}” has been taken off").format(
-                word=repaid[0]
-            ),
-        )
+        doubt = _("does not show whether what the sheet calls “{word}” has been taken off")
+        draft.ask_meaning(closing, column, doubt.format(word=repaid[0]))
 
 
 def _check_idle_land(draft: BlockDraft) -> None:
@@ -295,19 +284,19 @@ def _rate_in_rows(draft: BlockDraft, label: HeadingLabel) -> str:
     """Return the unit by which another cell of its row says that a rent is counted, or ""."""
     quantity = draft.in_role("quantity")
     counts = draft.cells.figures(quantity) if quantity else {}
-    if draft.in_role("standard") is None:
-        for row, figure in draft.cells.figures(label).items():
-            for text in (
-                draft.cells.texts(heading).get(row, "") for heading in draft.labels if heading != label
-            ):
-                # 每亩600元 beside 12000 only explains the rent.
-                prices = set(map(Decimal, _PRICE.findall(text)))
-                if (
-                    (match := _BY_SIZE.search(text))
-                    and counts.get(row) != 1
-                    and (not prices or figure in prices)
-                ):
-                    return match[1]
+    if draft.in_role("standard") is not None:
+        return ""
+    other_labels = [heading for heading in draft.labels if heading != label]
+    for row, figure in draft.cells.figures(label).items():
+        for heading in other_labels:
+            text = draft.cells.texts(heading).get(row, "")
+            prices = set(map(Decimal, _PRICE.findall(text)))
+            match = _BY_SIZE.search(text)
+            if not match or counts.get(row) == 1:
+                continue
+            # A different price, such as 每亩600元 beside 12000, only explains how the rent was computed.
+            if not prices or figure in prices:
+                return match[1]
     return ""
 
 

@@ -95,7 +95,7 @@ def _without_unchosen(
     filled = [
         label
         for label in matches
-        if any(not draft.grid.rows[r][label.column].is_blank for r in draft.table.rows)
+        if any(not draft.grid.rows[row][label.column].is_blank for row in draft.table.rows)
     ]
     kept = chosen or filled or [matches[0]]
     for label in matches:
@@ -178,11 +178,12 @@ def _by_sum(
             rivals = [claim for claim in matches if claim != label]
             if len(signs) == 1 and (label not in matches or not TOTAL.search(label.lower)):
                 continue
-            if less and (PAID.search(label.lower) or all(DEDUCTED.search(term.lower) for term in less)):
-                if not any(PAID.search(rival.lower) for rival in rivals):
-                    _ignore_terms(draft, label, list(signs))
-                    return label
-            elif not less and _is_total(draft, label, list(signs), rivals):
+            if not less:
+                is_result = _is_total(draft, label, list(signs), rivals)
+            else:
+                is_net = PAID.search(label.lower) or all(DEDUCTED.search(term.lower) for term in less)
+                is_result = bool(is_net) and not any(PAID.search(rival.lower) for rival in rivals)
+            if is_result:
                 _ignore_terms(draft, label, list(signs))
                 return label
     return None
@@ -198,15 +199,18 @@ def _is_total(
     is_named = draft.vocabulary.field_of(label.upper, label.lower) is not None
     if draft.is_of_payments and not (is_named or is_paid_now or _SUM_PAID.fullmatch(label.lower)):
         return False  # of a 总费用 (total cost), perhaps only one part was paid out
-    if is_paid_now or (TOTAL.search(label.lower) and (is_named or not rivals)):
+    if is_paid_now:
         return True
     if TOTAL.search(label.lower):
+        if is_named or not rivals:
+            return True
         # A total replaces a column headed as the amount only if its other terms were clearly paid too.
         return all(part in rivals or ADDED.search(part.lower) or PART.search(part.lower) for part in parts)
     # A computed column is right of its terms; one left of them may be the amount due, not the amount paid.
     is_last = all(part.column < label.column for part in parts)
     are_parts = all(part.upper or PART.search(part.lower) for part in parts)
-    return is_named and (is_last or (are_parts and not rivals and not DUE.search(label.lower)))
+    is_only_sum = are_parts and not rivals and not DUE.search(label.lower)
+    return is_named and (is_last or is_only_sum)
 
 
 def _cannot_be_total(
@@ -216,7 +220,8 @@ def _cannot_be_total(
     if any(PAID.search(other.lower) or DEDUCTED.search(other.lower) for other in (*parts, *rivals)):
         return True
     is_paid_now = PAID.search(label.lower) is not None
-    if not is_paid_now and any(draft.is_of_other_period(p) and not ADDED.search(p.text) for p in parts):
+    of_other_periods = (draft.is_of_other_period(part) and not ADDED.search(part.text) for part in parts)
+    if not is_paid_now and any(of_other_periods):
         return True  # for example, the third plus the fourth quarter in the list of one quarter
     whole = draft.cells.figures(label)
     return any(
@@ -335,14 +340,17 @@ def _is_uncontradicted(
     allowed = column.constraints["enum"]
 
     def meant(text: str) -> tuple[int, str]:
+        """Return how explicit a cell is (2 for the value itself, 1 for an alias, else 0), and its value."""
         word = text if text in allowed else draft.answers.spellings.get((column.name, text), "")
-        return (2 if word and word in text else 1 if word else 0), word
+        if not word:
+            return 0, word
+        return (2 if word in text else 1), word
 
     texts = draft.cells.texts(label)
     for rival in matches:
         for row, text in draft.cells.texts(rival).items():
-            directness, word = meant(texts.get(row, ""))
-            rivals, other = meant(text)
-            if word != other and directness <= rivals:
+            explicitness, word = meant(texts.get(row, ""))
+            rival_explicitness, rival_word = meant(text)
+            if word != rival_word and explicitness <= rival_explicitness:
                 return False
     return True

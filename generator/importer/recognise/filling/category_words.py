@@ -44,7 +44,8 @@ _PAID_IN = lazy_regex("存入|缴存|存现")
 _LOAN = lazy_regex("[借贷]款|还[贷本]|付息")
 # Money that the village only holds, or hands on, is not what its other words say.
 _HELD_IN_TRUST = lazy_regex("(?<!质量)保证金|押金|征[地收用]|拆迁|代[收缴扣]|暂[收存付]")
-# 退回多缴电费 is no grant of whoever returns it; 上缴医保款 and 水电站入股款 buy nothing.
+# Money that is neither income nor cost, whatever its other keywords: 退回多缴电费 is a refund, not a grant,
+# and 上缴医保款 and 水电站入股款 are not purchases.
 _NOT_INCOME_OR_COST = {
     "income": lazy_regex("退[回还款来]|(?:借|贷款|周转金)(?!.*息)|上[缴解]|代办|转交"),
     "expense": lazy_regex("上[缴交解]|入股|投资|出资|股金"),
@@ -82,22 +83,28 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
     """
     text = normalise_label(summary)
     cadres = next((kind for kind in keywords if "干部" in kind), "")
-    matches = [
-        (len(word), text.rfind(word), kind)
-        for kind, words in keywords.items()
-        for word in words
-        if word in text and decisive_words(kind, [word])
-        if has_ideographs(word) or has_phrase(summary, word)
-    ]
+    # Each match is the keyword's length, its position and its category.
+    matches = []
+    for kind, words in keywords.items():
+        for word in words:
+            if word not in text or not decisive_words(kind, [word]):
+                continue
+            if has_ideographs(word) or has_phrase(summary, word):
+                matches.append((len(word), text.rfind(word), kind))
     if cadres and (pay := _CADRE_PAY.search(text)):
-        others = [hit for hit in matches if hit[2] != cadres and hit[1] >= pay.start()]
-        matches += [] if others else [(len(pay[0]), pay.start(), cadres)]
+        has_other = any(kind != cadres and start >= pay.start() for _length, start, kind in matches)
+        if not has_other:
+            matches.append((len(pay[0]), pay.start(), cadres))
     if _TRANSFER in keywords and not matches and _FIXED_DEPOSIT.search(text):
         matches = [(0, 0, _TRANSFER)]
     if _OTHER_PAYEES.search(text):
-        matches = [hit for hit in matches if hit[2] != cadres]
-    matches = [hit for hit in matches if among is None or hit[2] in among]
-    return max(matches, key=lambda hit: hit[:2])[2] if matches else ""
+        matches = [(length, start, kind) for length, start, kind in matches if kind != cadres]
+    if among is not None:
+        matches = [(length, start, kind) for length, start, kind in matches if kind in among]
+    if not matches:
+        return ""
+    _length, _start, category = max(matches, key=lambda match: match[:2])
+    return category
 
 
 def likely_nature(summary: str, item: DisclosureItem, side: str) -> str:
@@ -118,7 +125,8 @@ def has_misleading_keyword(summary: str, keywords: Keywords, side: str) -> bool:
     text = normalise_label(summary)
     if (pay := _CADRE_PAY.search(text)) and _AND.search(text[: pay.end()]) and _OTHER_PAYEES.search(text):
         return True  # 村干部及保洁员工资
-    is_loan = _LOAN.search(text) and not ((side == "income" or "利息" in keywords) and _INTEREST.search(text))
+    may_be_interest = side == "income" or "利息" in keywords
+    is_loan = _LOAN.search(text) and not (may_be_interest and _INTEREST.search(text))
     is_insurance = side == "expense" and _CADRE_INSURANCE.search(text)
     is_held = _HELD_IN_TRUST.search(text) or _NOT_INCOME_OR_COST[side].search(text)
     # For example, 归还修路借款 repays a loan and repairs no road, and a cadre's pension is not welfare.
@@ -137,9 +145,8 @@ def without_names(text: str, keywords: Keywords) -> str:
     """Return ``text`` without the keywords that begin the name of a firm or an office."""
     for name in reversed(list(_ORGANISATION_SUFFIX.finditer(text))):
         before = text[: name.start()]
-        word = max(
-            (w for words in keywords.values() for w in words if before.endswith(w)), key=len, default=""
-        )
+        endings = (keyword for words in keywords.values() for keyword in words if before.endswith(keyword))
+        word = max(endings, key=len, default="")
         text = before.removesuffix(word) + text[name.start() :]
     return text
 

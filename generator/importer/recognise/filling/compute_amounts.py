@@ -43,7 +43,8 @@ def _fill_sum(
 ) -> Iterator[str]:
     """Fill in the one cell of a sum that is unknown."""
     signs = rule.signs
-    unknown = [name for name in signs if not cells[name] and (name == rule.is_ or name not in on_sheet)]
+    empty = (name for name in signs if not cells[name])
+    unknown = [name for name in empty if name == rule.is_ or name not in on_sheet]
     if len(unknown) == 1 and any(cells[name] for name in signs):
         known_sum = sum((sign * Decimal(cells[name] or 0) for name, sign in signs.items()), _ZERO)
         yield from _fill(cells, item.schema.field_named(unknown[0]), -signs[unknown[0]] * known_sum)

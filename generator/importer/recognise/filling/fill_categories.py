@@ -79,7 +79,9 @@ def fill_categories(
         return
     chooser = _CategoryChooser(item, (kind, summary_column), blocks, sources, spellings)
     error_cells = {
-        (r.finding.place.line, r.finding.place.column) for r in reading.findings if r.finding.is_error
+        (located.finding.place.line, located.finding.place.column)
+        for located in reading.findings
+        if located.finding.is_error
     }
     error_lines = {line for line, _column in error_cells}
     day = item.schema.name_of("date") or ""
@@ -97,10 +99,10 @@ def fill_categories(
             # A receipt and its fee may share a row, as in a committed file. No one category fits both.
             record.cells[kind] = column.default
         elif not side and not (record.cells.get(day) or record.month) and record.row + 1 not in error_lines:
-            continue  # no entry at all, or half of one: the checks name all that it lacks
+            continue  # the row is not a whole entry, and the checks report what it lacks
         elif not side:
-            # The amount is the trouble; a missing category would only distract. The checks warn of an entry
-            # without an amount, as they do in a committed file.
+            # The problem is the amount, so a finding about the category would only distract. The checks warn
+            # of an entry without an amount, as they do in a committed file.
             record.cells[kind] = chooser.unknown("expense")
             if _has_both_sides(record, item) and record.row + 1 not in error_lines:
                 reading.findings.append(_both_sides_finding(record, blocks[record.block], item, reporter))
@@ -144,7 +146,11 @@ def _settle_stated(
 
 def _side(record: Record, item: DisclosureItem) -> str:
     """Return on which side of the ledger a record stands, "" for both and for none."""
-    sides = [side for side in _SIDES if Decimal(record.cells.get(item.schema.name_of(side) or "") or 0)]
+    sides = []
+    for side in _SIDES:
+        amount = record.cells.get(item.schema.name_of(side) or "")
+        if Decimal(amount or 0):
+            sides.append(side)
     return sides[0] if len(sides) == 1 else ""
 
 
@@ -336,7 +342,7 @@ class _CategoryChooser:
         return category if is_allowed else ""
 
     def _stated_nature(self, category_text: str, side: str) -> str:
-        """Return such a category if the sheet's own word for the category means it, or ""."""
+        """Return the category of borrowed or passed-on money that the sheet's own word means, or ""."""
         keywords = self._item.suggested.get(side, {})
         span = span_of(category_text, side, keywords, self._aliases)
         named = (kind for kind, words in keywords.items() if category_text in words)
@@ -356,16 +362,16 @@ class _CategoryChooser:
         is_stated = category_text or (span and span.default_category)
         if column.is_own(kept) or (kept == column.default and not is_stated):
             return kept
-        # Transfers are paired anew.
+        # A published transfer is not kept, because transfers are paired again on every import.
         if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):
             return ""
         categories = span.categories if span else (recognise_category(category_text, keywords) or kept,)
         was_lumped = kept == category_of_the_rest(keywords) and categories[0] in self._item.natures
         if kept not in categories and not was_lumped:
             return ""
-        if kept != self._answers.answer(
-            self._topic(_side(record, self._item)), wording_of(record.cells[self._summary_column])
-        ):
+        topic = self._topic(_side(record, self._item))
+        wording = wording_of(record.cells[self._summary_column])
+        if kept != self._answers.answer(topic, wording):
             record.inferred.add(self._category)
         return kept
 

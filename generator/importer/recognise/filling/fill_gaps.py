@@ -49,25 +49,19 @@ _PAID_IN_CASH = lazy_regex(r"\(现金\)|现金(?:支付|付|购|发放)")
 
 @dataclass(frozen=True, slots=True)
 class Surroundings:
-    """The sources from which a table's empty cells can be filled.
+    """The sources from which a table's empty cells can be filled."""
 
-    ``texts`` are its titles and the names of its sheet and file, nearest first; ``closings`` are the previous
-    period's closing balances; ``opening`` is the balance brought forward in a title; ``earlier`` are the
-    item's existing rows. ``usual`` is what the clerk answered for whole columns of earlier sheets, and
-    ``given`` are the columns for which the clerk has supplied a value for this one. Unless the village
-    ``names_books``, a ledger need not say whose it is. ``likely_owner`` is that of its ``SheetBook``.
-    """
-
-    texts: tuple[str, ...] = ()
-    closings: Mapping[Series, Decimal] = field(default_factory=dict)
-    opening: Decimal | None = None
-    earlier: Sequence[Mapping[str, str]] = ()
+    texts: tuple[str, ...] = ()  # its titles and the names of its sheet and file, nearest first
+    closings: Mapping[Series, Decimal] = field(default_factory=dict)  # of the previous period
+    opening: Decimal | None = None  # the balance brought forward in a title
+    earlier: Sequence[Mapping[str, str]] = ()  # the item's existing rows
     sources: CategorySources = field(default_factory=CategorySources)
+    # What the clerk answered for whole columns of earlier sheets.
     usual: Mapping[str, str] = field(default_factory=dict)
-    given: Container[str] = ()
-    names_books: bool = True
+    given: Container[str] = ()  # the columns for which the clerk has supplied a value in this import
+    names_books: bool = True  # if False, a ledger of this village need not name its entity and account
     village_name: str = ""
-    likely_owner: str = ""
+    likely_owner: str = ""  # that of the table's ``SheetBook``
 
 
 def fill_gaps(
@@ -164,10 +158,10 @@ class _Gaps:
         books = {record.book for record in self.reading.records}
         if _count_openings(self.reading.records, self.item) > len(books):
             return
-        for at, name in enumerate(names):
+        for position, name in enumerate(names):
             column = self.item.schema.field_named(name)
             is_named = (
-                any(series[at] != column.default for series in self._possible_books())
+                any(series[position] != column.default for series in self._possible_books())
                 or not self._is_empty(name)
                 or accounts_in_titles(self.around.texts, values_by_spelling(column, self.spellings))
             )
@@ -254,24 +248,27 @@ class _Gaps:
             by_book[book] = omitted_names(book, opening, titled, self.around.closings)
 
         for name in empty:
-            at = names.index(name)
+            position = names.index(name)
             if not all(
-                self._is_certain(book, at, book_names, len(books)) for book, book_names in by_book.items()
+                self._is_certain(book, position, book_names, len(books))
+                for book, book_names in by_book.items()
             ):
                 continue
             by_word: dict[FoundName, list[Record]] = {}
             for book, records in books.items():
-                by_word.setdefault(by_book[book][at], []).extend(records)
+                by_word.setdefault(by_book[book][position], []).extend(records)
             for word, records in by_word.items():
                 self._fill_found(records, name, word)
 
-    def _is_certain(self, book: Series, at: int, names: Mapping[int, FoundName], book_count: int) -> bool:
-        """Return whether the name at position ``at`` of ``book`` can be filled in without asking."""
-        if at not in names:
+    def _is_certain(
+        self, book: Series, position: int, names: Mapping[int, FoundName], book_count: int
+    ) -> bool:
+        """Return whether the name at ``position`` of ``book`` can be filled in without asking."""
+        if position not in names:
             return False
-        if names[at].evidence is not Evidence.EARLIER_BOOKS:
+        if names[position].evidence is not Evidence.EARLIER_BOOKS:
             return True
-        if all(earlier[at] != names[at].name for earlier in self._possible_books()):
+        if all(earlier[position] != names[position].name for earlier in self._possible_books()):
             return False
         # A sheet that fits an earlier book but opens with another balance is probably a book of its own.
         return book_count > 1 or not fitting_books(book, list(self.around.closings))
@@ -339,9 +336,9 @@ def _opening_amount(records: Sequence[Record], item: DisclosureItem) -> Decimal 
 
 def is_one_book(reading: TableRows) -> bool:
     """Return whether balances tie all entries to one account, whatever the means of payment."""
-    return any(record.balance is not None for record in reading.records if not record.is_opening) or any(
-        claim.role is Role.CLOSING for claim in reading.claims
-    )
+    if any(record.balance is not None for record in reading.records if not record.is_opening):
+        return True
+    return any(claim.role is Role.CLOSING for claim in reading.claims)
 
 
 def accounts_in_rows(

@@ -58,7 +58,9 @@ def _group_in_address(address: str, answers: Answers) -> str:
     if _VILLAGE.search(rest):
         return ""
     name = _HOUSE_NUMBER.sub("", rest)
-    return group_in_titles([name]) or (name if rest != address and is_group_name(name) else "")
+    if group := group_in_titles([name]):
+        return group
+    return name if rest != address and is_group_name(name) else ""
 
 
 def _after_village(text: str, village: str) -> str:

@@ -38,12 +38,13 @@ def settle_row_rates(reading: ItemReading) -> list[CellFinding]:
         by_role["quantity"].name, by_role["measure"], by_role["standard"].name, by_role["amount"].name
     )
     _clear_foreign_units(reading, columns)
-    written = [
-        column_texts(reading.grid, reading.table.rows, column.index)
-        if (column := block.column_of(columns.rate)) and column.index <= block.last
-        else {}
-        for block in reading.plan.blocks
-    ]
+    written: list[dict[int, str]] = []
+    for block in reading.plan.blocks:
+        column = block.column_of(columns.rate)
+        if column and column.index <= block.last:
+            written.append(column_texts(reading.grid, reading.table.rows, column.index))
+        else:
+            written.append({})
     left_out = []
     for record in reading.records:
         text = written[record.block].get(record.row, "")
@@ -52,10 +53,9 @@ def settle_row_rates(reading: ItemReading) -> list[CellFinding]:
             _settle_rate(record.cells, per, columns)
         if not record.cells[columns.rate] and any(map(str.isalpha, text)):
             left_out.append(record)
-    return [
-        reading.ask("sheet-rate-left", first_left_out, columns.rate, count=len(left_out))
-        for first_left_out in left_out[:1]
-    ]
+    if not left_out:
+        return []
+    return [reading.ask("sheet-rate-left", left_out[0], columns.rate, count=len(left_out))]
 
 
 def _clear_foreign_units(reading: ItemReading, columns: _Columns) -> None:

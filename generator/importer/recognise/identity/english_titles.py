@@ -33,7 +33,8 @@ def english_item(texts: Iterable[str], index: CountyIndex) -> DisclosureItem | N
     }
     for text in texts:
         words = tuple(_WORD.findall(text.lower()))
-        if names := [name for name in items if name and words[: len(name)] == name]:
+        names = [name for name in items if name and words[: len(name)] == name]
+        if names:
             return items[max(names, key=len)]
     return None
 

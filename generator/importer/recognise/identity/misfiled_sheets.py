@@ -77,8 +77,12 @@ def is_accepted(
 
     def is_answer(answered: str) -> bool:
         part = wording_of(answered)
-        overlaps = bool(part and doubtful) and (part in doubtful or doubtful in part)
-        return part == wording or (overlaps and part in wording)
+        if part == wording:
+            return True
+        if not part or not doubtful:
+            return False
+        overlaps = part in doubtful or doubtful in part
+        return overlaps and part in wording
 
     if any(is_acceptance(key[0], answer) and is_answer(key[1]) for key, answer in answers.given.items()):
         answers.learn(TOPIC, wording, ACCEPT)

@@ -134,8 +134,6 @@ def category_sums(
         for side, pattern in enumerate(_SUMS):
             if any(map(pattern.fullmatch, texts)):
                 sum_columns.setdefault(side, number)
-    return (
-        [reporter.finding("sheet-category-sums", min(sum_columns.values()))]
-        if len(sum_columns) == len(_SUMS)
-        else []
-    )
+    if len(sum_columns) < len(_SUMS):
+        return []
+    return [reporter.finding("sheet-category-sums", min(sum_columns.values()))]

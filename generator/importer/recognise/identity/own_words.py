@@ -42,8 +42,8 @@ def own_words(draft: ParsedTable, workbook: Workbook, folders: int) -> OwnWords:
         for cell in grid.rows[record.row][draft.columns[record.block][column.name] :][:1]
     )
     year = re.compile(rf"{draft.period.start.year}|{draft.period.start.year % 100}[年./-][0-9]+[月./-][0-9]")
-    return OwnWords(
-        titles if grid.is_text_file else (*titles, grid.name),
-        bool(draft.records) and all(record.village for record in draft.records),
-        any(year.match(cell.text.strip()) for cell in cells),
-    )
+    if not grid.is_text_file:
+        titles = (*titles, grid.name)
+    has_villages = bool(draft.records) and all(record.village for record in draft.records)
+    has_years = any(year.match(cell.text.strip()) for cell in cells)
+    return OwnWords(titles, has_villages, has_years)

@@ -55,7 +55,8 @@ class PathPart:
 
     def admits(self, period: Period) -> bool:
         """Return whether ``period`` overlaps one of the times with a year, and one of those without."""
-        overlaps = not self.spans or any(a <= period.end and period.start <= b for a, b in self.spans)
+        in_spans = (first <= period.end and period.start <= last for first, last in self.spans)
+        overlaps = not self.spans or any(in_spans)
         return overlaps and (not self.months or not self.months.isdisjoint(period.months))
 
     def months_in(self, year: int) -> set[int]:
@@ -105,13 +106,10 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
     named = addressed or index.villages_called(text) or villages_in(index, text)
     named = named or index.villages_called(short) or _by_short_name(bare, index)
     villages = tuple(village for village in named if village.kind in ("village", "community"))
-    offices = [
-        office
-        for office in index.villages
-        if office.kind in ("township", "county") and (office in addressed or office.name in text)
-    ]
+    offices = [office for office in index.villages if office.kind in ("township", "county")]
+    offices = [office for office in offices if office in addressed or office.name in text]
     # A village whose name begins with a township's need not lie in it.
-    offices = [office for office in offices if not any(office.name in v.name for v in villages)]
+    offices = [office for office in offices if not any(office.name in village.name for village in villages)]
     text = "" if addressed else _without(text, (place.name for place in (*villages, *offices)))
     if villages:
         text = _without(text, (village.name.removesuffix("村") for village in villages))
@@ -149,7 +147,8 @@ def _by_short_name(text: str, index: CountyIndex) -> list[Village]:
             words += [other.name for other in index.villages if other.kind not in ("village", "community")]
             is_start = not before[-1:].isalpha() or before.endswith(tuple(words))
             is_end = not after[:1].isalpha() or _FILING.match(after) or GROUP.match(after)
-            if is_start and (is_end or any(word[:2] == after[:2] for word in words)):
+            has_known_word_after = any(word[:2] == after[:2] for word in words)
+            if is_start and (is_end or has_known_word_after):
                 villages.append(village)
     return villages
 

@@ -33,17 +33,13 @@ def recognise_item(
 ) -> tuple[str, str]:
     """Return the item and slug of a sheet; raises UnidentifiedTableError where none or several fit."""
     try:
-        item_and_scheme = item_of(county_index, texts)
-        item_and_scheme = _overlapping(county_index, texts, item_and_scheme[0]) or item_and_scheme
-        if county_index.items[item_and_scheme[0]][-1].is_document or _fitting(
-            county_index, grid, village, item_and_scheme[:1]
-        ):
-            return item_and_scheme
-        # 集体资源发包台账 names resources but is a list of contracts.
-        return (
-            _by_headings(county_index, _fitting(county_index, grid, village, county_index.items))
-            or item_and_scheme
-        )
+        titled = item_of(county_index, texts)
+        name, slug = _overlapping(county_index, texts, titled[0]) or titled
+        if county_index.items[name][-1].is_document or _fitting(county_index, grid, village, [name]):
+            return name, slug
+        # A title may name the wrong item: 集体资源发包台账 names resources, but is a list of contracts.
+        fitting = _fitting(county_index, grid, village, county_index.items)
+        return _by_headings(county_index, fitting) or (name, slug)
     except UnidentifiedTableError as error:
         named = _items_by_form_name(county_index, texts)
         if len(named) == 1 and county_index.items[named[0]][-1].is_document:
@@ -56,7 +52,8 @@ def recognise_item(
         # The name of the form is enough to ask about its headings.
         if len(named) == 1 and error.code == "sheet-item-unknown":
             return named[0], ""
-        if tally := item_of_tally(county_index, [[c.text for c in row] for row in grid.rows[:TITLE_ROWS]]):
+        top_rows = [[cell.text for cell in row] for row in grid.rows[:TITLE_ROWS]]
+        if tally := item_of_tally(county_index, top_rows):
             return tally, ""
         if error.code == "sheet-item-unknown" and _is_cash_beside_bank(county_index, grid):
             return LEDGER, ""
@@ -73,9 +70,8 @@ def item_of_tally(county_index: CountyIndex, rows: Sequence[Sequence[str]]) -> s
     for *_earlier, item in county_index.items.values():
         if item.parts and "csv" in item.other_formats:
             for row in rows[:TITLE_ROWS]:
-                if {"candidate", "votes"} <= {
-                    role_for(text, item.parts[main_list(item.parts)]) for text in row
-                }:
+                roles = {role_for(text, item.parts[main_list(item.parts)]) for text in row}
+                if {"candidate", "votes"} <= roles:
                     return item.name
     return ""
 
@@ -115,13 +111,15 @@ def _overlapping(county_index: CountyIndex, texts: Iterable[str], name: str) -> 
     title = county_index.items[name][-1].title
     for text in map(normalise_label, texts):
         start = text.find(title)
-        if start >= 0:
-            for other, versions in county_index.items.items():
-                if other != name:
-                    for called in versions[-1].called:
-                        index = text.find(called)
-                        if 0 <= index < start < index + len(called) or (index == start and title in called):
-                            return other, ""
+        if start < 0:
+            continue
+        for other, versions in county_index.items.items():
+            if other == name:
+                continue
+            for called in versions[-1].called:
+                index = text.find(called)
+                if 0 <= index < start < index + len(called) or (index == start and title in called):
+                    return other, ""
     return None
 
 

@@ -119,7 +119,9 @@ def _checked(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> P
     firsts = (next(check(draft, texts, sheet), None) for check in checks)
     findings = [*draft.findings, *filter(None, firsts)]
     codes = {finding.finding.code for finding in findings}
-    findings += (f for f in _column_conflicts(draft, texts, sheet) if f.finding.code not in codes)
+    findings += (
+        conflict for conflict in _column_conflicts(draft, texts, sheet) if conflict.finding.code not in codes
+    )
     spanned = _with_span(replace(draft, findings=tuple(findings)), texts, sheet)
     return with_one_month(with_checked_wording(spanned, texts, sheet.grid, sheet.context), sheet.context)
 
@@ -130,9 +132,9 @@ def _is_dated(draft: ParsedTable, sheet: _Sheet) -> bool:
 
 
 def _with_span(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) -> ParsedTable:
-    """Return a table of undated payments with the part of its period that its texts name, if they do."""
+    """Return a table of undated payments with its ``shorter_span``, if a text names a part of its period."""
     item, period = draft.item, draft.period
-    # A register, or a statement of debts with their days, shows one day: a later one rightly replaces it.
+    # A register, or a statement of dated debts, shows the state on one day, so a later one may replace it.
     has_days = any(column.type == "date" for column in item.schema.fields)
     is_of_payments = item.layout == "list" or (item.layout == "statement" and not has_days)
     if item.period_kind == "year" and item.schema.name_of("amount") is None:
@@ -192,12 +194,16 @@ def _foreign_place(text: SheetText, texts: Sequence[SheetText], known: set[Villa
     parsed = sheet.read(text)
     # After a label such as 制表 (prepared by), what looks like a village's short name is a person's name.
     may_be_short = text.is_of_owner or not text.label
-    named = [v for v in parsed.villages if may_be_short or v.name in text.value]
+    named = [village for village in parsed.villages if may_be_short or village.name in text.value]
     if named and known.isdisjoint(named):
-        namesakes = [v for v in known if v.name == named[0].name]
+        namesakes = [village for village in known if village.name == named[0].name]
         return foreign_namesake(index, text.value, namesakes) or _as_written(named[0], text.value)
-    if parsed.townships and parsed.townships.isdisjoint(v.township for v in known):
-        offices = (o for o in index.villages if o.kind == "township" and o.township in parsed.townships)
+    if parsed.townships and parsed.townships.isdisjoint(village.township for village in known):
+        offices = (
+            office
+            for office in index.villages
+            if office.kind == "township" and office.township in parsed.townships
+        )
         return next(offices).name
     if text.where is Where.TITLE or text.is_name or text.is_note:
         return ""
@@ -349,12 +355,15 @@ def _other_scheme(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet)
         # Beside the scheme's own name, only what is joined to it is another one.
         segments = re.split("[和及与、+]", rest) if scheme in named else [rest]
         pattern = _SUBJECT if text.where is Where.TITLE else _SCHEME
-        scheme_names = (
-            match[0] for segment in segments if scheme not in segment and (match := pattern.search(segment))
-        )
+        other_segments = (segment for segment in segments if scheme not in segment)
+        scheme_names = (match[0] for match in map(pattern.search, other_segments) if match)
         words = (scheme, draft.item.title, *_OF_ANY_LIST, *general)
-        unknown = (name for name in scheme_names if len(read_part(name, index).unknown(words)) > 1)
-        if other := next((name for name in named if name not in scheme), "") or next(unknown, ""):
+        other = next((name for name in named if name not in scheme), "")
+        if not other:
+            other = next(
+                (name for name in scheme_names if len(read_part(name, index).unknown(words)) > 1), ""
+            )
+        if other:
             other_name = quoted(schemes.get(other, other))
             yield sheet.finding("sheet-scheme-conflict", text, scheme=own_name, other=other_name)
 
@@ -391,15 +400,15 @@ def _column_conflicts(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sh
         for value, row in reversed(rows.items()):
             if not has_known_village and (other := _foreign_village_in(value, label, draft, sheet)):
                 code = "sheet-village-conflict"
-                singular_name = village.name
+                expected = village.name
             elif is_of_time and not _fits_period(value, label, draft, sheet):
                 code = "sheet-period-conflict"
-                singular_name = draft.period.title
+                expected = draft.period.title
                 other = written_time(value) or label
             else:
                 continue
             yield sheet.context.reporter.finding(
-                code, row, heading.column, one=singular_name, other=as_quoted(other)
+                code, row, heading.column, one=expected, other=as_quoted(other)
             )
             break
 
@@ -440,7 +449,11 @@ def _other_groups(draft: ParsedTable, sheet: _Sheet) -> Iterator[CellFinding]:
 
 def _fits_period(value: str, label: str, draft: ParsedTable, sheet: _Sheet) -> bool:
     """Return whether a cell states no time outside the table's period; its heading may hold the unit."""
-    unit = "季度" if "季" in label else "月" if "月" in label else ""
+    unit = ""
+    if "季" in label:
+        unit = "季度"
+    elif "月" in label:
+        unit = "月"
     parsed = read_part(value + unit if value.isalnum() and len(value) <= 2 else value, sheet.index)
     period = draft.period
     months = parsed.months_in(period.start.year) if period.kind != "day" else set()

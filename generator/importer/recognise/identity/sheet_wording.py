@@ -1,7 +1,8 @@
 """Finds the words in a table's titles and names that are not recognised, and asks the clerk about them.
 
-Nothing in the rows tells a list of payments from one of applicants, so every word around them must be known.
-A word missing here only causes a question. A *draft* is a parsed table that is not written yet.
+
+The rows cannot distinguish a list of payments from a list of applicants, so every word around them must be
+known. A word missing here only causes a question. A *draft* is a parsed table that is not written yet.
 """
 
 from __future__ import annotations
@@ -37,7 +38,7 @@ _OF_PAYMENTS = lazy_regex(
 _OF_STATES = lazy_regex("截[至止]|[年月季][末底]|(?<= )[末底]")
 _OF_BOOKS = lazy_regex("收[入支]|[支付]出|开支|存款|[上中下]旬|[上下]半月")
 _COPY = lazy_regex(r"\([0-9]+\)")
-# Behind these labels stands who signs, or what has a check of its own.
+# These labels introduce a signature, or a value that has its own check.
 _USUAL_LABEL = lazy_regex(
     r"(?:[人长员任]|书记|会计|出纳|[制填]表|填报|编制|[审复]核|审批|经[办手]|监督|单位|名称|电话|日期?|时间|公[示开]期.?"
     r"|标准|依据|号|[村组镇乡]别?|村名|[合总]计|[人户]数|金?额|结[余转存]|账户|章)(?:\(.*\))?$"
@@ -163,7 +164,7 @@ def _names(draft: ParsedTable) -> set[str]:
     group = draft.item.schema.name_of("group")
     groups = {normalise_label(record.cells[group]) for record in draft.records} if group else set()
     groups |= {name.removesuffix("组") for name in groups}
-    # 竹园组 has lost 竹园 if a village is called so.
+    # " 组" is what remains of a group such as 竹园组 once the name of the village 竹园 has been removed.
     scheme = normalise_label(item.scheme_named(draft.slug))
     return {item.name, item.title, draft.slug, scheme, *groups, " 组"}
 
@@ -171,7 +172,12 @@ def _names(draft: ParsedTable) -> set[str]:
 def _unknown(rest: str, draft: ParsedTable) -> list[str]:
     item = draft.item
     roles = ("account", "entity", "category") if item.layout == "statement" else ("account", "entity")
-    values = (v for f in item.schema.fields if f.role in roles for v in f.constraints.get("enum", ()))
+    values = (
+        value
+        for field in item.schema.fields
+        if field.role in roles
+        for value in field.constraints.get("enum", ())
+    )
     # Names get shortened: 耕地补贴.
     names = (item.title, item.scheme_named(draft.slug))
     bigrams = (name[start : start + 2] for name in names for start in range(len(name) - 1))
@@ -193,7 +199,9 @@ def _uncovered(text: str, matches: Iterable[Iterable[re.Match[str]]]) -> list[st
         for match in pattern_matches
         for position in range(*match.span())
     }
-    return re.findall(r"[^\W_]+", "".join(" " if n in known else letter for n, letter in enumerate(text)))
+    return re.findall(
+        r"[^\W_]+", "".join(" " if position in known else letter for position, letter in enumerate(text))
+    )
 
 
 def _regions(text: str, rest: str, index: CountyIndex) -> list[str]:
@@ -210,13 +218,12 @@ def _questions(
     person = draft.item.schema.name_of("person")
     code = UNREAD if sheet.asked.outer_folders is None else "sheet-words-unknown"
     for words, text in doubts.items():
+        listed_names = (record.cells[person] for record in draft.records) if person else ()
         is_personal = (
             is_long_number(words)
             or sheet.context.hides(words)
             or _is_lone_name(text)
-            or any(
-                person and record.cells[person] and record.cells[person] in words for record in draft.records
-            )
+            or any(name in words for name in filter(None, listed_names))
         )
         if answers.given.get((TOPIC, words)) == ACCEPT:
             answers.learn(TOPIC, words, ACCEPT)

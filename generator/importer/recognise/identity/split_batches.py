@@ -105,12 +105,13 @@ def _by_period(draft: ParsedTable, batches: RowBatches, sheet: SheetContext) -> 
         return [draft]
     if conflict := _conflict(draft, batches, sheet):
         return [draft.with_finding(conflict)]
-    if stated and (stated.kind == "month" or not all(_is_within(span, _span(stated)) for span in known)):
-        return [draft]
-    if stated and len(known) == 1 and _counts_all_months(draft):
-        return [draft]
-    if stated and _stays_whole(draft, batches, sheet):
-        return [_under(draft, stated, known, batches, sheet)]
+    if stated:
+        if stated.kind == "month" or not all(_is_within(span, _span(stated)) for span in known):
+            return [draft]
+        if len(known) == 1 and _counts_all_months(draft):
+            return [draft]
+        if _stays_whole(draft, batches, sheet):
+            return [_under(draft, stated, known, batches, sheet)]
     if None in spans:
         finding = sheet.reporter.finding("sheet-period-row", spans[None][0].row, batches.time_column)
         return [draft.with_finding(finding)]

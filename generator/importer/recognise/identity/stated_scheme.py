@@ -45,7 +45,7 @@ def by_scheme(
     imported = {index for block in draft.columns for index in block.values()}
     texts = [text for text in texts if not (text.where is Where.COLUMN and text.column in imported)]
     cells = [text for text in texts if text.where is Where.COLUMN]
-    # A row that names none may belong to any.
+    # The list is not split if a row names no scheme, because that row may belong to any of them.
     is_mixed = len(cells) > 1 and len(_columns(cells)) == 1 and all(cell.value for cell in cells)
     if not is_mixed or draft.item.open_schemes is None or sheet.asked.slug or sheet.name.slug:
         yield _named(draft, texts, grid, sheet), texts
@@ -58,13 +58,13 @@ def by_scheme(
     counter = draft.item.schema.rows.counter
     for number, (slug, records) in enumerate(parts.items()):
         scheme_texts = [text for text in texts if text not in cells or slugs[text.value] == slug]
-        # A gap in the numbers would show who is on another list too.
-        numbered = (
-            replace(scheme_record, cells=scheme_record.cells | {counter: first.cells[counter]})
-            if counter
-            else scheme_record
-            for scheme_record, first in zip(records, draft.records, strict=False)
-        )
+        # Each list is numbered again, because a gap in its numbers would show who is on another list too.
+        numbered = records
+        if counter:
+            numbered = [
+                replace(record, cells=record.cells | {counter: first.cells[counter]})
+                for record, first in zip(records, draft.records, strict=False)
+            ]
         part = replace(
             draft, slug="", records=tuple(numbered), claims=(), skipped=() if number else draft.skipped
         )
@@ -91,7 +91,7 @@ def repeats(draft: ParsedTable, stored: Resource) -> bool:
 
 
 def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: SheetContext) -> ParsedTable:
-    """Return a draft under the one scheme that its sheet states, or with the finding that it loses it."""
+    """Return a draft under the one scheme that its sheet states, or with a finding if that is unusable."""
     item = draft.item
     if not item.schemes:
         return _with_withheld_warning(draft, draft.slug, sheet)
@@ -199,7 +199,7 @@ def _name(text: SheetText, item: DisclosureItem, grid: Grid, sheet: SheetContext
 
 
 def _slug(name: str, item: DisclosureItem) -> str:
-    """Return the slug of a scheme: that of a listed one which the name only words at greater length."""
+    """Return the slug of a scheme. A longer wording of a listed scheme gets the listed scheme's slug."""
     listed = [slug for slug, title in item.schemes.items() if title in name]
     if item.open_schemes is None or not name:
         return listed[0] if listed else ""
@@ -209,7 +209,7 @@ def _slug(name: str, item: DisclosureItem) -> str:
 
 
 def _place(draft: ParsedTable, stated: str, sheet: SheetContext) -> str:
-    """Return the slug to store a list under. One that is stored keeps its own, or it would count twice."""
+    """Return the slug to store a list under. A stored list keeps its slug, or it would be counted twice."""
     item = draft.item
     given = sheet.asked.slug or sheet.name.slug
     stored = sheet.context.stored(draft.village, item, draft.period)

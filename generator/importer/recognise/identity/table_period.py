@@ -40,16 +40,18 @@ def with_whole_year(
     year = Period.holding(time.span[0], "year") if time.span else None
     if year is None or time.span != (year.start, year.end) or not item.yearly or not item.period_kind:
         return time
+    if sheet.name.period == year:
+        return TableTime(year, None, year.start.year)
     stored = (sheet.context.stored(village, item, part) for part in year.parts(item.period_kind) if village)
-    # Of a scheme under its own name we know no cadence but what its title says.
+    # An unlisted scheme has no known cadence, so a title with only a year makes it yearly.
     is_yearly = slug in item.yearly or bool(spelt_name(slug))
-    if sheet.name.period == year or (is_yearly and not any(slug in slugs for slugs in stored)):
+    if is_yearly and not any(slug in slugs for slugs in stored):
         return TableTime(year, None, year.start.year)
     return time
 
 
 def with_one_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
-    """Return a roll of monthly sums under one month: in a longer period they would read as all it paid."""
+    """Return a list of monthly sums under one month. Under a longer period they would look like its total."""
     if all(finding.finding.code != MONTHLY_ROLL for finding in draft.findings):
         return draft
     day = max(draft.period.start, min(draft.period.end, sheet.context.today))

@@ -23,11 +23,12 @@ def texts_around(
 ) -> Iterator[list[SheetText]]:
     """Yield the texts around each parsed table of a sheet, the nearest first."""
     entries = {record.row for draft in drafts for record in draft.records}
-    names = [
-        *([] if grid.is_text_file else [SheetText(Where.TAB, normalise_label(grid.name))]),
-        *([] if sheet.name.period else [SheetText(Where.FILE, normalise_label(sheet.stem))]),
-        *(SheetText(Where.FOLDER, normalise_label(name)) for name in reversed(sheet.asked.folders)),
-    ]
+    names = []
+    if not grid.is_text_file:
+        names.append(SheetText(Where.TAB, normalise_label(grid.name)))
+    if not sheet.name.period:
+        names.append(SheetText(Where.FILE, normalise_label(sheet.stem)))
+    names += (SheetText(Where.FOLDER, normalise_label(name)) for name in reversed(sheet.asked.folders))
     lines = [list(texts_in(grid, other_rows(grid, table, entries), Where.LINE)) for table in tables]
     for draft in drafts:
         rows = [record.row for record in draft.records]
@@ -38,13 +39,13 @@ def texts_around(
                 *names,
             ]
             continue
-        number = next((n for n, table in enumerate(tables) if rows and rows[0] in table.rows), None)
+        number = next((index for index, table in enumerate(tables) if rows and rows[0] in table.rows), None)
         if number is None and len(tables) > 1:
             yield []
             continue
         table = tables[number or 0]
         titles = texts_in(grid, table.title_rows or tables[0].title_rows, Where.TITLE)
-        # Who signs below the last table signs for all.
+        # A signature below the last table applies to all tables.
         last = [text for text in lines[-1] if table is not tables[-1] and not text.is_of_time]
         yield [*titles, *lines[number or 0], *last, *_columns(grid, table, rows, draft.item), *names]
 
@@ -56,4 +57,6 @@ def _columns(grid: Grid, table: SheetTable, rows: Sequence[int], item: Disclosur
         label = heading.text
         values = {normalise_label(grid.rows[row][heading.column].text): row for row in reversed(rows)}
         if headed or (_OF_KIND.search(label) and all(map(_ENDS_IN_PAYMENT.search, values))):
-            yield from (SheetText(Where.COLUMN, v, label, row, heading.column) for v, row in values.items())
+            yield from (
+                SheetText(Where.COLUMN, value, label, row, heading.column) for value, row in values.items()
+            )

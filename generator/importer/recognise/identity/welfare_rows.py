@@ -69,13 +69,11 @@ def with_persons_covered(
     if welfare is None:
         return batches
     of_welfare = Vocabulary(welfare[0].schema, {}, of_persons=True)
-    count_columns = [
-        label.column
-        for label in labels
-        if (column := of_welfare.field_of(label.upper, label.lower))
-        and column.unit == _PERSONS
-        and vocabulary.answer(label.text) is None
-    ]
+    count_columns = []
+    for label in labels:
+        column = of_welfare.field_of(label.upper, label.lower)
+        if column and column.unit == _PERSONS and vocabulary.answer(label.text) is None:
+            count_columns.append(label.column)
     if len(count_columns) != 1:
         return batches
     texts = column_texts(part.grid, part.table.rows, count_columns[0])

@@ -21,12 +21,14 @@ def join_category_columns(draft: BlockDraft) -> None:
     for side in draft.vocabulary.sides.values():
         labels = draft.labels_of(side.name)
         indexes = {label.column for label in labels}
-        if (
-            sum(draft.vocabulary.is_confirmed(label.upper, label.lower) for label in labels) < 2
-            or any(_OWNER_OR_UNIT.search(label.text) for label in labels)
-            or any(index in indexes for _row, index in draft.grid.red)
-            or (cells := _joined_cells(draft, labels)) is None
-        ):
+        if sum(draft.vocabulary.is_confirmed(label.upper, label.lower) for label in labels) < 2:
+            continue
+        if any(_OWNER_OR_UNIT.search(label.text) for label in labels):
+            continue
+        if any(index in indexes for _row, index in draft.grid.red):
+            continue
+        cells = _joined_cells(draft, labels)
+        if cells is None:
             continue
         first, *others = labels
         draft.plan.cells |= {(row, first.column): cell for row, cell in cells.items()}
@@ -42,7 +44,9 @@ def _joined_cells(draft: BlockDraft, labels: Sequence[HeadingLabel]) -> dict[int
     entries = set(draft.cells.entries)
     for row in draft.table.rows:
         cells = [draft.grid.rows[row][label.column] for label in labels]
-        filled = [c for c in cells if not c.is_blank and not is_nothing(c.text) and figure_in(c) != 0]
+        filled = [
+            cell for cell in cells if not cell.is_blank and not is_nothing(cell.text) and figure_in(cell) != 0
+        ]
         figures = [figure for cell in filled if (figure := figure_in(cell)) is not None]
         if len(filled) == 1:
             joined[row] = filled[0]

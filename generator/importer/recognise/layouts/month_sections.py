@@ -54,18 +54,17 @@ def ask_about_months(reading: ItemReading) -> list[CellFinding]:
     names = series_columns(item)
     doubtful: list[_Misplaced] = []
     for number in range(len(reading.plan.blocks)):
-        entries = [
-            _DatedEntry(
-                r, r.cells[day][:7], (r.village, *(r.cells[n] for n in names)), bool(r.cells.get(income))
+        entries = []
+        for record in sorted(reading.records, key=lambda record: record.row):
+            if record.block != number or not record.cells.get(day) or record.is_opening:
+                continue
+            account = (record.village, *(record.cells[name] for name in names))
+            entries.append(
+                _DatedEntry(record, record.cells[day][:7], account, bool(record.cells.get(income)))
             )
-            for r in sorted(reading.records, key=lambda record: record.row)
-            if r.block == number and r.cells.get(day) and not r.is_opening
-        ]
         block_dividers = [divider for divider in reading.rows.dividers if divider.block == number]
-        doubtful += [
-            *_against_columns(reading, entries),
-            *_against_totals(entries, block_dividers),
-        ] or _across_dividers(entries, block_dividers)
+        contradicted = [*_against_columns(reading, entries), *_against_totals(entries, block_dividers)]
+        doubtful += contradicted or _across_dividers(entries, block_dividers)
     questions: dict[_DatedEntry, CellFinding] = {}
     for entry, row in doubtful:
         if entry.record.row not in reading.answered and entry not in questions:
@@ -94,7 +93,8 @@ def _against_columns(reading: ItemReading, entries: Sequence[_DatedEntry]) -> It
     for entry in entries:
         split = reading.plan.blocks[entry.record.block].split_date
         texts = list(reading.texts(entry.record, _MONTH_HEADING).values())
-        texts += [normalise_label(reading.grid.rows[entry.record.row][split.month].text)] if split else []
+        if split:
+            texts.append(normalise_label(reading.grid.rows[entry.record.row][split.month].text))
         if any(text and _month_in(text) not in (None, int(entry.month[5:])) for text in texts):
             yield entry, entry.record.row
 
@@ -105,19 +105,26 @@ def _against_totals(entries: Sequence[_DatedEntry], dividers: Sequence[Divider])
     by_month: dict[str, list[_DatedEntry]] = defaultdict(list)
     for entry in entries:
         by_month[entry.month].append(entry)
-    totals = [d for d in dividers if "月" in d.label and not _SEVERAL_MONTHS.search(d.label)]
+    totals = [
+        divider for divider in dividers if "月" in divider.label and not _SEVERAL_MONTHS.search(divider.label)
+    ]
     for total in totals:
         counted = [by_row[row] for row in total.counted if row in by_row]
         named = _month_in(total.label)
         if not counted or not (named or _THIS_MONTH.search(total.label)):
             continue
         month = _main_month(counted)
-        if mismatched := [entry for entry in counted if int(entry.month[5:]) != (named or int(month[5:]))]:
+        expected = named or int(month[5:])
+        if mismatched := [entry for entry in counted if int(entry.month[5:]) != expected]:
             yield from ((entry, total.row) for entry in mismatched)
             continue
         kinds = {(entry.account, entry.is_income) for entry in counted}
         inside = set(counted)
-        uncounted = (e for e in by_month[month] if e not in inside and (e.account, e.is_income) in kinds)
+        uncounted = (
+            entry
+            for entry in by_month[month]
+            if entry not in inside and (entry.account, entry.is_income) in kinds
+        )
         yield from ((entry, total.row) for entry in uncounted)
 
 
@@ -128,9 +135,9 @@ def _main_month(entries: Sequence[_DatedEntry]) -> str:
 
 
 def _across_dividers(entries: Sequence[_DatedEntry], dividers: Sequence[Divider]) -> list[_Misplaced]:
-    """Return the entries that reach over a total or a balance into the month on its other side.
+    """Return the entries whose month also occurs on the other side of a total or a balance.
 
-    This needs no words: a section may hold whole months, or a part of one, but not both.
+    No label is needed for this: a section may hold whole months, or a part of one month, but not both.
     """
     rows = sorted(divider.row for divider in dividers)
     sections: dict[tuple[str, ...], dict[int, list[_DatedEntry]]] = defaultdict(lambda: defaultdict(list))

@@ -130,7 +130,9 @@ class _SubtotalLabels:
 
     def _agree(self, name: str, first: str, other: str) -> bool:
         if name == VILLAGE and first and (directory := self._answers.directory):
-            return first == other or bool([v for v in directory.villages_called(other) if v.name == first])
+            return first == other or any(
+                village.name == first for village in directory.villages_called(other)
+            )
         if {first, other} & set(SIDES.values()):
             return side_of_debt(first) == side_of_debt(other)
         return first.removeprefix("第") == other.removeprefix("第")

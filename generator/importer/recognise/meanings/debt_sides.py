@@ -53,9 +53,8 @@ def settle_debt_sides(reading: ItemReading) -> Iterator[CellFinding]:
         if village and record.cells.get(_OTHER_PARTY) in (village, "本村"):
             yield reading.ask("sheet-party-is-village", record, _OTHER_PARTY)
             continue
-        section = reading.plan.label_values.get(
-            (record.row, reading.plan.blocks[record.block].first), {}
-        ).get(kind, "")
+        row_key = (record.row, reading.plan.blocks[record.block].first)
+        section = reading.plan.label_values.get(row_key, {}).get(kind, "")
         if word == _LOAN and _IS_CLAIM.get(section):
             # 借款 is the word for money lent as well as borrowed.
             word = record.cells[kind] = _OTHER_CLAIM
@@ -83,7 +82,9 @@ def ask_about_tenants(reading: ItemReading) -> Iterator[CellFinding]:
 
 def side_of_debt(kind: str) -> str:
     """Return whether a kind is a claim or a debt of the village, in a word; "" for any other kind."""
-    return "" if kind not in _IS_CLAIM else _("Claims") if _IS_CLAIM[kind] else _("Debts")
+    if kind not in _IS_CLAIM:
+        return ""
+    return _("Claims") if _IS_CLAIM[kind] else _("Debts")
 
 
 def kind_by_side(column: Field, titles: Sequence[str]) -> str:

@@ -38,7 +38,7 @@ _MONEY_ENDING = lazy_regex("[金额余息存支项税出入]$")
 _MONEY_WORD = lazy_regex("..[费款]$|^(?:余[额款]|利息|[结节剩]余)")
 _HOUSEHOLD_NUMBER_HEADING = re.compile("^(?:家庭|低保|农)?户编?号")
 _KINSHIP_HEADING = re.compile("关系|称谓|成员身份")
-# Who fetched the money, or looks after the person, is no row of the list.
+# These headings are about who fetched the money or looks after the person, not about the row's own person.
 _PROXY_HEADING = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
 _KIN = lazy_regex("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
 _IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
@@ -54,11 +54,16 @@ def ask_about_households(reading: ItemReading) -> list[CellFinding]:
     if reading.options.keeps_plain or person is None or schema.name_of("amount") is None:
         return []
     measure = schema.name_of("measure") or ""
-    members = [r for r in reading.records if r.cells.get(measure) != "人" and _is_member(reading, r)]
+    members = [
+        record
+        for record in reading.records
+        if record.cells.get(measure) != "人" and _is_member(reading, record)
+    ]
     if scheme in _PERSONAL_SCHEMES or any(record.row in reading.answered for record in members):
         members = []
     reasons = dict(_rows_with_repeated_name(reading, schema, person))
-    reasons |= {} if scheme in _PERSONAL_SCHEMES else dict(_rows_with_repeated_number(reading, schema))
+    if scheme not in _PERSONAL_SCHEMES:
+        reasons.update(_rows_with_repeated_number(reading, schema))
     further = _(
         "If this row is a back payment or a recovery, add a column “Type”, "
         "and write “back payment” or “recovered” in it"
@@ -77,16 +82,13 @@ def ask_about_households(reading: ItemReading) -> list[CellFinding]:
         elif _is_several_households(reading, record, person):
             reasons[record.row, record.block] = _("This row seems to stand for several households")
     if members:
-        reasons = {
-            _position(members[0]): _(
-                "This row is a member of a householder's family (rows like it: {count})"
-            ).format(count=len(members))
-        }
+        reason = _("This row is a member of a householder's family (rows like it: {count})")
+        reasons = {_position(members[0]): reason.format(count=len(members))}
     if groups and not any(record.row in reading.answered for record in groups):
-        reasons = {key: reason for key, reason in reasons.items() if key not in set(map(_position, groups))}
-        reasons[_position(groups[0])] = _(
-            "This row names a group, not a head of household (rows like it: {count})"
-        ).format(count=len(groups))
+        for group in groups:
+            reasons.pop(_position(group), None)
+        reason = _("This row names a group, not a head of household (rows like it: {count})")
+        reasons[_position(groups[0])] = reason.format(count=len(groups))
     # A row that may be a total already has its question.
     settled = {*reading.answered, *_rows_in_doubt(reading)}
     return [
@@ -118,7 +120,7 @@ def _has_number(reading: ItemReading, record: Record) -> bool:
 
 
 def _is_no_person(name: str, *, lacks_number: bool) -> bool:
-    """Return whether a row names money and no person: 工作经费, 结余. A rare surname alone is no sign."""
+    """Return whether a row names money, such as 工作经费 or 结余. A rare surname alone is not enough."""
     words = _BRACKETED.sub("", name)
     if not words or "某" in words:
         return False
@@ -161,7 +163,9 @@ def _rows_with_repeated_name(
             [],
         )
         numbers = reading.texts(record, _IDENTIFIES) if earlier else {}
-        same = next((r for r in earlier if not _differ(numbers, reading.texts(r, _IDENTIFIES))), None)
+        same = next(
+            (other for other in earlier if not _differ(numbers, reading.texts(other, _IDENTIFIES))), None
+        )
         if same is None:
             earlier.append(record)
         else:

@@ -59,9 +59,10 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     if not states:
         return False
     money = [other_label for role in ("amount", "income", "expense") if (other_label := draft.in_role(role))]
-    rows = [
-        r for r in states if r not in draft.plan.passed and any(draft.cells.figures(m).get(r) for m in money)
-    ]
+    rows = []
+    for row in states:
+        if row not in draft.plan.passed and any(draft.cells.figures(column).get(row) for column in money):
+            rows.append(row)
     # The heading of a status column is not a person's name, so it may be quoted.
     heading = draft.heading(label) if draft.reporter.hides(label.text) else quoted_heading(label.text)
     for row in rows:
@@ -200,8 +201,8 @@ def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:
     stated = sum(amount_counts.elements())
     for row, figure in figures.items():
         if row in texts:
-            section_sum = section_sum + figure
-            whole = whole + figure
+            section_sum += figure
+            whole += figure
             continue
         # A total or a subtotal, by whatever name, has no state either.
         if figure in amount_counts or figure not in (section_sum, whole, stated):

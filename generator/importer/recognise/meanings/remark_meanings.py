@@ -71,17 +71,25 @@ def report_remarks(draft: BlockDraft, label: HeadingLabel) -> None:
             draft.cells.figures(heading).get(row) for heading in amount_labels
         ):
             continue
-        is_owed = closing is not None and not _PARTIAL.search(text)
-        if is_register and (ended := _ENDED.search(text) or (is_owed and _NO_LONGER_OWED.search(text))):
+        ended = _ENDED.search(text) if is_register else None
+        if is_register and not ended and closing is not None and not _PARTIAL.search(text):
+            ended = _NO_LONGER_OWED.search(text)
+        if ended:
             _ask(draft, "sheet-row-ended", row, label, ended[1])
-        elif word := _other_rent(text, [rent.get(row) for rent in rents]) or _other_meaning(draft, text):
+            continue
+        word = _other_rent(text, [rent.get(row) for rent in rents]) or _other_meaning(draft, text)
+        if word:
             _ask(draft, "sheet-remark-meaning", row, label, word)
-        elif (closing or draft.vocabulary.sides) and (unmatched := _unmatched_amount(draft, row, text)):
-            # What is owed changes with every payment; in a ledger a remark's sum is seldom the row's own.
-            if closing is not None:
-                _ask(draft, "sheet-remark-meaning", row, label, unmatched)
-            elif row + 1 not in error_lines:
-                draft.report("sheet-remark-sum", row, label.column, sum=unmatched)
+            continue
+        if not (closing or draft.vocabulary.sides):
+            continue
+        unmatched = _unmatched_amount(draft, row, text)
+        # A sum in a debt's remark may be what is still owed, so the clerk is asked. In a ledger, such a sum
+        # is seldom the row's own amount, so it is only reported.
+        if unmatched and closing is not None:
+            _ask(draft, "sheet-remark-meaning", row, label, unmatched)
+        elif unmatched and row + 1 not in error_lines:
+            draft.report("sheet-remark-sum", row, label.column, sum=unmatched)
 
 
 def _unmatched_amount(draft: BlockDraft, row: int, text: str) -> str:
@@ -135,9 +143,9 @@ def note_unread_remarks(reading: ItemReading) -> Iterator[CellFinding]:
     ):
         return
     known = {"", *(row.get(name, "") for row in reading.earlier)}
-    remarked = [record for record in reading.records if record.row not in reading.answered]
+    unanswered = (record for record in reading.records if record.row not in reading.answered)
     remarked = [
-        record for record in remarked if (text := record.cells[name]) not in known and not is_done(text)
+        record for record in unanswered if record.cells[name] not in known and not is_done(record.cells[name])
     ]
     if remarked:
         column = reading.plan.blocks[remarked[0].block].column_of(name)
