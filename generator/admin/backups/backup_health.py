@@ -34,20 +34,14 @@ def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str
     outcome = read_outcome(repository)
     again = _("Run cunwu backup {repository} and follow its instructions").format(repository=repository)
     if (repository / RESTORING).exists():
-        return (
-            Health.BAD,
-            _("A restore is unfinished: nothing is published or backed up"),
-            _("Run cunwu restore and follow its instructions"),
-        )
+        message = _("A restore is unfinished: nothing is published or backed up")
+        return Health.BAD, message, _("Run cunwu restore and follow its instructions")
     if not destination:
         advice = _("Run cunwu backup {repository} --to a folder on another disk").format(
             repository=repository
         )
-        return (
-            Health.DOUBTFUL,
-            _("There is no backup: if this disk fails, lists and receipts may be lost"),
-            advice,
-        )
+        message = _("There is no backup: if this disk fails, lists and receipts may be lost")
+        return Health.DOUBTFUL, message, advice
     if outcome.problem:
         return Health.BAD, _("The last backup failed: {problem}").format(problem=outcome.problem), again
     try:
@@ -70,22 +64,16 @@ def _last_backup_reading(state: ServerState, now: datetime) -> tuple[Health, str
         read=read_back_text(outcome.parts)
     )
     if not snapshots or snapshots[-1].moment < moment:
-        return (
-            Health.BAD,
-            _("The latest backup is not in {place}").format(place=without_password(destination)),
-            again,
-        )
+        message = _("The latest backup is not in {place}").format(place=without_password(destination))
+        return Health.BAD, message, again
     if now - moment > ONE_NIGHT:
         return Health.BAD, message, again
     if outcome.erasures != erasure_tag(state):
         return Health.BAD, _("The backups still contain personal data that has since been purged"), again
     if folder is not None and folder.stat().st_dev == repository.stat().st_dev:
-        return (
-            Health.DOUBTFUL,
-            message,
-            _(
-                "The backup is on the same disk as the repository and would be lost with it; "
-                "choose another location with cunwu backup --to"
-            ),
+        advice = _(
+            "The backup is on the same disk as the repository and would be lost with it; "
+            "choose another location with cunwu backup --to"
         )
+        return Health.DOUBTFUL, message, advice
     return Health.GOOD, message, ""

@@ -33,24 +33,21 @@ FILES = "files"
 GIVEN_KEY = "given-key"
 WAITING = "waiting-lists"
 ACCOUNTS = "desk-accounts"
-# In the bare repository, from when a restore is due until ``settle_log`` has run.
-# Once a backup has been fetched, it holds the ``log_tag`` of that.
+# This file is in the bare repository from when a restore is due until ``settle_log`` has run. Once a backup
+# has been fetched, the file contains that backup's ``log_tag``.
 RESTORING = "cunwu-restoring"
 _OUTCOME = "cunwu-backup.json"
 
 
 @dataclass(frozen=True, slots=True)
 class BackupOutcome:
-    """The last good backup (its ISO time, place and ``erasure_tag``), and why a later one failed.
+    """The last successful backup, and why a later one failed."""
 
-    That backup verified all that it wrote and 1/``parts`` of the older data; ``parts`` is 0 if unknown.
-    """
-
-    moment: str = ""
+    moment: str = ""  # in ISO format
     place: str = ""
-    erasures: str = ""
-    problem: str = ""
-    parts: int = 0
+    erasures: str = ""  # its ``erasure_tag``
+    problem: str = ""  # the error of a later backup
+    parts: int = 0  # it verified all that it wrote, and 1/``parts`` of the older data; 0 if unknown
     has_accounts: bool = False
 
 
@@ -63,7 +60,7 @@ def read_outcome(repository: Path) -> BackupOutcome:
 
 
 def write_outcome(repository: Path, outcome: BackupOutcome) -> None:
-    """Note how the backups of the server at ``repository`` went."""
+    """Save the outcome of the backups of the server at ``repository``."""
     write_atomic(repository / _OUTCOME, json.dumps(asdict(outcome), ensure_ascii=False).encode(), mode=0o600)
 
 
@@ -101,7 +98,8 @@ def purges_in(repository: Path) -> set[str]:
     """Return the paths of the purge records in the newest commit."""
     if not tip_of(repository):
         return set()
-    return set(git_lines(repository, "ls-tree", "-r", "--name-only", "HEAD", "--", PURGES))
+    list_paths = ("ls-tree", "-r", "--name-only")
+    return set(git_lines(repository, *list_paths, "HEAD", "--", PURGES))
 
 
 def erased_digests(state: ServerState) -> set[str]:

@@ -43,7 +43,7 @@ def open_work(state: ServerState) -> Path | None:
     if not (state.work / ".git").is_dir():
         state.work.mkdir(parents=True, exist_ok=True)
         run_git(state.work, "init", "--quiet", hash_option(state.repository))
-    # By its settings and not by git clone, so that a killed run is simply repeated.
+    # The remote is configured by hand, not by git clone, so that a killed run can simply be repeated.
     run_git(state.work, "config", "remote.origin.url", str(state.repository))
     run_git(state.work, "config", "remote.origin.fetch", "+refs/heads/*:refs/remotes/origin/*")
     write_atomic(state.work / _SETTINGS, stored_file(state.repository, _SETTINGS))
@@ -52,7 +52,7 @@ def open_work(state: ServerState) -> Path | None:
 
 
 def commit_folder(repository: Path, folder: Path, message: str, *, parent: str) -> None:
-    """Make the newest commit of a bare repository one that adds the files of ``folder`` to ``parent``."""
+    """Commit the files of ``folder`` on top of ``parent``, and make that the HEAD of a bare repository."""
     with tempfile.TemporaryDirectory(prefix="cunwu-") as scratch:
         variables = {"GIT_INDEX_FILE": f"{scratch}/index"}
         for role in ("AUTHOR", "COMMITTER"):
@@ -105,7 +105,7 @@ def lost_records(repository: Path, lines: Sequence[LogEntry]) -> list[str]:
     wanted: dict[str, str] = {}
     for entry in lines:
         if entry.kind == LogKind.PURGE:
-            wanted.clear()  # it may have rewritten them
+            wanted.clear()  # a purge may have rewritten the records published before it
         wanted |= {digest: path for path, digest in entry.changes.items() if digest}
     # A list is logged under its own name, by the digest of the commitment beside it.
     stems = set(map(record_stem, wanted.values()))
@@ -135,6 +135,6 @@ def settle_log(state: ServerState, given_log: LogFile) -> None:
             message = f"{subject} {SKIP_CI}"
             commit_folder(state.repository, Path(folder), message, parent=tip_of(state.repository))
     open_work(state)
-    # The publishing script takes a working clone without this file for that of a new server.
+    # Without this file, the publishing script would treat the working clone as that of a new server.
     (state.work / ".git/cunwu-looked").write_bytes(b"")
     (state.repository / RESTORING).unlink(missing_ok=True)

@@ -55,12 +55,16 @@ def desk_readings(state: ServerState, now: datetime, etc: Path = Path("/etc")) -
 
 
 def _status(desk: DeskService) -> int | None:
-    """Return the status of the sign-in page, asked for as the web server does; None without an answer."""
+    """Return the HTTP status of the sign-in page, requested as the web server would; None without a reply."""
     url = urlsplit(desk.address)
     try:
-        with closing(http.client.HTTPConnection("127.0.0.1", desk.port, timeout=_ANSWER_SECONDS)) as line:
-            line.request("GET", "/sign-in", headers={"Host": url.netloc, "X-Forwarded-Proto": url.scheme})
-            return line.getresponse().status
+        with closing(
+            http.client.HTTPConnection("127.0.0.1", desk.port, timeout=_ANSWER_SECONDS)
+        ) as connection:
+            connection.request(
+                "GET", "/sign-in", headers={"Host": url.netloc, "X-Forwarded-Proto": url.scheme}
+            )
+            return connection.getresponse().status
     except (OSError, http.client.HTTPException):
         return None
 
@@ -68,14 +72,11 @@ def _status(desk: DeskService) -> int | None:
 def _accounts(desk: DeskService, now: datetime, advice: str) -> tuple[Health, str, str]:
     repository, copy = desk.paths.repository, desk.paths.accounts_copy
     if not copy.is_file() or now - datetime.fromtimestamp(copy.stat().st_mtime, UTC) > _LONGEST_SILENCE:
-        return (
-            Health.BAD,
-            _(
-                "The desk has not handed its accounts to the server for over ten minutes, "
-                "so new ones are not backed up"
-            ),
-            advice,
+        message = _(
+            "The desk has not handed its accounts to the server for over ten minutes, "
+            "so new ones are not backed up"
         )
+        return Health.BAD, message, advice
     destination = backup_destination(repository)
     outcome = read_outcome(repository)
     if not destination:

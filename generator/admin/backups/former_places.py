@@ -28,7 +28,7 @@ def remember_destination(repository: Path, destination: str, erasures: str) -> N
 
 
 def forget_destination(repository: Path, destination: str) -> None:
-    """Stop naming ``destination``; raises SetupError if it is no former place."""
+    """Forget ``destination``; raises SetupError if it is not a former backup location."""
     destinations = _read(repository)
     if destinations.pop(without_password(destination), None) is None:
         raise SetupError(

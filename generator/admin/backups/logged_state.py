@@ -31,15 +31,17 @@ _ASPECTS = {
 
 def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int) -> Iterator[str]:
     """Yield what was published after the repository's ``last_line`` and is older in the repository."""
-    base = git_output(repository, "log", "-1", "--format=%H", "HEAD", "--", LOG)
+    last_commit = ("log", "-1", "--format=%H")
+    base = git_output(repository, *last_commit, "HEAD", "--", LOG)
     if not base:
         return
-    # Whatever is in one of these was pushed no earlier than that line, so what followed it is newer still.
+    # These commits were pushed no earlier than the repository's last log entry, so a published version that
+    # is in none of them must be newer.
     commits = [*git_lines(repository, "rev-list", f"{base}..HEAD"), base]
     last: dict[str, LogEntry] = {}
     for entry in entries[last_line:]:
         if entry.kind == LogKind.PURGE:
-            last.clear()  # it may have rewritten them
+            last.clear()  # a purge may have rewritten the records published before it
         elif entry.kind != LogKind.ROLLBACK:
             last |= dict.fromkeys(entry.changes, entry)
     with BlobReader(repository, most=None) as reader:
@@ -49,7 +51,8 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int
                 yield _with_log_line(path, entry, path)
     for name, entry in _changed_aspects(entries[:last_line], entries):
         paths, title = _ASPECTS[name]
-        if try_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0:
+        unchanged = try_git(repository, "diff", "--quiet", base, "HEAD", "--", *paths).returncode == 0
+        if unchanged:
             yield _with_log_line(translate_message(title), entry, SET_UP)
 
 
@@ -119,17 +122,17 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
 
 
 def changed_lists(former: Sequence[LogEntry], entries: Sequence[LogEntry]) -> list[str]:
-    """Return the lists that ``entries`` leave absent, back again, or with other figures than ``former``."""
+    """Return the lists that are missing, have reappeared, or have other figures since the log ``former``."""
     before = _lists_after(former)
     now = _lists_after(entries)
-    once = {name for entry in former for name in _lists_after([entry])}
+    ever_shown = {name for entry in former for name in _lists_after([entry])}
     gone = (
         name
         for name, aspects in before.items()
         if name not in now and aspects.get("state") != ShownState.CLOSED
     )
-    other = (name for name in now.keys() & once if _figures(before.get(name)) != _figures(now[name]))
-    return sorted({*gone, *other})
+    changed = (name for name in now.keys() & ever_shown if _figures(before.get(name)) != _figures(now[name]))
+    return sorted({*gone, *changed})
 
 
 def _figures(aspects: Mapping[str, str] | None) -> tuple[str | None, ...]:

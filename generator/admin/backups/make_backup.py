@@ -48,20 +48,17 @@ _SETTINGS = ("alarm", "timestamp", FORMER_PLACES)
 
 @dataclass(frozen=True, slots=True)
 class BackupSummary:
-    """What a backup holds, how many earlier ones were deleted, and ``BackupOutcome.parts``.
-
-    ``waiting`` counts the submissions whose lists wait for review; the receipts ``damaged`` are left out.
-    """
+    """What a backup holds, and how many earlier ones were deleted."""
 
     log_lines: int
     lists: int
-    expired: int
+    expired: int  # the lists that were left out because their display is over
     receipts: int
-    removed: int
-    parts: int
-    waiting: int = 0
+    removed: int  # the earlier backups that were deleted
+    parts: int  # as in ``BackupOutcome``
+    waiting: int = 0  # the submissions whose lists wait for review
     has_accounts: bool = False
-    damaged: tuple[str, ...] = ()
+    damaged: tuple[str, ...] = ()  # the receipts that were left out because they are damaged
 
 
 def read_back_text(count: int) -> str:
@@ -70,11 +67,9 @@ def read_back_text(count: int) -> str:
         return _(
             "That backup verified all new data and 1/{parts} of the earlier data; the rest was not read"
         ).format(parts=count)
-    return (
-        _("That backup was read back and verified in full")
-        if count
-        else _("It is not known how much of that backup was verified")
-    )
+    if count:
+        return _("That backup was read back and verified in full")
+    return _("It is not known how much of that backup was verified")
 
 
 def open_backups(repository: Path, destination: str) -> Restic:
@@ -119,11 +114,11 @@ def make_backup(
     """Back up the server and note the outcome for the doctor; raises SetupError."""
     with parts.staging_folder(state.repository) as stage:
         before = read_outcome(state.repository)
-        # Noted first, so that a killed backup is seen too.
+        # The problem is saved before the backup starts, so that the doctor also sees a killed backup.
         write_outcome(state.repository, replace(before, problem=_("The backup did not finish")))
         destination = parts.backup_destination(state.repository)
         erasures = parts.erasure_tag(state)
-        # Damage that one night found must not pass the next, which would verify another subset.
+        # After a failure, everything is verified: the next subset alone might miss the damage.
         is_proved = before.place == destination and not before.problem
         try:
             summary = _back_up(
@@ -139,7 +134,11 @@ def make_backup(
             write_outcome(state.repository, replace(before, problem=str(problem)))
             raise
         outcome = BackupOutcome(
-            now.isoformat(), destination, erasures, "", summary.parts, summary.has_accounts
+            moment=now.isoformat(),
+            place=destination,
+            erasures=erasures,
+            parts=summary.parts,
+            has_accounts=summary.has_accounts,
         )
         write_outcome(state.repository, outcome)
         return summary
@@ -191,7 +190,7 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
     config = load_config(state.work)
     private = config.settings.private_content
     tip = tip_of(state.lists)
-    # The files without their history, which keeps every name that has ever been on display.
+    # Only the current lists are saved, because their history has every name that was ever displayed.
     if tip:
         top_folder = state.lists_work
         folder = stage / parts.LISTS
@@ -227,12 +226,13 @@ def _gather(state: ServerState, home_folder: Path | None, now: datetime, stage: 
         if path.is_file():
             write_unflushed(stage / parts.FILES / name, path.read_bytes())
     damaged = _gather_receipts(state, stage / parts.RECEIPTS)
+    list_count = sum(
+        path.name not in (FLAG_LOG, LINKS) and path.parent.name != BANK_FOLDER
+        for path in folder.rglob("*.[cC][sS][vV]")
+    )
     return BackupSummary(
         log_lines=0,
-        lists=sum(
-            path.name not in (FLAG_LOG, LINKS) and path.parent.name != BANK_FOLDER
-            for path in folder.rglob("*.[cC][sS][vV]")
-        ),
+        lists=list_count,
         expired=expired,
         receipts=len(list(ReceiptFolder(stage / parts.RECEIPTS).names())),
         removed=0,
@@ -257,7 +257,7 @@ def drop_expired(stage: Path, last_days: dict[str, str], today: date) -> int:
 def _gather_receipts(state: ServerState, folder: Path) -> tuple[str, ...]:
     """Put the receipts of the store, and those that only a proposal names so far, into ``folder``.
 
-    Returns the names of those of which the server has only damaged copies.
+    Returns the names of the receipts that have only damaged copies on the server.
     """
     erased = parts.erased_digests(state)
     store = state.receipts

@@ -43,7 +43,7 @@ def local_folder(destination: str) -> Path | None:
 
 
 def _is_abandoned(lock: Mapping[str, object]) -> bool:
-    """Return whether a lock was made on this machine by a process that is known to be no living restic."""
+    """Return whether a lock was made on this machine by a restic that is known to have ended."""
     if lock.get("hostname") != socket.gethostname():
         return False
     try:
@@ -76,15 +76,11 @@ class Restic:
     def snapshots(self) -> list[ResticSnapshot]:
         """Return our backups, the oldest first."""
         listed = json.loads(self._run("snapshots", "--no-lock", "--json", "--tag", _TAG) or b"[]")
-        all_snapshots = (
-            ResticSnapshot(
-                stored["id"],
-                datetime.fromisoformat(stored["time"]),
-                dict(tag.split("=", 1) for tag in stored["tags"] if "=" in tag),
-            )
-            for stored in listed or ()
-        )
-        return sorted(all_snapshots, key=lambda snapshot: snapshot.moment)
+        snapshots = []
+        for stored in listed or ():
+            tags = dict(tag.split("=", 1) for tag in stored["tags"] if "=" in tag)
+            snapshots.append(ResticSnapshot(stored["id"], datetime.fromisoformat(stored["time"]), tags))
+        return sorted(snapshots, key=lambda snapshot: snapshot.moment)
 
     def unreadable(self) -> list[str]:
         """Return the ids of the backups that ``snapshots`` passes over, since their files are damaged."""
@@ -102,7 +98,7 @@ class Restic:
         """Delete ``snapshots``, and every byte that no other backup needs."""
         if names := [snapshot.name for snapshot in snapshots]:
             self._run("forget", *names)
-        # Also without any: the last run may have been killed between the two steps.
+        # Prune even if nothing was forgotten: the last run may have been killed between the two steps.
         self._run("prune", "--max-unused", "0")
 
     def check(self, part: int, parts: int) -> None:
@@ -131,11 +127,12 @@ class Restic:
     def _unlock(self) -> None:
         """Take away the locks that killed runs left; a restic that may be running keeps its own."""
         self._run("unlock")
-        # Restic takes any process of a lock's number for its holder, also one that is dead and not yet
-        # waited for, or that got the number after a restart.
+        # Restic keeps a lock as long as any process has the holder's id: even a zombie, or an unrelated
+        # process that got the id after a restart.
         names = (self._run("list", "locks", "--no-lock", "--quiet") or b"").decode().split()
         locks = [self._run("cat", "lock", name, "--no-lock", "--quiet", accepts=".") for name in names]
-        if locks and all(lock and _is_abandoned(json.loads(lock)) for lock in locks):
+        are_abandoned = all(lock and _is_abandoned(json.loads(lock)) for lock in locks)
+        if locks and are_abandoned:
             self._run("unlock", "--remove-all")
 
     def _run(self, *arguments: str, folder: Path | None = None, accepts: str = "") -> bytes | None:

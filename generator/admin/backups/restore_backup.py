@@ -93,7 +93,7 @@ def restore_backup(
         for name, value in settings.items():
             if value and git_output(state.repository, "config", f"cunwu.{name}") is None:
                 run_git(state.repository, "config", f"cunwu.{name}", value)
-        # What was restored from may be a copy of the place that the old server wrote to.
+        # The restored repository may be only a copy of the place that the old server backed up to.
         destination = without_password(parts.backup_destination(state.repository))
         for former in sorted({without_password(restic.place), metadata.get("place", "")} - {destination, ""}):
             remember_destination(state.repository, former, snapshot.tags["erasures"])
@@ -103,7 +103,7 @@ def restore_backup(
 
 
 def _take_over_backups(repository: Path, restic: Restic) -> None:
-    """Go on with the backups that were restored from, unless the server has working ones of its own."""
+    """Keep backing up to the restored repository, unless the server has working backups of its own."""
     if destination := parts.backup_destination(repository):
         with suppress(SetupError):
             open_backups(repository, destination).snapshots()
@@ -167,7 +167,7 @@ def _restore_lists(lists: Path, folder: Path, saved_tip: str, subject: str) -> I
 
 
 def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
-    # What waited before a later purge may hold what was erased.
+    # Lists that were waiting before a later purge may contain the purged data.
     if any(not (stage / parts.LISTS / path).exists() for path in purges_in(state.lists)):
         return
     if paths := list(restore_waiting(state.lists, state.repository, stage / parts.WAITING)):

@@ -1,4 +1,4 @@
-"""Brings a backup onto a new server, and publishes once nothing that the old one showed is missing."""
+"""Restores a backup onto a new server, and publishes once nothing that the old server showed is missing."""
 
 from __future__ import annotations
 
@@ -46,16 +46,16 @@ from generator.publish.storage.release_folders import current_release
 
 @dataclass(frozen=True, slots=True)
 class RestoreJob:
-    """What to restore from, and what the operator vouches for; ``given_log`` may be newer than the backup."""
+    """What to restore from, and what the operator confirms."""
 
     today: date
-    restic: Restic | None
-    snapshot: str
+    restic: Restic | None  # None if the records were pushed from a clone instead
+    snapshot: str  # the start of a backup's id, or "" for the newest
     home_folder: Path | None
-    given_log: LogFile | None
-    no_newer_log: bool
-    lists_synced: bool
-    accepts_older: bool
+    given_log: LogFile | None  # from --log; it may be newer than the backup
+    no_newer_log: bool  # --no-newer-log
+    lists_synced: bool  # --lists-synced
+    accepts_older: bool  # --accept-older
 
 
 def restore_server(state: ServerState, job: RestoreJob, console: Console) -> int:
@@ -127,7 +127,7 @@ def _require_newest_log(
                 "Supply a log of that length with --log"
             )
         )
-    # A copy that ends before ours says nothing about what came after.
+    # A given log that is shorter than the stored one cannot show whether later entries exist.
     if not is_vouched and (given_log is None or len(given_log.log) < len(stored)):
         entries = read_log(stored)[0]
         raise HaltError(
@@ -207,11 +207,11 @@ def _publish(state: ServerState, today: date, console: Console) -> int:
                 "earlier sites are not backed up, so the newest records are published now"
             )
         )
-    done = run_program(["sh", str(state.repository / "hooks" / NIGHT), "--no-backup"])
-    console.relay((done.stdout + done.stderr).decode("utf-8", "replace"))
-    if done.returncode:
-        is_unpublished = done.returncode == 1 and current_release(state.target) is None
-        return 3 if is_unpublished else done.returncode
+    result = run_program(["sh", str(state.repository / "hooks" / NIGHT), "--no-backup"])
+    console.relay((result.stdout + result.stderr).decode("utf-8", "replace"))
+    if result.returncode:
+        is_unpublished = result.returncode == 1 and current_release(state.target) is None
+        return 3 if is_unpublished else result.returncode
     config = load_config(state.work)
     lacking = lacking_files(config, config.settings.as_of or today)
     if lacking.lists:

@@ -25,9 +25,8 @@ def save_waiting(lists: Path, tip: str, folder: Path) -> int:
     for ref, commit in refs_below(lists, _BRANCHES).items():
         if ref in merged:
             continue
-        fields = git_text(lists, "diff-tree", "-r", "-z", "--no-commit-id", "--no-renames", commit).split(
-            "\0"
-        )
+        options = ("-r", "-z", "--no-commit-id", "--no-renames")
+        fields = git_text(lists, "diff-tree", *options, commit).split("\0")
         files = {path: change.split()[2:4] for change, path in zip(fields[::2], fields[1::2], strict=False)}
         for _before, blob in files.values():
             if blob.strip("0"):
@@ -45,7 +44,8 @@ def save_waiting(lists: Path, tip: str, folder: Path) -> int:
 def restore_waiting(lists: Path, repository: Path, folder: Path) -> Iterator[str]:
     """Put back the lists whose submission still waits in ``repository``.
 
-    Yields the paths of those that are left out, because the list that they would replace is another by now.
+
+    Yields the paths of the lists that are left out, because the list that they would replace has changed.
     """
     branches = json.loads((folder / _INDEX).read_bytes()) if (folder / _INDEX).is_file() else {}
     for ref in sorted((branches.keys() & refs_below(repository).keys()) - refs_below(lists).keys()):
@@ -63,12 +63,8 @@ def restore_waiting(lists: Path, repository: Path, folder: Path) -> Iterator[str
         tree = git_text(lists, "write-tree", extra=index)
         parent = git_text(lists, "rev-parse", "HEAD")
         text = f"tree {tree}\nparent {parent}\n{branches[ref]['text']}".encode("latin-1")
-        run_git(
-            lists,
-            "update-ref",
-            ref,
-            git_text(lists, "hash-object", "-w", "-t", "commit", "--stdin", content=text),
-        )
+        commit = git_text(lists, "hash-object", "-w", "-t", "commit", "--stdin", content=text)
+        run_git(lists, "update-ref", ref, commit)
 
 
 def _is_unchanged(lists: Path, path: str, before: str) -> bool:

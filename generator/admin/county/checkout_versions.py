@@ -70,8 +70,8 @@ def _first_commit(checkout: Path) -> str:
 
     The list's first line names all of content/, so older commits need not be read.
     """
-    selection = ("--first-parent", "--diff-filter=A", "--max-count=1")
-    added = git_text(checkout, "log", *selection, "--no-patch", "--format=%H", "--", MAINTENANCE_LIST)
+    options = ("--first-parent", "--diff-filter=A", "--max-count=1", "--no-patch", "--format=%H")
+    added = git_text(checkout, "log", *options, "--", MAINTENANCE_LIST)
     return added or "HEAD"
 
 

@@ -85,7 +85,8 @@ def engine_files(engine: EngineVersion) -> dict[str, bytes]:
 def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: str) -> dict[str, bytes]:
     """Return all files of a new county's repository; without answers, those of the made-up one.
 
-    ``private`` is where the lists of persons lie, as county.yaml writes it.
+
+    ``private`` is the folder of the lists of persons, as county.yaml writes it.
     """
     # The sample uses nearly every item, and has a copy of each schema to look at.
     engine = engine._replace(uses_built_in=answers is not None)
@@ -220,7 +221,10 @@ def _undone_on_failure(root: Path) -> Iterator[None]:
         yield
     except (OSError, SetupError, KeyboardInterrupt):
         for path in set(root.iterdir()) - before:
-            shutil.rmtree(path) if path.is_dir() else path.unlink()
+            if path.is_dir():
+                shutil.rmtree(path)
+            else:
+                path.unlink()
         raise
 
 

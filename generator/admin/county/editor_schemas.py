@@ -1,6 +1,6 @@
-"""Makes the JSON Schemas by which VS Code completes the keys of YAML files and marks slips.
+"""Generates the JSON Schemas with which VS Code completes the keys of YAML files and marks typos.
 
-They are looser than the reader, which stays the judge: what it takes in silence is not to be marked.
+They are looser than cunwu's own reader, so that the editor marks nothing that the reader accepts.
 """
 
 from __future__ import annotations
@@ -73,7 +73,7 @@ def _document(item: DisclosureItem) -> _Json:
     head = item.schema
     main = main_list(item.parts)
     in_head = [part for part in item.parts.values() if part.short.in_head]
-    # A candidate's row may hold what belongs to her round, and the head what belongs to all rows.
+    # A candidate's row may have the fields of its round, and the head may have fields that apply to all rows.
     shared = [head, *item.parts.values()] if main else []
     document = _mapping([*in_head, head], shared)
     for name, part in item.parts.items():
@@ -139,6 +139,8 @@ def _any_of(words: Iterable[str]) -> str:
         escaped = re.sub(r"[\\^$.*+?()[\]{}|]", r"\\\g<0>", word)
         parts = re.split("[ _-]", escaped)
         patterns.add(
-            "[ _-]?".join(re.sub("^[a-z]", lambda m: f"[{m[0]}{m[0].upper()}]", part) for part in parts)
+            "[ _-]?".join(
+                re.sub("^[a-z]", lambda letter: f"[{letter[0]}{letter[0].upper()}]", part) for part in parts
+            )
         )
     return f"^({'|'.join(sorted(patterns))})$"

@@ -23,7 +23,7 @@ from generator.core.values.finding import SetupError
 
 _WHEEL = re.compile(r"cunwu-(?P<version>[^-]+)(-[^-]+)?-py3-none-any\.whl")
 _DIGEST = re.compile(r"[0-9a-f]{64}")
-# Where pip writes down the file that it installed something from (PEP 610); from an index it writes none.
+# The file in which pip records a package's origin (PEP 610). An installation from an index has none.
 _ORIGIN = "direct_url.json"
 _HASH = "--hash=sha256:"
 _COMMIT = re.compile(r"cunwu @ git\+\S+@[0-9a-f]{40,64}")
@@ -32,19 +32,14 @@ _FORMAT = "cunwu-engine/1"
 
 
 class EngineLock(NamedTuple):
-    """``engine`` is the version, ``requirement`` the line for pip, ``hosts`` the pipelines' code hosts.
+    """The contents of a county's lock file."""
 
-    ``files`` holds the SHA-256 of each file as the engine wrote it, before any edit by the county.
-    ``language`` is the language of the comments in those files. ``uses_built_in`` means that the schemas and
-    profiles that the county lacks come from the engine.
-    """
-
-    engine: str
-    requirement: str
-    hosts: tuple[str, ...]
-    files: Mapping[str, str]
-    language: str = SOURCE
-    uses_built_in: bool = False
+    engine: str  # the version
+    requirement: str  # the line for pip
+    hosts: tuple[str, ...]  # the code hosts that have a pipeline
+    files: Mapping[str, str]  # the SHA-256 of each file as the engine wrote it, before the county's edits
+    language: str = SOURCE  # of the comments in those files
+    uses_built_in: bool = False  # the schemas and profiles that the county lacks come from the engine
 
     def content(self) -> bytes:
         """Return the bytes of the lock file."""
@@ -126,7 +121,7 @@ def _installed_digest() -> str:
         wheel = Path(url2pathname(urllib.parse.urlsplit(stored["url"]).path))
     except (ValueError, KeyError, TypeError, AttributeError):
         return ""
-    # The pip of Debian 12 notes only a hash that it was given; without one the file may still lie there.
+    # Debian 12's pip records a hash only if it was given one. Without it, the wheel may still be on disk.
     return digest if _DIGEST.fullmatch(digest) else _digest_of(wheel, package.read_text("RECORD") or "")
 
 

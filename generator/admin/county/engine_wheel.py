@@ -46,7 +46,7 @@ def carried_wheels(root: Path, requirement: str) -> list[Path]:
 def _packed(version: str) -> CarriedWheel:
     """Pack the running program; the same files give the same bytes."""
     files = {name: path.read_bytes() for name, path in program_files().items()}
-    if "+" not in version:  # pip would take two states of a checkout for the same
+    if "+" not in version:  # without a suffix, pip would treat two states of a checkout as one version
         version += f"+c{sha256(_record(files))[:10]}"
     package = distribution("cunwu")
     about = f"cunwu-{version}.dist-info"

@@ -17,7 +17,7 @@ from generator.read.formats.pinyin import typed
 _DIGITS = 12
 FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
 _KINDS = re.compile(r"(.+?)(?:街道办事处|街道|民族乡|镇|乡)")
-# Characters that names of places read otherwise than running text does: 长滩 is changtan.
+# Characters that are pronounced differently in place names than in running text: 长滩 is changtan.
 _IN_PLACE_NAMES = str.maketrans(
     {"长": "chang", "厦": "xia", "都": "du", "什": "shi", "重": "chong", "咀": "zui", "曾": "zeng"}
 )
@@ -140,5 +140,5 @@ def unused_folder(folder: str, taken: set[str]) -> str:
     free = folder
     while free in taken or free in RESERVED_SLUGS:
         free = f"{folder}-{number}"
-        number = number + 1
+        number += 1
     return free

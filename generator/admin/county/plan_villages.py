@@ -37,7 +37,7 @@ _LEVELS = (9, 6, 4)
 # The official lists shorten and misspell 委员会 in many ways, and some put a remark behind it.
 _COMMITTEE = re.compile(r"(.+?)((?:村|居|(?<=社区|嘎查))民?委[委员会]*)(?:社区|\(.*\))?")
 _ENDING = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查)")
-# The statisticians' stand-ins for land that has no committee.
+# The official lists have "virtual" entries for land that has no committee.
 _VIRTUAL = "虚拟"
 # Shorter addresses are kept for languages: en, bo.
 _SHORTEST = 3
@@ -88,9 +88,13 @@ def plan_villages(
         )
     problems += _repeated_codes([*offices, *listed])
     named = _township_names(listed, offices, townships, problems)
-    taken = {*RESERVED_SLUGS, *reserved, *(v.slug for v in existing), *(t.folder for t in townships)}
+    taken = {*RESERVED_SLUGS, *reserved}
+    taken.update(village.slug for village in existing)
+    taken.update(township.folder for township in townships)
     by_name = {_township_name(township.name): township for township in townships}
-    for name in dict.fromkeys([*(_township_name(row.name) for row in offices), *(n for _row, n in named)]):
+    township_names = [_township_name(row.name) for row in offices]
+    township_names += (name for _row, name in named)
+    for name in dict.fromkeys(township_names):
         if name not in by_name:
             members = [row for row, township in named if township == name]
             heads = [row for row in offices if _township_name(row.name) == name]
@@ -101,7 +105,7 @@ def plan_villages(
                     "If the county administers it, first name it with --township NAME=CODE"
                 )
                 problems.append([*heads, *members][0].problem("code", text.format(name=name, code=code)))
-            folder = unused_folder(township_folder(name) or code, taken | {r.slug for r in listed})
+            folder = unused_folder(township_folder(name) or code, taken | {row.slug for row in listed})
             by_name[name] = TownshipAnswer(name, code, folder)
             taken.add(folder)
     new = _new_rows([(row, by_name[name]) for row, name in named], county, existing, problems)
@@ -120,12 +124,16 @@ def plan_villages(
         row.problem("households", text) for row, village in new if row.households and not village.households
     )
     notes += _notes(villages, listed, existing)
-    return VillagePlan(tuple(t for t in by_name.values() if t not in townships), villages, tuple(notes))
+    return VillagePlan(
+        tuple(township for township in by_name.values() if township not in townships), villages, tuple(notes)
+    )
 
 
 def plan_additions(rows: Sequence[ListRow], county: County, settings: Settings) -> VillagePlan:
     """Return what ``rows`` add to a county that exists; raises ListError."""
-    townships = [TownshipAnswer(t.name, t.code, t.folder) for t in county.townships]
+    townships = [
+        TownshipAnswer(township.name, township.code, township.folder) for township in county.townships
+    ]
     code = settings.county_code.ljust(12, "0")
     reserved = (*settings.languages, *(own_folders(settings.root) if settings.root else ()))
     return plan_villages(rows, code, townships, county.villages, reserved)
@@ -147,8 +155,9 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
         )
     if not CODE.fullmatch(code):
         raise AnswerError(_("Enter the 12-digit division code"))
-    owners = [v.name for v in county.villages if code in (v.code, *v.former_codes)]
-    if owners := owners or [namesake.name for namesake in county.townships if namesake.code == code]:
+    owners = [village.name for village in county.villages if code in (village.code, *village.former_codes)]
+    owners += (other.name for other in county.townships if other.code == code)
+    if owners:
         raise AnswerError(
             _("The division code {code} already belongs to {other}; check it").format(
                 code=code, other=owners[0]
@@ -262,8 +271,10 @@ def _township_names(
 ) -> list[tuple[ListRow, str]]:
     """Return each row with its township's name: its own cell, or else what its code leads to."""
     names: dict[str, set[str]] = {}
-    for code, name in [*((o.code, o.name) for o in offices), *((t.code, t.name) for t in known)]:
-        names.setdefault(code, set()).add(_township_name(name))
+    for office in offices:
+        names.setdefault(office.code, set()).add(_township_name(office.name))
+    for township in known:
+        names.setdefault(township.code, set()).add(_township_name(township.name))
     stated: dict[str, set[str]] = {}
     for row in rows:
         if row.township:
@@ -366,7 +377,7 @@ def _new_rows(
         name, kind = _name_and_kind(row, township.name)
         owners = [village for village in villages if row.code in (village.code, *village.former_codes)]
         spellings = (plain(name), plain(row.name))
-        if any(plain(v.name) in spellings and v.township == township.folder for v in owners):
+        if any(plain(owner.name) in spellings and owner.township == township.folder for owner in owners):
             continue
         if township.folder not in neighbours:
             neighbours[township.folder] = [*_current_villages(villages, township.folder)]
@@ -418,16 +429,19 @@ def _short_slug(village: VillageAnswer) -> str:
 def _notes(
     villages: Sequence[VillageAnswer], rows: Sequence[ListRow], existing: Sequence[Village]
 ) -> Iterator[str]:
-    running = [v for v in existing if v.kind in _KINDS and v.valid_to is None]
+    running = [village for village in existing if village.kind in _KINDS and village.valid_to is None]
     slugs: dict[str, list[str]] = {}
-    for name, slug in [*((v.name, v.slug) for v in running), *((v.name, v.slug) for v in villages)]:
-        slugs.setdefault(name, []).append(slug)
+    for village in running:
+        slugs.setdefault(village.name, []).append(village.slug)
+    for added in villages:
+        slugs.setdefault(added.name, []).append(added.slug)
     for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
         yield _("There is more than one {name}; their slugs are {slugs}").format(
             name=name, slugs=_(", ").join(slugs[name])
         )
     codes = {row.code for row in rows}
-    if absent := [v.name for v in running if codes.isdisjoint((v.code, *v.former_codes))]:
+    absent = [village.name for village in running if codes.isdisjoint((village.code, *village.former_codes))]
+    if absent:
         names = _(", ").join(absent[:5]) + ("…" if absent[5:] else "")
         yield ngettext(
             "{count} existing village is not in the list and was left unchanged: {names}",

@@ -92,7 +92,9 @@ def po_text(state: TranslationStatus) -> str:
     for entry in state.entries:
         positions = [(location, 0) for location in entry.places]
         identity = (entry.message, entry.message) if entry.is_counted else entry.message
-        translation = entry.forms if entry.is_counted else (entry.forms[0] if entry.forms else "")
+        translation: _Forms | str = entry.forms
+        if not entry.is_counted:
+            translation = entry.forms[0] if entry.forms else ""
         catalogue.add(identity, translation or None, locations=positions, context=entry.context or None)
     buffer = io.BytesIO()
     write_po(buffer, catalogue, omit_header=True, width=0, include_lineno=False)
@@ -198,9 +200,11 @@ def _of_item(item: DisclosureItem) -> Iterator[str]:
     yield from (item.title, item.description, item.question, *item.schemes.values())
     yield from (reminder.text for reminder in item.reminders)
     yield from (text for rule in item.answers for text in rule.terms)
-    yield from item.things.steps.values() if item.things is not None else ()
+    if item.things is not None:
+        yield from item.things.steps.values()
     yield from (guide.asked[0] for guide in item.guides)
-    yield from (item.entitlement.title,) if item.entitlement is not None else ()
+    if item.entitlement is not None:
+        yield item.entitlement.title
     yield from _of_schema(item.schema)
     for name, part_schema in item.parts.items():
         yield from (name, part_schema.title)

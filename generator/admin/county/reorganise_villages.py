@@ -84,7 +84,7 @@ def renamed(config: CountyConfig, village: Village, name: str, code: str) -> dic
     path = config.settings.content / village.folder / _VILLAGE
     values: dict[str, object] = {}
     if name and name != village.name:
-        # The titles of its earlier tables go on naming it as it was.
+        # The titles of its earlier tables still use the former name.
         values |= {"name": name, "former_names": list(dict.fromkeys((*village.former_names, village.name)))}
     if code and code != village.code:
         former = dict.fromkeys(old for old in (*village.former_codes, village.code) if old != code)

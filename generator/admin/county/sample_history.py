@@ -24,7 +24,7 @@ _Line = tuple[bytes, str, _Step]
 
 
 def replay_sample(root: Path, files: Mapping[str, bytes]) -> str:
-    """Give ``root``, where ``files`` lie, a history that ends in them; return its last commit's id."""
+    """Give ``root``, which contains ``files``, a history that ends in them; return its last commit's id."""
     init_repository(root)
     return import_commits(root, _commits(files))
 
@@ -66,7 +66,7 @@ def _commits(files: Mapping[str, bytes]) -> Iterator[DatedCommit]:
 
 
 def _registers(files: Mapping[str, bytes], first: date, last: date) -> Iterator[tuple[str, list[_Line]]]:
-    """Yield each register with its lines; one that names no day, as its heading, is there from the first."""
+    """Yield each register with its lines. A line without a date, such as the header, is dated ``first``."""
     schemas = (name for name in files if name.startswith("schemas/"))
     items = {title: Path(name).stem for name in schemas for title in _TITLE.findall(files[name])}
     items |= {item.encode(): item for item in items.values()}

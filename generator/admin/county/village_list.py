@@ -50,20 +50,12 @@ class ListError(AnswerError):
     """All that is wrong with a list of villages, each problem with its cell."""
 
     def __init__(self, problems: Sequence[str]) -> None:
-        self.problems = lines = list(dict.fromkeys(problems))
-        rest = (
-            [_("And {count} more").format(count=len(lines) - _MAX_PROBLEMS)] if lines[_MAX_PROBLEMS:] else []
-        )
-        super().__init__(
-            join_texts(
-                "\n  ",
-                [
-                    _("The list of villages needs correcting first; nothing was created:"),
-                    *lines[:_MAX_PROBLEMS],
-                    *rest,
-                ],
-            )
-        )
+        self.problems = list(dict.fromkeys(problems))
+        lines = [_("The list of villages needs correcting first; nothing was created:")]
+        lines += self.problems[:_MAX_PROBLEMS]
+        if len(self.problems) > _MAX_PROBLEMS:
+            lines.append(_("And {count} more").format(count=len(self.problems) - _MAX_PROBLEMS))
+        super().__init__(join_texts("\n  ", lines))
 
 
 class ListRow(NamedTuple):
@@ -105,9 +97,8 @@ def read_village_list(path: Path) -> list[ListRow]:
     from generator.importer.workbooks.open_file import open_workbook
 
     workbook, findings = open_workbook(content, file)
-    problems = [
-        file + _(": ") + r.finding.message + _(". ") + r.finding.hint for r in findings if r.finding.is_error
-    ]
+    errors = [located.finding for located in findings if located.finding.is_error]
+    problems = [file + _(": ") + error.message + _(". ") + error.hint for error in errors]
     if any(grid.seen for grid in workbook.grids):
         problems.append(
             _("{file}: codes in a photograph may be misread. Use a spreadsheet").format(file=file)
@@ -118,7 +109,8 @@ def read_village_list(path: Path) -> list[ListRow]:
             if not grid.is_hidden:
                 sheet = file if len(workbook.grids) == 1 else f"{file} {grid.name}"
                 read = list(_rows_of(grid, sheet, problems))
-                problems += [] if problems else _wrong_total(grid, sheet, read)
+                if not problems:
+                    problems += _wrong_total(grid, sheet, read)
                 rows += read
     if not rows and not problems:
         problems.append(
@@ -175,16 +167,17 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
 
 
 def _wrong_total(grid: Grid, sheet: str, rows: Sequence[ListRow]) -> list[str]:
-    """Return a problem where a sheet's total rows count other than the villages that were read."""
-    totals = [
-        (line, column, int(match[1]))
-        for line, texts in enumerate(([_text(cell) for cell in row] for row in grid.rows), start=1)
-        if {"合计", "总计"}.intersection(texts)
-        for column, text in enumerate(texts)
-        if (match := re.fullmatch("([0-9]{1,5})个村?", text))
-    ]
+    """Return a problem if a sheet's total rows disagree with the number of villages that were read."""
+    totals = []
+    for line, cells in enumerate(grid.rows, start=1):
+        texts = [_text(cell) for cell in cells]
+        if {"合计", "总计"}.isdisjoint(texts):
+            continue
+        for column, cell_text in enumerate(texts):
+            if match := re.fullmatch("([0-9]{1,5})个村?", cell_text):
+                totals.append((line, column, int(match[1])))
     count = sum(bool(VILLAGE_NAME.fullmatch(row.name)) for row in rows)
-    stated = [total[2] for total in totals]
+    stated = [total for _line, _column, total in totals]
     if not rows or not totals or {count, len(rows)} & {*stated, sum(stated)}:
         return []
     text = _(
@@ -201,9 +194,13 @@ def _text(cell: Cell) -> str:
 
 
 def plain_text(typed: str) -> str:
-    """Return a name or code without what offices type around it; a home-made character stays."""
+    """Return a name or code without the spaces and marks typed around it; private-use characters stay."""
     normalised = unicodedata.normalize("NFKC", typed)
-    kept = (c for c in normalised if c.isprintable() or c.isspace() or unicodedata.category(c) == "Co")
+    kept = (
+        character
+        for character in normalised
+        if character.isprintable() or character.isspace() or unicodedata.category(character) == "Co"
+    )
     # Offices put an apostrophe before a code to keep its digits.
     text = _with_word_spaces("".join(kept)).lstrip("'")
     return re.sub(r'^="([0-9]+)"$|^([0-9]+)\.0+$', r"\1\2", text)
@@ -244,13 +241,17 @@ def _columns(texts: Sequence[Sequence[str]], first: int, sheet: str, problems: l
     for column in range(len(texts[0])):
         above = ["", *dict.fromkeys(row[column] for row in texts[:first] if row[column])]
         # The lowest header counts, read together with the one that spans it: 乡镇 above 代码.
-        roles = (_role(above[i - 1] + above[i]) or _role(above[i]) for i in range(len(above) - 1, 0, -1))
+        roles = (
+            _role(above[level - 1] + above[level]) or _role(above[level])
+            for level in range(len(above) - 1, 0, -1)
+        )
         positions.setdefault(next(filter(None, roles), ""), []).append(column)
     for role, pattern in _CELL_PATTERNS.items():
         counts = {
-            c: sum(bool(pattern.fullmatch(row[c])) for row in texts[first:]) for c in positions.get("", ())
+            candidate: sum(bool(pattern.fullmatch(row[candidate])) for row in texts[first:])
+            for candidate in positions.get("", ())
         }
-        alike = [c for c, count in counts.items() if count and count == max(counts.values())]
+        alike = [candidate for candidate, count in counts.items() if count and count == max(counts.values())]
         if role not in positions and alike:
             positions[role] = alike
             positions[""] = [column for column in positions[""] if column not in alike]
@@ -289,7 +290,7 @@ def _stray_code(row: Sequence[str], columns: Mapping[str, int]) -> int | None:
     """Return the column in which a row has a village's code though the codes appear in another, or None."""
     codes = (column for column, text in enumerate(row) if CODE.fullmatch(text))
     has_village = any(VILLAGE_NAME.fullmatch(text) for text in row)
-    return next((c for c in codes if has_village and c != columns.get("township_code")), None)
+    return next((column for column in codes if has_village and column != columns.get("township_code")), None)
 
 
 def _is_filler_row(name: str, code: str) -> bool:
@@ -321,7 +322,7 @@ def _row_problem(
             "This row is hidden or struck out: restore it if the village still exists, or delete it"
         )
     for column, text in enumerate(row):
-        # 「由某村并入」 appears beside the village that goes on.
+        # A remark such as 「由某村并入」 (absorbed another village) is about a village that still exists.
         if _ENDED.search(text) and not text.startswith(("由", "原")):
             return column, _(
                 "This says that the village was dissolved or merged. If it no longer exists, delete the row; "

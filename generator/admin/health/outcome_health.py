@@ -65,7 +65,7 @@ def examine_outcomes(server_paths: ServerPaths, today: date) -> Iterator[HealthR
 def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) -> Iterator[HealthReading]:
     """Yield whether the lists and receipts that the pages name are here; raises SetupError."""
     lacking = lacking_files(config, config.settings.as_of or today)
-    # A clone need not hold what others handed in.
+    # Missing files are only a warning in a clone, which need not have what other people submitted.
     state = Health.BAD if places.store is not None else Health.DOUBTFUL
     advice = _("Ask those who submitted them to run cunwu sync")
     if lacking.lists:
@@ -79,12 +79,7 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
         message = _("Lists that do not match their commitment and are not shown ({count}): {paths}").format(
             **_count_and_paths(lacking.stale)
         )
-        yield HealthReading(
-            "seals",
-            Health.BAD,
-            message,
-            translate_message(RENEW_COMMITMENT),
-        )
+        yield HealthReading("seals", Health.BAD, message, translate_message(RENEW_COMMITMENT))
     if lacking.receipts:
         message = _("Records whose receipts are missing here or were changed ({count}): {paths}").format(
             **_count_and_paths(lacking.receipts)
@@ -101,10 +96,10 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
 
 
 def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
-    return {
-        "count": len(paths),
-        "paths": _(", ").join(paths[:_MAX_PATHS_LISTED]) + "……" * (len(paths) > _MAX_PATHS_LISTED),
-    }
+    listed = _(", ").join(paths[:_MAX_PATHS_LISTED])
+    if len(paths) > _MAX_PATHS_LISTED:
+        listed += "……"
+    return {"count": len(paths), "paths": listed}
 
 
 def _check_served_site(server_paths: ServerPaths) -> HealthReading:
@@ -173,7 +168,8 @@ def _is_behind(store: Path, work: Path, served: str) -> bool:
         arguments = ("diff", "--quiet", "--end-of-options", commit, "HEAD", "--", *paths)
         return bool(commit) and try_git(store, *arguments).returncode == 1
 
-    # A setting that changes no page makes no release, but the publishing script notes how far it came.
+    # A setting that changes no page creates no release, but the publishing script records the last commit
+    # that it examined.
     note = work / ".git/cunwu-looked"
     last_examined = note.read_text("utf-8").strip().partition(" ")[2] if note.is_file() else ""
     has_new_config = differs(served, *SET_UP_PATHS) and differs(last_examined, *SET_UP_PATHS)

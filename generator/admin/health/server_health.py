@@ -36,7 +36,7 @@ _LONGEST_STEP = timedelta(hours=2)
 _CERTIFICATE_WARNING = timedelta(days=21)
 _MIN_FREE_BYTES = 2 * 1024**3
 _MIN_FREE_FRACTION = 0.05
-# With less nothing can be published any more.
+# With less free space than this, nothing can be published.
 _NO_SPACE = 100 * 1024**2
 _CLOCK_TOLERANCE = timedelta(minutes=10)
 _CERTIFICATE = re.compile(r"^\s*ssl_certificate\s+\"?([^;\"]+)\"?\s*;", re.MULTILINE)
@@ -111,7 +111,8 @@ def _clock(server_paths: ServerPaths, now: datetime) -> HealthReading:
     committed = (
         git_output(server_paths.root, "log", "-1", "--format=%ct") if server_paths.root.is_dir() else None
     )
-    moments += [datetime.fromtimestamp(int(committed), UTC)] if committed else []
+    if committed:
+        moments.append(datetime.fromtimestamp(int(committed), UTC))
     now_text = now.astimezone().strftime("%Y-%m-%d %H:%M %z")
     if moments and max(moments) > now + _CLOCK_TOLERANCE:
         return HealthReading(
@@ -182,7 +183,12 @@ def _disk(folder: Path) -> HealthReading:
     is_full = free < min(_MIN_FREE_BYTES, total * _MIN_FREE_FRACTION * 4)
     message = _("{folder} has {free:.1f} GB left").format(folder=folder, free=free / 1024**3)
     advice = _("Free up space, or keep fewer sites with cunwu publish --keep")
-    state = Health.BAD if free < _NO_SPACE else Health.DOUBTFUL if is_full else Health.GOOD
+    if free < _NO_SPACE:
+        state = Health.BAD
+    elif is_full:
+        state = Health.DOUBTFUL
+    else:
+        state = Health.GOOD
     return HealthReading("disk", state, message, advice if is_full else "")
 
 
@@ -285,15 +291,12 @@ def _certificates(server_paths: ServerPaths, now: datetime) -> Iterator[HealthRe
             )
             continue
         message = _("{path} is valid until {day}").format(path=path, day=end.date().isoformat())
-        state = (
-            Health.BAD if end < now else Health.DOUBTFUL if end < now + _CERTIFICATE_WARNING else Health.GOOD
-        )
-        yield HealthReading(
-            "certificate",
-            state,
-            message,
-            "" if state == Health.GOOD else _("Renew the certificate, then reload the web server"),
-        )
+        if end >= now + _CERTIFICATE_WARNING:
+            yield HealthReading("certificate", Health.GOOD, message)
+        else:
+            state = Health.BAD if end < now else Health.DOUBTFUL
+            advice = _("Renew the certificate, then reload the web server")
+            yield HealthReading("certificate", state, message, advice)
 
 
 def _nginx_certificates(server_paths: ServerPaths) -> Iterator[Path]:
@@ -374,7 +377,6 @@ def _last_night(store: Path, now: datetime) -> HealthReading:
     message = _("Last successful nightly publication: {moment}").format(
         moment=last_success.astimezone().strftime("%Y-%m-%d %H:%M")
     )
-    return HealthReading(
-        "night",
-        *((Health.GOOD, message) if now - last_success < ONE_NIGHT else (Health.BAD, message, advice)),
-    )
+    if now - last_success < ONE_NIGHT:
+        return HealthReading("night", Health.GOOD, message)
+    return HealthReading("night", Health.BAD, message, advice)

@@ -54,7 +54,8 @@ def examine_size(paths: ServerPaths, config: CountyConfig, today: date) -> Itera
 
 def _last_note(root: Path) -> str:
     """Return the message of the last commit of the log that a pipeline made, or ""."""
-    return git_output(root, "log", "-1", "--format=%B", f"--grep=^{HOST_TRAILER}: ", "--", LOG) or ""
+    options = ("-1", "--format=%B", f"--grep=^{HOST_TRAILER}: ")
+    return git_output(root, "log", *options, "--", LOG) or ""
 
 
 def _pages_host(root: Path, note: str) -> str:

@@ -139,10 +139,10 @@ def _check_signing_key(state: ServerState) -> HealthReading:
     # The hook finds the server's own key among the signers by this file.
     public_key_file = key.with_name(f"{key.name}.pub")
     is_server_key = key == server_key(state.repository)
-    if not public or (
-        is_server_key
-        and not (os.access(public_key_file, os.R_OK) and public[0] in public_key_file.read_bytes())
-    ):
+    is_usable = bool(public)
+    if is_usable and is_server_key:
+        is_usable = os.access(public_key_file, os.R_OK) and public[0] in public_key_file.read_bytes()
+    if not is_usable:
         message = _(
             "The key {file} that signs the log is missing, unreadable, or does not match its public key"
         ).format(file=key)

@@ -1,6 +1,8 @@
 """Rewrites a table without the rows that only repeat others.
 
-A total goes. A row that begins with 其中 ("of which") moves into the remark of the row that it breaks down.
+
+A total is removed. A row that begins with 其中 ("of which") moves into the remark of the row that it breaks
+down.
 """
 
 from __future__ import annotations
@@ -29,9 +31,9 @@ def without_stray_rows(resource: Resource) -> bytes | None:
     totals = _labels(resource, "total-stray")
     breakdowns = _labels(resource, "of-which-stray")
     labels = totals | breakdowns
-    rows = (
-        read_rows(resource.committed, table.schema, resource.path) if labels and resource.committed else None
-    )
+    if not labels or not resource.committed:
+        return None
+    rows = read_rows(resource.committed, table.schema, resource.path)
     if rows is None or resource.item.has_check(RunningBalance):
         return None
     # Rows are found by their index, so the reader must have left out none above them.
@@ -72,11 +74,14 @@ def _labels(resource: Resource, code: str) -> dict[int, str]:
 def _is_sum(table: Table, total: int, entries: Collection[int]) -> bool:
     """Return whether all the money in row ``total`` adds up; rates and months are not added."""
     figures = [field for field in table.schema.fields if field.is_numeric and field.role != "standard"]
-    money = [field for field in figures if field.role == "amount"] or [
-        field for field in figures if money_factor(field.unit)
-    ]
-    columns = [amounts for field in money or figures if (amounts := table.amounts(field.name))[total]]
-    return bool(columns) and all(cells[total] == sum(cells[row] for row in entries) for cells in columns)
+    money = [field for field in figures if field.role == "amount"]
+    if not money:
+        money = [field for field in figures if money_factor(field.unit)]
+    columns = [table.amounts(field.name) for field in money or figures]
+    totalled = [amounts for amounts in columns if amounts[total]]
+    if not totalled:
+        return False
+    return all(amounts[total] == sum(amounts[row] for row in entries) for amounts in totalled)
 
 
 def _parts_by_whole(labels: Mapping[int, str]) -> Mapping[int, Sequence[int]]:
@@ -89,16 +94,22 @@ def _parts_by_whole(labels: Mapping[int, str]) -> Mapping[int, Sequence[int]]:
 
 
 def _is_within(table: Table, part: int, whole: int) -> bool:
-    money = (table.column(f.name) for f in table.schema.fields if f.role in ("amount", "income", "expense"))
-    return all(ZERO <= (amounts[part] or ZERO) <= (amounts[whole] or ZERO) for amounts in money)
+    """Return whether each amount of the row ``part`` is between zero and that of the row ``whole``."""
+    for field in table.schema.fields:
+        if field.role in ("amount", "income", "expense"):
+            amounts = table.column(field.name)
+            if not ZERO <= (amounts[part] or ZERO) <= (amounts[whole] or ZERO):
+                return False
+    return True
 
 
 def _remark(rows: CanonicalRows, part: int, whole: int, label: str) -> str:
     """Return the label of row ``part`` with its figures, and whatever else differs from row ``whole``."""
-    details = (
-        f"{field.name} {text} {field.unit}".rstrip()
-        for field in rows.schema.fields
-        if field.name != label and (text := rows.cell(part, field.name))
-        if field.is_numeric or text != rows.cell(whole, field.name)
-    )
+    details = []
+    for field in rows.schema.fields:
+        if field.name == label:
+            continue
+        text = rows.cell(part, field.name)
+        if text and (field.is_numeric or text != rows.cell(whole, field.name)):
+            details.append(f"{field.name} {text} {field.unit}".rstrip())
     return f"{rows.cell(part, label)}（{'，'.join(details)}）"

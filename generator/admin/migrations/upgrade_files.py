@@ -79,14 +79,16 @@ class UpgradeStep:
         return self.action in (FileAction.ADDED, FileAction.CHANGED, FileAction.REMOVED)
 
     def counts(self) -> tuple[int, int]:
-        """Return how many lines would come and how many would go."""
+        """Return how many lines would be added, and how many removed."""
         old, new = ((content or b"").splitlines() for content in (self.before, self.after))
-        blocks = [
-            block
-            for block in SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
-            if block[0] != "equal"
-        ]
-        return sum(b[4] - b[3] for b in blocks), sum(b[2] - b[1] for b in blocks)
+        added = 0
+        removed = 0
+        matcher = SequenceMatcher(None, old, new, autojunk=False)
+        for tag, old_start, old_end, new_start, new_end in matcher.get_opcodes():
+            if tag != "equal":
+                added += new_end - new_start
+                removed += old_end - old_start
+        return added, removed
 
 
 @dataclass(frozen=True, slots=True)
@@ -224,9 +226,8 @@ def apply_upgrade(root: Path, upgrade: Upgrade) -> None:
     for step in upgrade.steps:
         if step.action is FileAction.REMOVED:
             (root / step.path).unlink()
-    for path in {*carried_wheels(root, upgrade.old.requirement)} - {
-        *carried_wheels(root, upgrade.new.requirement)
-    }:
+    old_wheels = set(carried_wheels(root, upgrade.old.requirement))
+    for path in old_wheels.difference(carried_wheels(root, upgrade.new.requirement)):
         path.unlink()
     if upgrade.wheel:
         write_repository_files(root, {upgrade.wheel.path: upgrade.wheel.content})
@@ -264,13 +265,13 @@ def _with_built_in(
 
 
 def _file_action(base: str | None, before: bytes | None, after: bytes | None) -> FileAction | None:
-    theirs = None if after is None else sha256(after)
+    shipped_digest = None if after is None else sha256(after)
     if before is None:
         return FileAction.ADDED if base is None else FileAction.GONE
     # Git for Windows checks files out with its own line ends.
     if base in (sha256(before), sha256(before.replace(b"\r\n", b"\n"))):
-        return FileAction.REMOVED if theirs is None else FileAction.CHANGED
-    return FileAction.EDITED if theirs == base else FileAction.KEPT
+        return FileAction.REMOVED if shipped_digest is None else FileAction.CHANGED
+    return FileAction.EDITED if shipped_digest == base else FileAction.KEPT
 
 
 def _read_if_present(path: Path) -> bytes | None:

@@ -90,7 +90,9 @@ def plan_records(config: CountyConfig, as_of: date) -> RecordsUpgrade:
     logged = log_by_folder(read_log(log.read_bytes())[0]) if log.is_file() else {}
     county = walk_county(config)
     content = config.display_path(config.settings.content)
-    tasks = [(v, text) for v in county.villages if (text := logged.get(f"{content}/{v.folder}"))]
+    tasks = [
+        (village, text) for village in county.villages if (text := logged.get(f"{content}/{village.folder}"))
+    ]
     job = CheckJob(config, county.townships, as_of)
     plans = list(parallel_map(_plan_village, tasks, make_state=partial(CheckWorker, job))) if tasks else []
     return RecordsUpgrade(
@@ -130,23 +132,29 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
         if published.get(record_name(resource)) == resource.sha256 and (new := without_stray_rows(resource)):
             then = _held_back(_checked(worker, village, listing, {**folded, path: new}))
             if then.keys() <= held.keys() - {path}:
-                held, folded[path] = then, new
+                held = then
+                folded[path] = new
                 steps.append(UpgradeStep(path, FileAction.CHANGED, resource.committed, new))
-    findings = [f for r in held.values() if record_name(r) in published for f in r.errors]
+    findings: list[Finding] = []
+    for resource in held.values():
+        if record_name(resource) in published:
+            findings += resource.errors
     leaks = map(finding_of, worker.gate.leaks_of_records(village, listing))
     findings += (leak for leak in leaks if record_of(leak.place.file) in published)
-    shown = [r for r in resources if not r.is_held_back and published.get(record_name(r)) == r.sha256]
+    shown = []
+    doubts = []
+    for resource in resources:
+        if not resource.is_held_back and published.get(record_name(resource)) == resource.sha256:
+            shown.append(resource)
+        for finding in resource.findings:
+            if finding.code in ("shown-doubt", NOTE) or (finding.is_error and not resource.errors):
+                doubts.append(finding)
     return RecordsUpgrade(
-        tuple(steps),
-        tuple(finding for finding in findings if finding.is_error),
-        tuple(_reread(shown, logged)),
-        tuple(
-            f
-            for r in resources
-            for f in r.findings
-            if f.code in ("shown-doubt", NOTE) or (f.is_error and not r.errors)
-        ),
-        paths_to_review(shown, logged),
+        steps=tuple(steps),
+        errors=tuple(finding for finding in findings if finding.is_error),
+        reread=tuple(_reread(shown, logged)),
+        doubts=tuple(doubts),
+        to_review=paths_to_review(shown, logged),
     )
 
 
@@ -181,7 +189,7 @@ def _reread(shown: Sequence[Resource], logged: str) -> Iterator[Reread]:
 
 
 def _published(logged: str) -> Iterator[tuple[str, str]]:
-    """Yield name and SHA-256 of each logged record, but for those that are known to be held back."""
+    """Yield the name and SHA-256 of each logged record, except those that are known to be held back."""
     lines = logged_lines(logged)
     shown = {record: aspects for line in lines for record, aspects in line.shown.items()}
     first_shown = next((line.number for line in lines if line.shown), 0)

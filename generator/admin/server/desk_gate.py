@@ -1,4 +1,4 @@
-"""The gate: all that the desk may have done as the server's user.
+"""The gate, through which the desk has the server's user do a few permitted things.
 
 It may fetch and push as the pusher "desk", store the copy of its accounts that is backed up, read the red
 flags that the server has made, and keep a standby running for the hooks of its pushes. A desk with a user of
@@ -49,9 +49,10 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
         case ["upload-pack" | "receive-pack" as verb, folder] if folder in (repository, lists):
             return _git(streams, repository, verb, folder)
         case [verb] if verb == STAND_BY:
-            # It ends with the desk's end of its input, and says nothing to the desk.
+            # The standby exits when the desk closes its input, and prints nothing to the desk.
             quiet = (streams[0], subprocess.DEVNULL, subprocess.DEVNULL)
-            return _call(quiet, repository, sys.executable, "-P", "-m", "generator.cli", "--stand-by")
+            standby = (sys.executable, "-P", "-m", "generator.cli", "--stand-by")
+            return _call(quiet, repository, *standby)
         case [verb] if verb == IS_READY:
             has_records = ("--git-dir", repository, "rev-parse", "--verify", "--quiet", "HEAD")
             return NOT_YET if is_restoring else _git(streams, repository, *has_records)
@@ -82,7 +83,7 @@ def _call(streams: Sequence[int], repository: str, *command: str) -> int:
         with suppress(OSError):
             status = Path(repository).stat()
             variables["CUNWU_STANDBY"] = f"cunwu-{status.st_dev}-{status.st_ino}"
-    # A push publishes, which takes both cores for seconds; the pages that people wait for go first.
+    # A push publishes, which occupies both cores for seconds, so it runs below the priority of web requests.
     return subprocess.call([*_POLITELY, *command], stdin=source, stdout=output, stderr=errors, env=variables)
 
 

@@ -109,7 +109,7 @@ class DeskService:
                 path=PATH,
                 command=_unit_command(self.command()),
                 gate=gate,
-                # Only commands have variables.
+                # systemd expands variables only in commands, so "$" is not doubled here.
                 home=unit_word(str(self.paths.home)).replace("$$", "$"),
             ),
         }

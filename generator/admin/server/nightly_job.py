@@ -96,4 +96,7 @@ def job_name(repository: Path) -> str:
 def unit_word(word: str) -> str:
     """Return a word as a command in a systemd unit writes it."""
     word = re.sub(r"[%$]", r"\g<0>\g<0>", word)
-    return '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", word)) if re.search(r"""[\s"'\\]""", word) else word
+    if not re.search(r"""[\s"'\\]""", word):
+        return word
+    escaped = re.sub(r'["\\]', r"\\\g<0>", word)
+    return f'"{escaped}"'

@@ -67,7 +67,10 @@ def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
     write_atomic(path, text.encode(), mode=0o644)
     result = run_program([nginx, "-t", "-q"])
     if result.returncode:
-        path.unlink() if before is None else write_atomic(path, before, mode=0o644)
+        if before is None:
+            path.unlink()
+        else:
+            write_atomic(path, before, mode=0o644)
         problem = result.stderr.decode("utf-8", "replace").strip()
         raise SetupError(
             _("nginx refuses the new configuration; the former one is unchanged: {problem}").format(
@@ -79,7 +82,7 @@ def serve_by_nginx(path: Path, text: str, *, has_systemd: bool) -> bool:
 
 
 def install_services(etc: Path, units: Mapping[str, str]) -> None:
-    """Write systemd's ``units`` below ``etc``, and start them anew; raises SetupError."""
+    """Write systemd's ``units`` below ``etc``, and restart them; raises SetupError."""
     for name, content in units.items():
         write_atomic(etc / "systemd/system" / name, content.encode(), mode=0o644)
     for words in (("daemon-reload",), ("enable", *units), ("restart", *units)):

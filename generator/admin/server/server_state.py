@@ -17,24 +17,18 @@ _SETTINGS = "site_config/county.yaml"
 
 @dataclass(frozen=True, slots=True)
 class ServerState:
-    """A server's paths; any but ``repository`` may not exist yet.
+    """A server's paths; any but ``repository`` may not exist yet."""
 
-    ``repository`` and ``lists`` are bare. ``lists`` also carries the receipts, one ref for each. ``work`` and
-    ``lists_work`` are their clones, and ``receipts`` is the store from which pages are built; the county's
-    settings name the last two, so they are None before the first push. ``key`` signs the log. ``timestamp``
-    is the address of the time stamp authority, or ""; its stamps are committed beside the log. ``target`` is
-    the folder of releases.
-    """
-
-    repository: Path
-    lists: Path
-    work: Path
-    target: Path
-    key: Path
+    repository: Path  # the bare repository of the records
+    lists: Path  # the bare repository of the lists, which also has one ref for each receipt
+    work: Path  # the clone of ``repository``
+    target: Path  # the folder of releases
+    key: Path  # signs the log
     user: str
-    lists_work: Path | None = None
-    receipts: Path | None = None
-    timestamp: str = ""
+    # The county's settings name the next two, so they are None before the first push.
+    lists_work: Path | None = None  # the clone of ``lists``
+    receipts: Path | None = None  # the store from which pages are built
+    timestamp: str = ""  # the address of the time stamp authority; its stamps are committed beside the log
 
 
 def lists_beside(repository: Path) -> Path:
@@ -57,6 +51,9 @@ def read_state(repository: Path) -> ServerState:
     work = Path(setting("work"))
     owner = owner_of(repository)
     private, receipts = (_named_folder(work, key) for key in ("private_content", "receipts"))
+    lists_work = None
+    if private is not None and not private.is_relative_to(work.resolve()):
+        lists_work = private.parent
     return ServerState(
         repository=repository,
         lists=Path(setting("lists") or lists_beside(repository)),
@@ -64,7 +61,7 @@ def read_state(repository: Path) -> ServerState:
         target=Path(setting("target")),
         key=Path(setting("key") or server_key(repository)),
         user=owner.name if owner else "",
-        lists_work=None if private is None or private.is_relative_to(work.resolve()) else private.parent,
+        lists_work=lists_work,
         receipts=receipts,
         timestamp=setting("timestamp"),
     )

@@ -96,28 +96,21 @@ class DeskHost:
 
 @dataclass(frozen=True, slots=True)
 class ServerOptions:
-    """How one county is served: ``site`` and ``audit`` are folders (absolute), ``audit`` behind a password.
+    """How one county is served."""
 
-    ``name`` is the host, "" for whichever is asked for; ``listen`` is [address:]port, "" for the usual one.
-    ``passwords`` is the server's own file of names and hashes. ``certificate`` and its key make it TLS.
-    ``moved`` are slugs by the division codes that lead to them; ``lists`` the items that show persons for
-    some days only, ``languages`` the folders of further languages. ``brotli`` says that the server has the
-    module for it. ``version`` is the server's; without one only directives that every version accepts are
-    used. ``desk`` is the host of the county's desk, if it has one.
-    """
-
-    site: Path
-    name: str = ""
-    listen: str = ""
-    audit: Path | None = None
-    passwords: Path | None = None
-    certificate: tuple[Path, Path] | None = None
-    moved: Mapping[str, str] = field(default_factory=dict)
-    lists: tuple[str, ...] = ()
-    brotli: bool = False
-    languages: tuple[str, ...] = ()
+    site: Path  # an absolute folder
+    name: str = ""  # the host; "" for whichever is requested
+    listen: str = ""  # [address:]port; "" for the usual one
+    audit: Path | None = None  # the absolute folder of the audit site, which is behind a password
+    passwords: Path | None = None  # the web server's own file of user names and hashes
+    certificate: tuple[Path, Path] | None = None  # the certificate and its key, for TLS
+    moved: Mapping[str, str] = field(default_factory=dict)  # slugs, by the division codes that lead to them
+    lists: tuple[str, ...] = ()  # the items that show persons for some days only
+    brotli: bool = False  # whether the web server has the Brotli module
+    languages: tuple[str, ...] = ()  # the folders of further languages
+    # The web server's version. Without one, only directives that every version accepts are used.
     version: tuple[int, ...] = ()
-    desk: DeskHost | None = None
+    desk: DeskHost | None = None  # the host of the county's desk, if it has one
 
     @property
     def address(self) -> str:
@@ -225,7 +218,8 @@ def require_serving(options: ServerOptions) -> None:
 
 def require_desk_host(desk: DeskHost) -> None:
     """Raise SetupError for a desk that cannot be written in a configuration file."""
-    listen = f"{desk.address}:" * bool(desk.address) + (desk.tls_port or "443")
+    port = desk.tls_port or "443"
+    listen = f"{desk.address}:{port}" if desk.address else port
     require_serving(ServerOptions(Path("/"), desk.name, listen, certificate=desk.certificate))
 
 
