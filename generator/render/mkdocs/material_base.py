@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import re
+from collections.abc import MutableMapping
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import jinja2
 
@@ -18,6 +19,15 @@ MATERIAL_BASE = "material/base.html"
 # These blocks are renamed to "around_footer" and so on. frame.html declares the original names inside them,
 # next to the content that a custom template must not remove.
 _WRAPPED_BLOCK = re.compile(r"(\{%[-+]?\s*(?:end)?block\s+)(site_meta|libs|hero|footer)\b")
+
+
+class _FrameLoader(jinja2.ChoiceLoader):
+    """Gives each template its globals as a dict, because every include reads them and a ChainMap is slow."""
+
+    def load(
+        self, environment: jinja2.Environment, name: str, globals: MutableMapping[str, Any] | None = None
+    ) -> jinja2.Template:
+        return super().load(environment, name, dict(globals or {}))
 
 
 def material_base(theme: Theme, custom: CountyTheme) -> tuple[str, str, None]:
@@ -37,4 +47,4 @@ def frame_loader(theme: Theme, custom: CountyTheme) -> jinja2.BaseLoader:
         custom.loader() if Path(folder) == custom.folder else jinja2.FileSystemLoader(folder)
         for folder in theme.dirs
     )
-    return jinja2.ChoiceLoader([base, *folders])
+    return _FrameLoader([base, *folders])
