@@ -122,7 +122,7 @@ class ThemeTemplate:
             return without_outside_requests(html, self.config.site_url or "")
         if self.config.theme["has_templates"]:
             return html
-        return _SCRIPT_ATTRIBUTE.sub("", _SCRIPT_ELEMENT.sub("", html))
+        return without_script_markup(html)
 
     def _render_main(
         self, environment: jinja2.Environment, custom: CountyTheme, context: Mapping[str, object]
@@ -159,6 +159,12 @@ class ThemeTemplate:
         for name in dict.fromkeys(_MATERIAL_STYLE.findall(page)):
             content = compact(trim(content_of(theme, name).decode(), page, extra_css).encode(), ".css")
             yield File(with_digest(name, content), content)
+
+
+def without_script_markup(html: str) -> str:
+    """Return a page without the elements and attributes that only Material's script reads."""
+    # Two patterns that each begin with a fixed character are searched faster than their union.
+    return _SCRIPT_ATTRIBUTE.sub("", _SCRIPT_ELEMENT.sub("", html))
 
 
 def context_of(

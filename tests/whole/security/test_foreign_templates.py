@@ -16,7 +16,7 @@ from generator.core.system.cache_file import write_cache
 from generator.core.values.finding import SetupError
 from generator.core.values.site import NavEntry, Page, Site
 from generator.render.mkdocs.page_renderer import PageRenderer
-from generator.render.mkdocs.theme_template import _FOR_MATERIAL_SCRIPT
+from generator.render.mkdocs.theme_template import without_script_markup
 from generator.render.renderer import Renderer
 from generator.render.templating import template_compiler, template_sandbox
 from generator.render.templating.template_cache_guard import discard_foreign_cache
@@ -237,7 +237,7 @@ def test_the_package_s_own_templates_are_drawn_the_same_inside_the_fence(county:
     # A county with templates also gets the released styles, so its sheets have other digests.
     digest = re.compile(r"\.[0-9a-f]{8}\.css")
     # It also keeps the markup that only Material's script reads.
-    fenced = _FOR_MATERIAL_SCRIPT.sub("", printed(shell_of(county)))
+    fenced = without_script_markup(printed(shell_of(county)))
     assert digest.sub("", fenced) == digest.sub("", free)
 
 
