@@ -102,7 +102,7 @@ def _open_desk(root: Path, home: Path) -> Iterator[str]:
     """Serve the desk with a clock that stands still, and yield its address."""
     port = free_port(8765, ["127.0.0.1"])
     context = AppContext.open(root, home, lambda: MOMENT, AccessControl(port))
-    context.office.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, MOMENT)
+    context.office.keys.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, MOMENT)
     app = create_app(context)
     server = make_server("127.0.0.1", port, app, threaded=True)
     thread = threading.Thread(target=server.serve_forever)

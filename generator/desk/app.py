@@ -86,14 +86,14 @@ def create_app(context: AppContext) -> Flask:
     )
     app.extensions[NAME] = context
     app.jinja_options = {"trim_blocks": True, "lstrip_blocks": True}
-    app.jinja_env.autoescape = True  # templates end in .j2, by which Flask would not know them
-    # For macros too, which see no context.
+    app.jinja_env.autoescape = True  # Flask does not escape templates that end in .j2 by itself
+    # A global, because macros cannot see the template's context.
     app.jinja_env.globals["is_county_desk"] = context.county_desk is not None
     add_wording(app.jinja_env)
     add_languages(app)
     forwarder = Forwarder()
     if not is_in_pool:
-        # Before any page, and also for a purge that somebody pulled by hand.
+        # Look for erasures before every page, in case somebody has pulled a purge by hand.
         app.before_request(context.follow_erasures)
         if context.county_desk is None:
             app.before_request(_check_access)
@@ -181,8 +181,9 @@ def _add_security_headers(response: Response) -> Response:
 def _template_globals() -> dict[str, object]:
     context = current_context()
     is_county_desk = context.county_desk is not None
-    # Not read anew: the page that reports broken settings has these too.
+    # Use the last loaded settings, because the page that reports broken settings needs these variables too.
     snapshot = context.counties.last()
+    own_places = place_titles(context.account.places, snapshot) if context.account else ""
     return {
         "is_far": not is_county_desk and not context.gate.is_local(request.remote_addr),
         "path": request.path,
@@ -190,7 +191,7 @@ def _template_globals() -> dict[str, object]:
         "is_demo": snapshot.config.settings.is_demo,
         "has_packet": context.has_packet,
         "signed_in": context.account,
-        "own_places": place_titles(context.account.places, snapshot) if context.account else "",
+        "own_places": own_places,
         "may": lambda action: context.may(Action(action)),
     }
 

@@ -6,7 +6,7 @@ leaves none of them half done.
 
 A route does not know where it runs. A pool process reaches the request process's objects through a pipe, so
 it can call their methods but not read their attributes. Mark a method of ``SubmissionService`` that writes
-with ``@_by_writer``. After an erasure or the end of a display, the processes are replaced, so that no list
+with ``@by_writer``. After an erasure or the end of a display, the processes are replaced, so that no list
 stays in their memory.
 """
 
@@ -47,7 +47,7 @@ _GC_THRESHOLD = 50_000
 @contextmanager
 def running_pool(context: AppContext) -> Iterator[None]:
     """Within the block, a pool of processes does the desk's heavy work, and one thread does its writes."""
-    context.office.writer.start()
+    context.office.workspace.writer.start()
     pool = context.pool = RequestPool(
         _DeskPlan.of(context).open,
         context,
@@ -106,14 +106,14 @@ class PoolDesk:
     def answer(self, request: ForwardedRequest) -> ForwardedResponse:
         """Return the response to a request."""
         context = self._context
-        context.office.look_for_changes()
+        context.office.workspace.look_for_changes()
         use_models(context.counties.last().config.settings.ocr_models)
         return request.answered_by(self._app)
 
     def village_status(self, village: Village, day: date) -> VillageStatus:
         """Return the status of a village's records on ``day``; raises SetupError."""
         context = self._context
-        context.office.look_for_changes()
+        context.office.workspace.look_for_changes()
         return context.statuses.status(village, context.whole_county(), day)
 
     @cached_property

@@ -220,8 +220,8 @@ def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
 
     reviewer = county.enrol()
 
-    assert [one.name for one in county.office.reviewers()] == ["a", reviewer.name]
-    assert [one.has_key for one in county.office.reviewers()] == [False, True]
+    assert [one.name for one in county.office.keys.reviewers()] == ["a", reviewer.name]
+    assert [one.has_key for one in county.office.keys.reviewers()] == [False, True]
     assert county.read("site_config/people.yaml").startswith(
         b"# \xe5\x90\x8d\xe5\x8d\x95\nreviewers:\n  - {name: a,"
     )
@@ -243,8 +243,8 @@ def test_a_reviewer_without_a_place_or_a_passphrase_is_refused(
     county: DeskCounty, places: tuple[str, ...], passphrase: str, said: str
 ):
     with pytest.raises(GitRefusedError, match=said):
-        county.office.enrol(COMMITTEE, places, passphrase, MORNING)
-    assert county.office.reviewers() == []
+        county.office.keys.enrol(COMMITTEE, places, passphrase, MORNING)
+    assert county.office.keys.reviewers() == []
 
 
 def test_a_second_clerk_is_shown_the_difference_and_nothing_is_lost(county: DeskCounty):
@@ -259,7 +259,7 @@ def test_a_second_clerk_is_shown_the_difference_and_nothing_is_lost(county: Desk
 
     states = {one.name: one.state for one in county.office.submissions()}
     assert states == {first.name: SubmissionStatus.STALE, second.name: SubmissionStatus.WAITING}
-    assert county.office.tables_of(first.name)[0][2] == county.table().content
+    assert county.office.details.tables_of(first.name)[0][2] == county.table().content
     reviewer = county.enrol()
     with pytest.raises(GitRefusedError, match="代替"):
         county.office.sign_off(first.name, reviewer.name, PASSPHRASE, after(3))
@@ -275,7 +275,7 @@ def test_withdrawing_the_newer_one_lets_the_older_wait_again(county: DeskCounty)
     assert (withdrawn.state, withdrawn.answer, withdrawn.commit) == (SubmissionStatus.UNDONE, "交错了", "")
     assert county.office.submissions()[0].name == first.name
     assert county.office.submissions()[0].state is SubmissionStatus.WAITING
-    assert county.office.tables_of(second.name)[0][2] == county.read(FINANCE) + b"\n"
+    assert county.office.details.tables_of(second.name)[0][2] == county.read(FINANCE) + b"\n"
 
 
 def test_the_same_sheet_twice_is_reported_and_kept_once(county: DeskCounty):
@@ -418,7 +418,7 @@ def test_a_returned_submission_is_kept_with_the_reason(county: DeskCounty):
         "缺凭证号",
         COMMITTEE,
     )
-    assert county.office.tables_of(handed.name)[0][2] == county.table().content
+    assert county.office.details.tables_of(handed.name)[0][2] == county.table().content
     assert "desk/" not in county.repo.git("branch", "--list", "desk/*")
     with pytest.raises(GitRefusedError, match="已经办完"):
         county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(3))

@@ -54,7 +54,7 @@ class AccountEvent:
 
 
 def plain_name(name: str) -> str:
-    """Return a name as it is compared: width, case and spaces make no other name."""
+    """Return a name in the form in which it is compared, which ignores width, case and spaces."""
     return "".join(unicodedata.normalize("NFKC", name).casefold().split())
 
 
@@ -173,7 +173,7 @@ class AccountStore:
         return account_of(row)
 
     def authenticate(self, name: str, password: str, code: str, moment: datetime) -> Account | None:
-        """Return the account to which all three belong; a one-time code counts once."""
+        """Return the account that name, password and code all belong to; a one-time code works only once."""
         row = self._row_named(name)
         is_right = is_password(password, row["password_hash"] if row else "")
         if row is None:

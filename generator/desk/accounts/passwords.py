@@ -19,7 +19,7 @@ _FEWEST_GUESSES = 10**8
 _SCORED_LENGTH = 72  # zxcvbn takes no more
 # OWASP's smallest setting for Argon2id, 19 MiB, so that many can sign in at once on a small server.
 _HASHER = PasswordHasher(time_cost=2, memory_cost=19 * 1024, parallelism=1)
-# Each takes its memory and a core, so more at once would gain nothing.
+# Each hash takes 19 MiB and a whole core, so more than two at once would be no faster.
 _HASHING = threading.Semaphore(2)
 # zxcvbn's lists are American. Neighbours know these numbers: mobile, identity card, birthday.
 _KNOWN_NUMBER = re.compile(r"\d{17}[\dXx]|1[3-9]\d{9}|(?:19|20)\d\d(?:0[1-9]|1[0-2])[0-3]\d")

@@ -19,9 +19,14 @@ def setup_address(secret: str, name: str, issuer: str) -> str:
 
 
 def step_of(code: str, secret: str, moment: datetime) -> int | None:
-    """Return the number of the half minute in which ``code`` is right; None unless now or next to now."""
+    """Return the number of the half minute in which ``code`` is valid.
+
+    Only the current half minute and its two neighbours are tried; for any other code, return None.
+    """
     generator = pyotp.TOTP(secret)
     typed = "".join(unicodedata.normalize("NFKC", code).split())
     now = generator.timecode(moment)
     steps = (now + 1, now, now - 1)
-    return next((s for s in steps if pyotp.utils.strings_equal(typed, generator.generate_otp(s))), None)
+    return next(
+        (step for step in steps if pyotp.utils.strings_equal(typed, generator.generate_otp(step))), None
+    )

@@ -74,7 +74,8 @@ def stamped(html: str) -> str:
     def stamp_form(match: re.Match[str]) -> str:
         attributes, content = match.groups()
         if f'name="{STAMP}"' in content:
-            # The page offers to send an earlier form again, which is still about the state of then.
+            # The page offers to resend an earlier form, which must keep the stamp of the state that it was
+            # filled in for.
             return match[0]
         action = _attributes_in(attributes).get("action")
         if action is None:

@@ -50,11 +50,17 @@ def queue_full_page(context: AppContext) -> Response:
     """Return the page that asks to try again, with whatever of the request can be kept for that."""
     is_secret = any(name in request.form for name in _SECRET_FIELDS)
     can_send_again = request.method == "POST" and not is_secret and not uploaded_names()
+    again_url = _keep_sheets(context) if request.method == "POST" else own_url()
+    form_url = ""
+    fields = []
+    if can_send_again:
+        form_url = own_url()
+        fields = list(request.form.items(multi=True))
     page = render_template(
         "busy.html.j2",
-        again_url=_keep_sheets(context) if request.method == "POST" else own_url(),
-        form_url=own_url() if can_send_again else "",
-        fields=list(request.form.items(multi=True)) if can_send_again else [],
+        again_url=again_url,
+        form_url=form_url,
+        fields=fields,
         back=page_before() or url_for("home.show"),
         has_files=bool(uploaded_names()),
     )

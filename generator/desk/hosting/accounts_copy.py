@@ -35,7 +35,9 @@ def copy_of(home_folder: Path) -> bytes:
             copy.execute("UPDATE accounts SET code_secret = '' WHERE state != ?", (AccountState.ACTIVE,))
             copy.execute("CREATE TABLE key_files (name TEXT NOT NULL, content BLOB NOT NULL)")
             files = (path for path in sorted((home_folder / _KEYS).glob("[!.]*")) if path.is_file())
-            copy.executemany("INSERT INTO key_files VALUES (?, ?)", ((p.name, p.read_bytes()) for p in files))
+            copy.executemany(
+                "INSERT INTO key_files VALUES (?, ?)", ((path.name, path.read_bytes()) for path in files)
+            )
         # Deleted rows would stay in free pages.
         copy.execute("VACUUM")
         return copy.serialize()

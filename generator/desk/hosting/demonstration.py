@@ -130,16 +130,8 @@ def _site_url(desk_port: int) -> str:
 
 
 def _install(paths: DeskPaths, target: Path, port: int) -> None:
-    _run(
-        "install-server",
-        paths.repository,
-        target,
-        "--no-night",
-        "--desk",
-        _address(port),
-        "--desk-port",
-        port,
-    )
+    desk_options = ("--desk", _address(port), "--desk-port", port)
+    _run("install-server", paths.repository, target, "--no-night", *desk_options)
 
 
 def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Console) -> None:
@@ -155,7 +147,8 @@ def _move(county: Path, paths: DeskPaths, target: Path, port: int, console: Cons
     _run("sync", paths.repository, "--root", county)
     if has_clones(clone := paths.clone_in(paths.home)):
         _run("sync", "--root", clone)
-    # This keeps the port, so a move that broke off is made again.
+    # Installing records the new port. It comes last, so that an interrupted move is repeated at the next
+    # start.
     _install(paths, target, port)
 
 
@@ -199,7 +192,7 @@ def _make_accounts(root: Path, home_folder: Path, address: str, clock: Callable[
     places = {
         EVERYWHERE,
         *(township.folder for township in county.townships),
-        *(township.folder for township in county.villages),
+        *(village.folder for village in county.villages),
     }
     for name, role, place in DEMO_ACCOUNTS:
         # A demonstration that an earlier version created may lack a village.

@@ -24,7 +24,7 @@ def has_clones(root: Path) -> bool:
 def connect_clones(paths: DeskPaths, root: Path) -> list[str]:
     """Clone the records to ``root`` with their lists and receipts; return notes, and raise SetupError.
 
-    Clones that are there only learn the gate's command anew, which changes with an upgrade of Python.
+    Existing clones only get the gate's current command, which changes when Python is upgraded.
     """
     is_new = not has_clones(root)
     gate = shlex.join(paths.gate_command())

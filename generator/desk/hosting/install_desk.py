@@ -105,10 +105,10 @@ def install_separate_desk(plan: DeskPlan, server_user: str, console: Console, *,
         if code := run_as(owner, git_command(paths.repository, "config", f"cunwu.{key}", value)):
             raise SystemExit(code)
     console.say(_("The desk runs as the user {user}, who cannot read the log's key").format(user=user.name))
-    if _needs_administrator(plan, user.name, console) and (
-        code := run_as(user, service.invitation_command(plan.administrator))
-    ):
-        raise SystemExit(code)
+    if _needs_administrator(plan, user.name, console):
+        code = run_as(user, service.invitation_command(plan.administrator))
+        if code:
+            raise SystemExit(code)
     if has_systemd:
         install_services(Path("/etc"), service.units(owner.name, user.name))
         console.say(_("The desk's service is installed and starts at boot: {name}").format(name=service.name))

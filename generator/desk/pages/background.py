@@ -77,8 +77,8 @@ def start_daily_warm_up(context: AppContext, seconds: float = _SECONDS) -> threa
 
 
 def _warm_up(context: AppContext) -> None:
-    # The board meets the same problem, and reports it.
-    # The caches serve readers of every language, so their messages are lazy.
+    # Errors are ignored, because the board meets the same problem and reports it. The caches serve readers of
+    # every language, so their messages are lazy.
     with suppress(SetupError, OSError, ProcessLostError), lazy_messages():
         villages = context.whole_county().county.villages
         for village in villages:

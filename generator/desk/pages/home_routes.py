@@ -57,17 +57,19 @@ def show() -> str:
         identify_drafts(context)
     board = month_board(context, snapshot, request.args)
     packet = month_packet(context, board) if context.has_packet else None
+    cards = handout_cards(context, board, packet) if packet else None
+    year_end = year_end_list(context, board) if board.tab is BoardTab.YEAR_END else None
     return render_template(
         "home.html.j2",
         can_read=not ocr_problem(),
         board=board,
         packet=packet,
-        cards=handout_cards(context, board, packet) if packet else None,
-        year_end=year_end_list(context, board) if board.tab is BoardTab.YEAR_END else None,
+        cards=cards,
+        year_end=year_end,
         money=money,
         questions=questions_on_board(context),
         closed_questions=closed_questions(context),
-        loss=context.office.loss(context.clock().date()),
+        loss=context.office.sync.loss(context.clock().date()),
         moved=list(moved_notices(context)),
         only_village=villages[0].slug if len(villages) == 1 else "",
         villages=village_choices(snapshot),
@@ -109,7 +111,9 @@ def correct() -> AnyResponse:
     village = snapshot.county.village_named(hints.village)
     stem = text_field(request.form, "stem", 60)
     roots = filter(None, (settings.content, settings.private_content))
-    folders = [root / village.folder / hints.item for root in roots] if village and hints.item else []
+    folders = []
+    if village and hints.item:
+        folders = [root / village.folder / hints.item for root in roots]
     # The name is looked up among the folders' files, and never becomes a path.
     path = next((by_stem[stem] for by_stem in map(stored_records, folders) if stem in by_stem), None)
     location = parse_table_path(snapshot.config.display_path(path), snapshot) if path else None

@@ -100,20 +100,24 @@ def _list_page(problem: str = "") -> str:
     ]
     wanted, choices = filtered(entries, snapshot)
     submissions = [(submission_slug(entry.name), entry) for entry in wanted]
-    unsent = None if context.county_desk else context.office.unsent()
+    unsent = None if context.county_desk else context.office.sync.unsent()
     landed = [pair for pair in submissions if pair[1].state is SubmissionStatus.LANDED]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
     proof = KnownPublication.at(context) if context.county_desk else None
+    lags = {name: proof and revert_lag(context, entry, proof) for name, entry in submissions}
+    others = [(name, entry) for name, entry in submissions if entry.state in closed]
+    bundles = sorted((path.name for path in _bundles()), reverse=True)
+    unsent_names = {name for name, entry in landed if unsent and entry.commit in unsent}
     return render_template(
         "done.html.j2",
-        lags={name: proof and revert_lag(context, entry, proof) for name, entry in submissions},
+        lags=lags,
         landed=landed,
         choices=choices,
-        others=[pair for pair in submissions if pair[1].state in closed],
-        bundles=sorted((path.name for path in _bundles()), reverse=True),
+        others=others,
+        bundles=bundles,
         has_remote=unsent is not None,
-        unsent={name for name, entry in landed if unsent and entry.commit in unsent},
-        unpublished=context.office.unpublished(),
+        unsent=unsent_names,
+        unpublished=context.office.sync.unpublished(),
         problem=problem,
     )
 
@@ -125,7 +129,7 @@ def show_submission(name: str) -> str | AnyResponse:
     submission = submission_named(context, name)
     if submission.is_open:
         if submission.answer:
-            get_flashed_messages()  # 审核通过 is no longer true
+            get_flashed_messages()  # the approval was taken back, so drop the message that announced it
         return redirect(url_for("review.show_submission", name=name))
     return published_page(context, submission)
 
@@ -251,7 +255,7 @@ def dismiss(name: str) -> AnyResponse:
 @done.post("/send")
 def send() -> AnyResponse:
     """Push to the remote."""
-    flash(current_context().office.push())
+    flash(current_context().office.sync.push())
     return redirect(url_for("done.show"))
 
 
@@ -261,7 +265,7 @@ def pack() -> AnyResponse:
     context = current_context()
     folder = context.home / "bundles"
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    written = context.office.bundle(folder, context.clock().date())
+    written = context.office.sync.bundle(folder, context.clock().date())
     for path in written:
         context.office.deletions.cancel(folder / path.name)
     if written:
@@ -305,5 +309,5 @@ def receive() -> AnyResponse:
         upload.save(path)
         if path.stat().st_size > _BUNDLE_LIMIT:
             raise BadFormError(_("The file is too large to be records brought here."))
-        flash(context.office.receive(path))
+        flash(context.office.sync.receive(path))
     return redirect(url_for("done.show"))

@@ -89,17 +89,21 @@ def _page(
     receipt_findings = outcome.findings if outcome else ()
     findings = [(entry, entry.desk_hint) for entry in receipt_findings if entry.code != "attach-unlooked"]
     display_path = table.target.display_path
+    tables = [
+        (titles[entry.target.display_path], receipts_url(imported.upload.key, entry), entry is table)
+        for entry in tables_with(imported)
+    ]
+    chosen_row = row_of(table, store, row) if row else None
+    first_row = int(first) if first.isdecimal() and len(first) < 8 else 0
+    is_ready = any(entry.target.display_path == display_path for entry in imported.tables)
     return render_template(
         "receipts.html.j2",
         work=imported.upload,
         shown=display_path,
         title=titles[display_path],
-        tables=[
-            (titles[entry.target.display_path], receipts_url(imported.upload.key, entry), entry is table)
-            for entry in tables_with(imported)
-        ],
-        row=row_of(table, store, row) if row else None,
-        page=rows_page(table, search_text, int(first) if first.isdecimal() and len(first) < 8 else 0),
+        tables=tables,
+        row=chosen_row,
+        page=rows_page(table, search_text, first_row),
         words=search_text,
         address=lambda entry: receipts_url(imported.upload.key, table, entry.key, "row"),
         whole=receipts_url(imported.upload.key, table),
@@ -111,7 +115,7 @@ def _page(
         limit=FILE_LIMIT // 1_000_000,
         has_payments=table.draft.item.name == "finance",
         caption_limit=CAPTION_LIMIT,
-        ready=any(entry.target.display_path == display_path for entry in imported.tables),
+        ready=is_ready,
     )
 
 

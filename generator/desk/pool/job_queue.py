@@ -24,23 +24,21 @@ class QueueFullError(Exception):
 
 @dataclass(frozen=True, slots=True)
 class Job:
-    """A call of a ``method`` in a process of the pool.
-
-    Jobs of one ``group`` go to the same process, whose caches they share. A job that gains little from them
-    ``is_portable``: while that process is busy, the next free one takes it. A job that ``reads_pictures``
-    always goes to the first process, because OCR needs hundreds of megabytes.
-
-    Jobs that arrive up to ``delay`` seconds later may go first. ``size`` is the number of uploaded bytes.
-    A job that ``is_repeatable`` changes nothing, and so is started again if its process dies.
-    """
+    """A call of a ``method`` in a process of the pool."""
 
     method: str
     arguments: tuple[object, ...]
+    # Jobs of one group go to the same process, whose caches they share.
     group: str = ""
+    # Jobs that arrive up to this many seconds later may go first.
     delay: float = 0
+    # The number of uploaded bytes.
     size: int = 0
+    # The job changes nothing, and so is started again if its process dies.
     is_repeatable: bool = False
+    # The job gains little from the caches. While its process is busy, the next free one takes it.
     is_portable: bool = False
+    # The job always goes to the first process, because OCR needs hundreds of megabytes.
     reads_pictures: bool = False
 
 

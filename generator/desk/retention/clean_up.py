@@ -28,7 +28,7 @@ _LONGEST_REVIEW = timedelta(days=90)
 
 
 def needs_original(submission: Submission, original: Original, moment: datetime) -> bool:
-    """Return whether a submission is still to be decided, taken up or audited, and has not lain too long."""
+    """Return whether a submission is still to be decided, taken up or audited, and is not too old."""
     if submission.state is SubmissionStatus.LANDED:
         return original.is_for_audit and moment - original.begun <= timedelta(days=KEPT_DAYS)
     is_open = submission.is_open or submission.is_sent_back
@@ -88,8 +88,16 @@ def delete_expired_lists(
     A draft that was begun after the end is a correction or a new posting, and stays like any other.
     """
     has_expired = _display_check(snapshot, moment)
-    drafts = [u for u in uploads.listed(moment) if has_expired(u.seen, u.form.get("posted_to", ""), u.begun)]
-    kept = [kept for kept in originals.listed() if has_expired(kept.paths, kept.posted_to, kept.begun)]
+    drafts = [
+        upload
+        for upload in uploads.listed(moment)
+        if has_expired(upload.seen, upload.form.get("posted_to", ""), upload.begun)
+    ]
+    kept = [
+        original
+        for original in originals.listed()
+        if has_expired(original.paths, original.posted_to, original.begun)
+    ]
     for upload in drafts:
         uploads.remove(upload, RemovalReason.DISPLAY_ENDED, moment)
     for original in kept:
@@ -115,11 +123,11 @@ def copy_expiry(snapshot: CountySnapshot, moment: datetime) -> Callable[[Submiss
 
 def is_abandoned(snapshot: CountySnapshot, moment: datetime, record: SubmissionRecord) -> bool:
     """Return whether a submission's lists have waited too long, and none of them can still be displayed."""
-    last_days = [
-        _last_day(sheet.register, snapshot)
-        for sheet in record.message.sheets
-        if (location := parse_table_path(sheet.path, snapshot)) and location.item.is_private
-    ]
+    last_days = []
+    for sheet in record.message.sheets:
+        location = parse_table_path(sheet.path, snapshot)
+        if location and location.item.is_private:
+            last_days.append(_last_day(sheet.register, snapshot))
     has_ended = bool(last_days) and max(last_days) < moment.date().isoformat()
     return has_ended and moment - record.submission.moment > _LONGEST_REVIEW
 

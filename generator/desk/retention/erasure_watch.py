@@ -18,7 +18,7 @@ from generator.core.git.ref_stamp import file_stamp
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import LogKind
-from generator.desk.stores.original_store import OriginalStore
+from generator.desk.stores.original_store import Original, OriginalStore
 from generator.desk.stores.uploads import (
     RemovalReason,
     Upload,
@@ -69,10 +69,11 @@ class ErasureWatch:
                 self._delete(new, moment)
                 forget_copies()
                 self._known |= {note.digest for note in new}
-            # What fails here, on a full disk for one, the next look does; it deletes no draft again.
+            # If this fails, for example on a full disk, the next look tries again without deleting drafts a
+            # second time.
             with suppress(OSError, GitRefusedError, SetupError):
                 if self._owes_copies:
-                    self._office.delete_closed_copies(lambda _any: True)
+                    self._office.copies.delete_closed_copies(lambda _any: True)
                     self._owes_copies = False
                 self._office.deletions.save()
                 if self._known:
@@ -80,7 +81,10 @@ class ErasureWatch:
                 self._stamp = stamp
 
     def _delete(self, new: list[ErasureNote], moment: datetime) -> None:
-        """Delete for new erasures; a purge record does not tell the value, so nothing from before stays."""
+        """Delete the drafts and originals that new erasures may concern.
+
+        A purge record does not reveal the erased value, so a purge deletes all of them.
+        """
         uploads, originals = self._uploads, self._originals
         is_purged = any(note.kind is not LogKind.RECEIPT_ERASURE for note in new)
         digests = {note.digest for note in new}
@@ -91,16 +95,7 @@ class ErasureWatch:
                 uploads.let_go_of_pictures(upload.key)
         for original in list(originals.listed()):
             draft = originals.draft(original)
-            numbers = range(len(original.files))
-            try:
-                is_concerned = (
-                    is_purged
-                    or (draft and _may_hold_receipt(originals.drafts_of(original.submission), draft, digests))
-                    or any(_is_picture(originals.file(original, number)) for number in numbers)
-                )
-            except UploadNotFoundError:  # it cannot be read, or was dropped meanwhile
-                is_concerned = True
-            if is_concerned:
+            if is_purged or _original_may_hold_receipt(originals, original, draft, digests):
                 originals.drop(original.submission)
         if is_purged:
             home, deletions = self._office.home, self._office.deletions
@@ -110,6 +105,18 @@ class ErasureWatch:
             self._owes_copies = True
 
 
+def _original_may_hold_receipt(
+    originals: OriginalStore, original: Original, draft: Upload | None, digests: set[str]
+) -> bool:
+    """Return whether an original's draft may hold one of the receipts, or one of its files is a picture."""
+    try:
+        if draft and _may_hold_receipt(originals.drafts_of(original.submission), draft, digests):
+            return True
+        return any(_is_picture(originals.file(original, number)) for number in range(len(original.files)))
+    except UploadNotFoundError:  # the original cannot be read, or was dropped meanwhile
+        return True
+
+
 def _may_hold_receipt(uploads: UploadStore, upload: Upload, digests: set[str]) -> bool:
     """Return whether an upload has one of the receipts attached, or a picture, which may be its source."""
     try:
@@ -117,9 +124,9 @@ def _may_hold_receipt(uploads: UploadStore, upload: Upload, digests: set[str]) -
     except UploadNotFoundError:
         # One that was handed in meanwhile is gone; one whose files are locked may hold anything.
         return uploads.size_of(upload) > 0
-    return any(change.receipt.sha256 in digests for change in upload.receipts) or any(
-        map(_is_picture, contents)
-    )
+    if any(change.receipt.sha256 in digests for change in upload.receipts):
+        return True
+    return any(map(_is_picture, contents))
 
 
 def _is_picture(content: bytes) -> bool:

@@ -47,7 +47,7 @@ class CountyCache:
         return self._reloaded()
 
     def look(self) -> None:
-        """Reload after a change; what is wrong with the configuration, the next ``now`` raises."""
+        """Reload after a change. An error in the configuration is raised by the next call of ``now``."""
         with suppress(SetupError):
             self._reloaded()
 

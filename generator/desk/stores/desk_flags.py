@@ -34,7 +34,7 @@ ListedRecord = tuple[RecordPath, IndexedRecord]
 
 @dataclass(frozen=True, slots=True)
 class _Standing:
-    """The county at one commit and day; ``examined`` are the villages that were looked at since."""
+    """The county at one commit and date; ``examined`` are the villages whose flags are known for it."""
 
     key: object
     config: CountyConfig
@@ -82,8 +82,8 @@ class DeskFlags:
     ) -> Worklist:
         """Return the worklist of the villages that are shown, without a seed; raises SetupError.
 
-        Their files are looked at, or those of ``only`` one; the others count as they were at the last commit.
-        If it ``is_alone``, no other village is read, and villages are not compared.
+        The files of those villages, or of ``only`` one, are checked for changes. Other villages count as they
+        were at the last commit. With ``is_alone``, no other village is read, and villages are not compared.
         """
         standing = self._now(snapshot, day)
         wanted = {
@@ -133,7 +133,8 @@ class DeskFlags:
             former = self._standing
             if former is not None and former.key == key:
                 return former
-            # A new reviewer reloads the configuration unchanged.
+            # Enrolling a reviewer reloads an equal configuration. Keep the old object, so that the caches
+            # stay valid.
             config = former.config if former and former.config == config else config
             if former and former.config is not config:
                 self._git_answers = memory_database()

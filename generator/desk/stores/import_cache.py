@@ -45,7 +45,7 @@ from generator.read.formats.cells.row_words import ANSWERS
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.proposals.propose_mappings import PROPOSED
 
-# Fifty ledgers of 300 rows in each of the pool's processes; the smallest upload counts as one of 100 rows.
+# Each pool process caches about fifty ledgers of 300 rows. Every upload counts as at least 100 rows.
 _CACHED_CELLS = 225_000
 _CELLS_OF_ANY = 1_000
 # Findings that are answered by saying which column a heading is.
@@ -132,12 +132,13 @@ class ImportedUpload:
     def following(self) -> list[ImportedTable]:
         """Return the existing tables whose balances are recomputed from ``tables``, and submitted too."""
         causes = {(table.draft.village, sheet) for table in self.tables for sheet in table.sheets}
-        return [
-            table
-            for table in self.report.following
-            if table.target.display_path not in self.upload.given_up
-            and any((table.draft.village, sheet) in causes for sheet in table.sheets)
-        ]
+        following = []
+        for table in self.report.following:
+            if table.target.display_path in self.upload.given_up:
+                continue
+            if any((table.draft.village, sheet) in causes for sheet in table.sheets):
+                following.append(table)
+        return following
 
     @property
     def is_all_handed_in(self) -> bool:
@@ -237,7 +238,9 @@ class ImportCache:
             return months.beside(_paths(report)) if months else []
 
         def is_current(cached: _CachedImport) -> bool:
-            return cached.waiting == waiting(cached.imported.report) and all(
+            if cached.waiting != waiting(cached.imported.report):
+                return False
+            return all(
                 village_stats(village, snapshot.config) == stats for village, stats in cached.stats.items()
             )
 
@@ -295,7 +298,8 @@ class ImportCache:
         contents = self._uploads.contents(upload)
         options = replace(_import_options(upload, snapshot), reverted=self._reverted)
         report = import_tables(contents, snapshot.config, options, day, snapshot.county)
-        # Only now is it known which months the sheets are of.
+        # The months of the sheets are known only after the first import. Import again if earlier months await
+        # review.
         if months and (waiting := months.tables_before(_paths(report))):
             options = replace(options, waiting=waiting)
             report = import_tables(contents, snapshot.config, options, day, snapshot.county)
@@ -403,11 +407,9 @@ def document_draft(upload: Upload, snapshot: CountySnapshot) -> DocumentDraft | 
         return None
     period, slug = read_stem(upload.hints.period)
     item = snapshot.config.catalogue.governing(upload.hints.item, period)
-    return (
-        None
-        if item is None
-        else DocumentDraft(village, item, period, slug or upload.hints.slug, upload.document)
-    )
+    if item is None:
+        return None
+    return DocumentDraft(village, item, period, slug or upload.hints.slug, upload.document)
 
 
 def _digest(table: ImportedTable) -> str:

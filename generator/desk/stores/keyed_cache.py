@@ -1,4 +1,4 @@
-"""A cache for many users at once: work on one entry holds up nobody who wants another."""
+"""A cache for many threads: computing one entry does not block those that want another."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ class _Slot(Generic[_Value]):
 
 
 class KeyedCache(Generic[_Value]):
-    """Keeps the values used last, up to a total of ``capacity`` by what ``weigh`` says of each."""
+    """Keeps the most recently used values, until their weights by ``weigh`` add up to ``capacity``."""
 
     def __init__(self, capacity: int, weigh: Callable[[_Value], int]) -> None:
         self._capacity, self._weigh = capacity, weigh
@@ -35,7 +35,7 @@ class KeyedCache(Generic[_Value]):
         make: Callable[[], _Value],
         is_current: Callable[[_Value], bool] = lambda _value: True,
     ) -> _Value:
-        """Return a key's value; unless it is current and ``made_from`` the same, one thread makes it."""
+        """Return a key's value; ``make`` it if it is missing, outdated or ``made_from`` other inputs."""
         with self._lock:
             slot = self._slots.setdefault(key, _Slot())
             self._slots.move_to_end(key)

@@ -34,7 +34,7 @@ class OriginalCell:
 
 @dataclass(frozen=True, slots=True)
 class OriginalRow:
-    """A row by its number in the sheet, or a paragraph; ``remark`` says why it is no record."""
+    """A row by its number in the sheet, or a paragraph; ``remark`` says why it is not a record."""
 
     number: int
     cells: tuple[OriginalCell, ...]
@@ -52,20 +52,15 @@ class OriginalSheet:
 
 @dataclass(frozen=True, slots=True)
 class Original:
-    """What is kept of a submission's upload, which was ``begun`` at that moment.
-
-    ``paths`` are the upload's tables, and ``posted_to`` the last day of display that it gave them, or "".
-    ``files`` name the uploaded files that may be handed out whole. ``draft`` is the key of the upload's copy,
-    "" where the upload held more than this submission. One that holds no list of persons ``is_for_audit``.
-    """
+    """What is kept of a submission's upload."""
 
     submission: str
-    begun: datetime
-    paths: tuple[str, ...]
-    posted_to: str = ""
-    files: tuple[str, ...] = ()
-    draft: str = ""
-    is_for_audit: bool = False
+    begun: datetime  # when the upload was begun
+    paths: tuple[str, ...]  # the display paths of the upload's tables
+    posted_to: str = ""  # the last date of display that the upload gave them, if any
+    files: tuple[str, ...] = ()  # the names of the uploaded files that may be downloaded whole
+    draft: str = ""  # the key of the upload's copy; "" if the upload held more than this submission
+    is_for_audit: bool = False  # true if it holds no list of persons
     # When the original was stored; None if an earlier release stored it.
     stored: datetime | None = None
 

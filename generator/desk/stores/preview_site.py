@@ -59,12 +59,12 @@ class _SiteRenderers:
     page_renderer: PageRenderer
     assets: dict[str, bytes]
     guides: dict[str, Site] = field(default_factory=dict)  # by language
-    # MkDocs keeps the page in hand in its own objects.
+    # MkDocs stores the page that it is rendering in its own objects, so only one thread may render at a time.
     lock: threading.Lock = field(default_factory=threading.Lock)
 
 
 class Previewer:
-    """Renders previews; one that is at hand waits for no other. Renderers are set up once a snapshot."""
+    """Renders previews. A cached one waits for no other, and each snapshot's renderers are set up once."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()

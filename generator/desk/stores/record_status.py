@@ -42,26 +42,27 @@ RecordKey = tuple[str, str]
 
 @dataclass(frozen=True, slots=True)
 class RecordStatus:
-    """One table, document or nil report of a village, or a period for which it has none yet.
-
-    ``name`` is what the publication log calls it within the village, "" if nothing is on record. ``digest``
-    is the SHA-256 that the log gives for this content. ``error`` is what must be fixed, and ``line`` its
-    newest line in the register. ``posting`` is the line by which the site displays it, or else will; that may
-    be an older one. ``is_on_display`` says whether it does today, and ``aspects`` are those that the site
-    logs of all its lines. A record with an error ``is_held_back`` only if the site keeps no version of it.
-    """
+    """One table, document or nil report of a village, or a period for which it has none yet."""
 
     item: DisclosureItem
     period: Period
     stem: str
     due: DueDate | None
+    # What the publication log calls it within the village; "" if nothing is on record.
     name: str = ""
+    # The SHA-256 that the log gives for this content.
     digest: str = ""
+    # The first error that must be fixed.
     error: str = ""
+    # Its newest line in the register.
     line: Publication | None = None
+    # The line under which the site displays it, or will display it. This may be older than ``line``.
     posting: Publication | None = None
+    # Whether the site displays it today.
     is_on_display: bool = False
+    # What the site logs about all its lines in the register.
     aspects: str = ""
+    # True if it has an error and the site keeps no earlier version of it.
     is_held_back: bool = False
     # By how much a statement's closing balance exceeds that of the ledger which ends on the same date.
     closing_difference: Decimal = ZERO
@@ -125,7 +126,7 @@ class StatusCache:
         return self.status(village, snapshot, day).records
 
     def status(self, village: Village, snapshot: CountySnapshot, day: date) -> VillageStatus:
-        """Return the same, with the days and files for which it holds."""
+        """Return the status of a village's records, with the dates and files for which it is valid."""
         if not self._is_current(village, snapshot.config, day):
             self.checked(village, snapshot, day)
         return self._villages[village.folder].status
@@ -179,12 +180,11 @@ class StatusCache:
     def _reader_for(self, config: CountyConfig) -> PackageReader:
         """Return the same reader while the configuration is equal: a new reviewer reloads it unchanged."""
         known = self._reader
-        if known is None or known[0] is not config:
-            known = self._reader = (
-                config,
-                known[1] if known and known[0] == config else PackageReader(config),
-            )
-        return known[1]
+        if known is not None and known[0] is config:
+            return known[1]
+        reader = known[1] if known and known[0] == config else PackageReader(config)
+        self._reader = (config, reader)
+        return reader
 
 
 def _with_own_items(status: VillageStatus, config: CountyConfig) -> VillageStatus:
@@ -232,17 +232,15 @@ def _status(
         name = record_name(resource)
         digest = _logged_digest(resource, config.settings.content)
         postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
-        return replace(
-            RecordStatus(
-                item=item,
-                period=period,
-                stem=resource.stem,
-                due=due,
-                name=name,
-                digest=digest,
-                error=error,
-                line=line,
-            ),
+        return RecordStatus(
+            item=item,
+            period=period,
+            stem=resource.stem,
+            due=due,
+            name=name,
+            digest=digest,
+            error=error,
+            line=line,
             posting=next(iter(postings), None),
             closing_difference=closing_difference(resource),
             disagreement=warning.desk_message if warning else "",

@@ -76,7 +76,8 @@ def row_draft(upload: Upload, snapshot: CountySnapshot) -> RowDraft | None:
 
 def is_typed(office: SubmissionService, submission: Submission) -> bool:
     """Return whether a submission was made with one of these forms."""
-    return any(kind == TYPED for notes in office.notes_of(submission.name).values() for kind, _text in notes)
+    notes_by_path = office.details.notes_of(submission.name)
+    return any(kind == TYPED for notes in notes_by_path.values() for kind, _text in notes)
 
 
 class TablesSoFar:
@@ -96,7 +97,9 @@ class TablesSoFar:
         published = path.read_bytes() if path.is_file() else None
         mappings = item_mappings(self._config, draft.village.folder, draft.item.name)
         for submission in (entry for entry in self.waiting if display_path in entry.paths):
-            versions = {name: content for name, _now, content in self._office.tables_of(submission.name)}
+            versions = {
+                name: content for name, _now, content in self._office.details.tables_of(submission.name)
+            }
             # A spreadsheet comes with its own proofs and other tables, which a form must not take over.
             is_open = len(submission.paths) == 1 and is_typed(self._office, submission)
             return TableSoFar(
@@ -115,7 +118,10 @@ class TablesSoFar:
         prefix = f"{self._config.display_path(folder)}/"
         names = {path.name for path in stored_files(folder)}
         names |= {
-            p.removeprefix(prefix) for entry in self.waiting for p in entry.paths if p.startswith(prefix)
+            path.removeprefix(prefix)
+            for entry in self.waiting
+            for path in entry.paths
+            if path.startswith(prefix)
         }
         drafts = []
         for name in sorted(names):

@@ -1,4 +1,4 @@
-"""Reads from the folder that the web server serves what villagers can see now."""
+"""Reads what villagers can see now from the folder that the web server serves."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from generator.publish.storage.release_folders import current_release
 
 @dataclass(frozen=True, slots=True)
 class ServedRelease:
-    """The release in ``folder``, and the SHA-256 that its log gives for each record; None: there is none."""
+    """The release in ``folder`` (None if there is none), and the SHA-256 that it logs for each record."""
 
     folder: Path | None = None
     digests: Mapping[str, str] = field(default_factory=dict)
@@ -49,16 +49,18 @@ class ServedRelease:
         return record.is_nil or self.digests.get(f"{shown.folder}/{record.name}") == record.digest
 
     def has_any(self, village: Village, key: RecordKey) -> bool:
-        """Return whether the village's pages show anything for an item and a stem, be it 本期无."""
+        """Return whether the village's pages show anything for an item and a stem, even if only 本期无."""
         shown = self._village(village)
         start = "{}/{}.".format(*key)
-        return shown is not None and any(
+        if shown is None:
+            return False
+        return any(
             name.startswith(start) and read_aspects(aspects).get("state") != ShownState.HELD
             for name, aspects in shown.records.items()
         )
 
     def shows_contacts(self, village: Village) -> bool:
-        """Return whether the village's pages were built with these offices, and its first has the numbers."""
+        """Return whether the village's pages were built with its current offices, and show their numbers."""
         shown = self._village(village)
         if self.folder is None or shown is None:
             return False

@@ -88,9 +88,8 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
     if village is None or parsed.item is None or format_of(display_path) not in parsed.item.formats:
         return None
     content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
-    if display_path.rpartition("/")[0] not in [
-        config.display_path(base / village.folder / parsed.name) for base in content_roots
-    ]:
+    folders = [config.display_path(base / village.folder / parsed.name) for base in content_roots]
+    if display_path.rpartition("/")[0] not in folders:
         return None
     item = stored_subject(display_path, config).item or parsed.item
     return TablePath(display_path, village, item, parsed.period, parsed.slug, mappings_of(parsed))

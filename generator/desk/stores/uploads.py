@@ -55,50 +55,56 @@ class ImportSummary:
 
 @dataclass(frozen=True, slots=True)
 class Upload:
-    """One upload: its stored files by display name, and all the clerk's edits and answers.
-
-    ``version`` grows by one with every change. ``edits`` are cell edits, and ``rows`` the answers about what
-    a row is, by file, sheet and cell. ``columns`` maps headings to columns, ``values`` replaces cell values,
-    and ``constants`` fills missing columns. ``figures`` are amounts to reconcile with, by bank account or
-    list; None where the clerk has none. ``seen`` has the SHA-256 of each target file when it was first read;
-    ``given_up`` are targets not to submit. ``receipts`` are attached to rows; ``form`` holds the submission
-    form.
-
-    ``document`` has the fields of a YAML document, None for an upload of sheets; ``left_out`` are the numbers
-    of its source lines not to publish. ``has_compared`` confirms that the clerk has compared the OCR result
-    with the pictures. An upload that ``is_taken_up`` was begun from files submitted earlier, not from the
-    clerk's spreadsheet. With ``masks_names``, sensitive names are replaced before submission.
-    ``links`` say whether an entry belongs to the project or contract that it names.
-
-    ``places`` are those of the account that began it: it holds tables of no other village, and opens only for
-    accounts that have all of them. ``found`` lets the month board show it without importing it.
-    """
+    """One upload: its stored files, and all the clerk's edits and answers."""
 
     key: str
     begun: datetime
+    # The names of the stored files, by display name.
     files: Mapping[str, str]
+    # Grows by one with every change.
     version: int = 1
     hints: TableHints = field(default_factory=TableHints)
+    # Hints for single sheets, by file and sheet.
     sheets: TupleMapping[tuple[str, str], TableHints] = field(default_factory=dict)
+    # What the clerk typed into cells, by file, sheet and cell.
     edits: TupleMapping[tuple[str, str, str], str] = field(default_factory=dict)
+    # The column that each heading stands for.
     columns: Mapping[str, str] = field(default_factory=dict)
+    # Replacements for the values of cells.
     values: TupleMapping[tuple[str, str], str] = field(default_factory=dict)
+    # The values of columns that the sheet lacks.
     constants: Mapping[str, str] = field(default_factory=dict)
+    # The SHA-256 of each target file when it was first read.
     seen: Mapping[str, str] = field(default_factory=dict)
+    # The target files that are not to be submitted.
     given_up: tuple[str, ...] = ()
+    # The receipts that were attached to rows, or removed from them.
     receipts: tuple[ReceiptChange, ...] = ()
+    # The fields of the submission form.
     form: Mapping[str, str] = field(default_factory=dict)
+    # The fields of a YAML document; None for an upload of sheets.
     document: Mapping[str, str] | None = None
+    # Whether the clerk has compared the OCR result with the pictures.
     has_compared: bool = False
+    # The numbers of the lines of a document's source that are not to be published.
     left_out: tuple[int, ...] = ()
+    # The answers about what a row is, by file, sheet and cell.
     rows: TupleMapping[tuple[str, str, str], str] = field(default_factory=dict)
+    # The amounts to reconcile with, by bank account or list; None where the clerk has no amount.
     figures: TupleMapping[tuple[str, ...], GivenFigure | None] = field(default_factory=dict)
+    # Whether it was begun from files that were submitted earlier, instead of from the clerk's spreadsheet.
     is_taken_up: bool = False
+    # Whether sensitive names are masked before submission.
     masks_names: bool = False
+    # The places of the account that began it. It holds no table of another village, and opens only for
+    # accounts that have all these places.
     places: tuple[str, ...] = (EVERYWHERE,)
+    # The result of the last import, so that the month board need not import the upload again.
     found: ImportSummary = field(default_factory=ImportSummary, compare=False)
+    # Whether an entry belongs to the project or contract that it names.
     links: TupleMapping[tuple[str, str, str], bool] = field(default_factory=dict)
-    accepted: tuple[str, ...] = ()  # the digests of the proposed mappings that the clerk accepted
+    # The digests of the proposed mappings that the clerk accepted.
+    accepted: tuple[str, ...] = ()
 
     def hints_of(self, file: str, sheet: str) -> TableHints:
         """Return a sheet's hints; its own override those for the whole upload."""
@@ -236,7 +242,8 @@ class UploadStore:
                 files=files,
                 found=current.found,
             )
-            # Only to tell a second person what has changed, so it may be missing.
+            # The old version only serves to show a second editor what has changed, so a failed copy is
+            # ignored.
             with suppress(OSError):
                 shutil.copyfile(
                     self._folder / upload.key / _STATE, self._version_file(upload.key, current.version)
@@ -256,7 +263,7 @@ class UploadStore:
         return self._folder / key / f"version-{version % _KEPT_VERSIONS}.json"
 
     def note_seen(self, upload: Upload, seen: Mapping[str, str]) -> Upload:
-        """Record the digests of newly seen targets; this is no edit, so the version stays."""
+        """Record the digests of newly seen targets. This is not an edit, so the version stays."""
         with self._lock:
             current = self.load(upload.key)
             noted = replace(current, seen={**seen, **current.seen})
@@ -321,9 +328,8 @@ class UploadStore:
     def held_picture(self, key: str, name: str) -> bytes:
         """Return a picture that awaits redaction; raises UploadNotFoundError."""
         path = self._folder / key / f"{name}.jpg"
-        if not (
-            _KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()
-        ) or self._deletions.is_owed(path):
+        is_there = _KEY.fullmatch(key) and _PICTURE.fullmatch(name) and path.is_file()
+        if not is_there or self._deletions.is_owed(path):
             raise UploadNotFoundError(key)
         return path.read_bytes()
 
@@ -335,7 +341,7 @@ class UploadStore:
     def drop(self, key: str) -> None:
         """Delete an upload and its files."""
         if _KEY.fullmatch(key):
-            # Its state first: what a kill leaves of the rest is no upload.
+            # Delete the state first, so that files which a kill leaves behind no longer count as an upload.
             with suppress(OSError):
                 (self._folder / key / _STATE).unlink()
             self._deletions.delete(self._folder / key)

@@ -35,22 +35,27 @@ class WaitingMonths:
         # Without git nothing can be submitted, but a sheet can still be checked.
         with suppress(GitRefusedError):
             among = self.office.waiting() if among is None and folders else among
-        near = (
-            submission
-            for submission in among or ()
-            if any(path.startswith(folders) for path in submission.paths)
-        )
-        return [submission for submission in near if set(submission.paths).isdisjoint(paths)]
+        related = []
+        for submission in among or ():
+            has_same_ledger = any(path.startswith(folders) for path in submission.paths)
+            if has_same_ledger and set(submission.paths).isdisjoint(paths):
+                related.append(submission)
+        return related
 
     def before(
         self, paths: Collection[str], among: Iterable[Submission] | None = None
     ) -> Iterator[tuple[Submission, Village, list[StagedTable]]]:
-        """Yield each of those that decides what a new month opens with, its village, and its ledgers."""
+        """Yield each submission that decides a new month's opening balance, with its village and ledgers."""
         others = self.beside(paths, among)
-        ours = [month for path in paths if others and (month := self._month(path))]
+        if not others:
+            return
+        ours = [month for path in paths if (month := self._month(path))]
         for other in others:
-            versions = self.office.tables_of(other.name)
-            theirs = [(month, text) for path, _now, text in versions if text and (month := self._month(path))]
+            versions = self.office.details.tables_of(other.name)
+            theirs = []
+            for path, _now, text in versions:
+                if text and (month := self._month(path)):
+                    theirs.append((month, text))
             tables = [month.staged(text) for month, text in theirs]
             if theirs and _rests_on(ours, tables, self.package_of(theirs[0][0].village)):
                 yield other, theirs[0][0].village, tables

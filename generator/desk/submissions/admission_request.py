@@ -1,4 +1,4 @@
-"""A person's request to become a reviewer, and the code as which it travels."""
+"""A person's request to become a reviewer, and the code in which she sends it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ class AdmissionRequest:
 
     @property
     def check_number(self) -> str:
-        """Return the digits by which two people on the telephone know that they mean the same request."""
+        """Return the digits that two people compare on the phone, to confirm that it is the same request."""
         digits = f"{int.from_bytes(hashlib.sha256(self._content()).digest(), 'big') % 10**12:012}"
         return f"{digits[:4]} {digits[4:8]} {digits[8:]}"
 

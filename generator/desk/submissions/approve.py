@@ -53,16 +53,13 @@ _RETRY_SECONDS = 0.1
 
 @dataclass(slots=True)
 class MergePlan:
-    """The files that one record root receives, the commit they go on top of, and the resulting commit.
-
-    ``theirs`` is the submission's commit in that root, "" if it has none.
-    """
+    """The files that one record root receives, and the commits before and after the merge."""
 
     record_root: RecordRoot
-    base: str
-    theirs: str
+    base: str  # the tip of the main branch before the merge
+    theirs: str  # the submission's commit in this root; "" if it has none
     files: dict[str, bytes | Blob | None] = field(default_factory=dict)
-    commit: str = ""
+    commit: str = ""  # the merge, once it has been made
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,9 +121,9 @@ class Approval:
         theirs: str = "",
         is_confirmed: bool = True,
     ) -> None:
-        """Write a posting or a revert; ``theirs`` is its commit, if it has waited.
+        """Write a posting or a revert; ``theirs`` is the request's commit, if it has waited on a branch.
 
-        One that changes other tables too is refused, with what would change, unless it ``is_confirmed``.
+        A request that affects other tables is refused with a list of the effects, unless it ``is_confirmed``.
         """
         if not reviewer:
             raise GitRefusedError(
@@ -163,9 +160,8 @@ class Approval:
         main.theirs = theirs
         with self._reviewers.opened(reviewer, passphrase, moment) as key:
             needed = [*(plan for plan in others if plan.files), main]
-            if not self._merge(
-                needed, request.name or request.kind, text, ApprovalSignature(person, key, moment), author
-            ):
+            signature = ApprovalSignature(person, key, moment)
+            if not self._merge(needed, request.name or request.kind, text, signature, author):
                 raise _busy()
 
     def reviewer_of(self, submission: Submission, reviewer: str) -> Person:
@@ -181,12 +177,10 @@ class Approval:
 
     def _tips(self) -> dict[Path, str]:
         """Return the tips of the main branches; taken before any reading, to detect concurrent commits."""
-        repositories = [
-            record_root.repository
-            for record_root in self._record_roots.all()
-            if record_root.repository is not None
-        ]
-        return {repository.repo_root: repository.tip(repository.branch()) for repository in repositories}
+        return {
+            repository.repo_root: repository.tip(repository.branch())
+            for repository in self._record_roots.repositories()
+        }
 
     def waiting_tables(self, record: SubmissionRecord) -> list[SubmittedVersions]:
         """Return a waiting submission's tables; raises GitRefusedError if it is finished or incomplete."""

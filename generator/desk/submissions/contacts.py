@@ -1,4 +1,4 @@
-"""A village's telephone numbers as the subject of a submission: the only part of its file that may change."""
+"""Submissions that change a village's phone numbers, the only part of village.yaml that clerks may edit."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from generator.privacy.detectors.check_digits import is_landline
 
 STEM = "village"
 FILE = "village.yaml"
-# Stands where a submitted table has its item. It has no columns, and no line in the register.
+# The item of a submission that changes phone numbers. It has no columns, and no line in the register.
 CONTACTS = DisclosureItem(
     name="contacts",
     title=N_("Phone numbers"),
@@ -37,7 +37,7 @@ _HOTLINE = re.compile(r"12[0-9]{3}|9[56][0-9]{3,4}|[48]00[0-9]{7}")
 
 
 def is_contacts_path(display_path: str) -> bool:
-    """Return whether a path in a submission stands for a village's telephone numbers."""
+    """Return whether a path in a submission stands for a village's phone numbers."""
     return display_path.endswith(f"/{FILE}")
 
 

@@ -25,11 +25,13 @@ def write_directly(
         )
         if path.is_symlink() or (is_foreign and not record_roots.is_mapping(path)):
             raise GitRefusedError(_("{path} is not in this county's folder").format(path=path.name))
-    loose = {path: content for path, content in real.items() if record_roots.of(path).repository is None}
-    note_files(record_roots, loose)
+    unversioned = {
+        path: content for path, content in real.items() if record_roots.of(path).repository is None
+    }
+    note_files(record_roots, unversioned)
     subject = in_county_language(record_roots.root, subject)
     moved = []
-    # As the journal expects: the main repository last, and files after all refs.
+    # The journal expects the main repository to move last, and files to be written after all refs have moved.
     for root in reversed(record_roots.all()):
         root_files = {
             root.name(path): content for path, content in real.items() if record_roots.of(path) == root
@@ -40,6 +42,6 @@ def write_directly(
             commit = repository.commit(tip, root_files, f"{subject}\n", author, parents=(tip,))
             move_or_refuse(repository, [(branch, commit, tip)])
             moved.append((repository, list(root_files), tip))
-    write_files(loose)
+    write_files(unversioned)
     for repository, names, tip in moved:
         repository.follow(names, tip)

@@ -31,7 +31,7 @@ _JOURNAL = "cunwu-desk-journal"
 _FILES = "cunwu-desk-files"
 _HEAD = "HEAD"
 _DESK_ADDRESS = "@desk.invalid"
-# A git that outlives the desk, or somebody else's, lets go of its locks within this time.
+# A git process that outlives the desk, or that somebody else runs, releases its locks within this time.
 _TRIES = 15
 _PAUSE = 0.1
 _Refs = dict[str, str]
@@ -90,7 +90,7 @@ def write_files(files: Mapping[Path, bytes | None]) -> None:
 
 
 def remove_stale_locks(record_roots: RecordRoots, since: int = 0) -> None:
-    """Delete git's locks that were made at or after ``since`` (ns), and that nobody lets go of."""
+    """Delete git's locks that were made at or after ``since`` (ns), unless they are released soon."""
     locks = [path for repository in record_roots.repositories() for path in lock_files(repository.store)]
     for _try in range(_TRIES):
         locks = [path for path in locks if _made_at(path) >= since]
@@ -155,7 +155,10 @@ def _settle(record_roots: RecordRoots) -> None:
         _delete_leftovers(main, before[main], now[main], now[main])
         if has_moved and (main.store / _FILES).is_file():
             texts = json.loads((main.store / _FILES).read_bytes() or b"{}")
-            write_files({Path(p): None if t is None else base64.b64decode(t) for p, t in texts.items()})
+            files = {
+                Path(name): None if text is None else base64.b64decode(text) for name, text in texts.items()
+            }
+            write_files(files)
     _close(main.store)
 
 
@@ -181,11 +184,11 @@ def _move_back(repository: Repository, before: _Refs, now: _Refs) -> None:
 def _delete_leftovers(repository: Repository, before: _Refs, now: _Refs, main_refs: _Refs) -> None:
     """Delete branches that were archived as well, and new ones that the main repository never got."""
     archived = {f"{WAITING}{BRANCH}{ref.rpartition('/')[2]}" for ref in now if ref.startswith(DONE)}
-    moves = [
-        (ref, "", commit)
-        for ref, commit in now.items()
-        if ref.startswith(WAITING) and (ref in archived or (ref not in before and ref not in main_refs))
-    ]
+    moves = []
+    for ref, commit in now.items():
+        is_orphan = ref not in before and ref not in main_refs
+        if ref.startswith(WAITING) and (ref in archived or is_orphan):
+            moves.append((ref, "", commit))
     if moves:
         move_or_refuse(repository, moves)
 
@@ -208,7 +211,7 @@ def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:
     for name, old_content, new_content in zip(names, contents[::2], contents[1::2], strict=True):
         path = repository.repo_root / name
         on_disk = _unix(path.read_bytes() if path.is_file() else None)
-        # A file that git was writing holds only the beginning.
+        # A file that git was writing when it was stopped holds only the beginning of its new content.
         if on_disk == _unix(old_content) or _unix(new_content).startswith(on_disk):
             unedited.append(name)
     repository.follow(unedited, old)

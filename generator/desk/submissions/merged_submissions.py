@@ -49,7 +49,7 @@ class Overwritten:
 
 
 def overwritten_by(repository: Repository, contents: SubmissionContents, name: str) -> list[Overwritten]:
-    """Return where a submission differs from what colleagues entered in those that it stands for."""
+    """Return the tables in which a submission overwrites what colleagues entered in earlier ones."""
 
     def tables_of(record: SubmissionRecord) -> dict[str, SubmittedVersions]:
         tables = contents.read([(record.number, record.commit, record.message)]).get(record.number, ())
@@ -109,8 +109,12 @@ def _changes(
     if item.is_private or None in versions or not item.schema.primary_key:
         yield _("different content")
         return
-    before, entered, after = ({key_of(item.schema, row): row for row in rows or ()} for rows in versions)
+    before, entered, after = (_rows_by_key(item, rows or ()) for rows in versions)
     yield from _overwritten_rows(item, before, entered, after, retyped)
+
+
+def _rows_by_key(item: DisclosureItem, rows: Iterable[Mapping[str, str]]) -> _RowsByKey:
+    return {key_of(item.schema, row): row for row in rows}
 
 
 def _lost_contacts(base: bytes | None, theirs: bytes, ours: bytes) -> Iterator[str]:
@@ -143,9 +147,9 @@ def _overwritten_rows(
 
 
 def wait_again(repository: Repository, records: Iterable[SubmissionRecord]) -> None:
-    """Hand withdrawn submissions in again as they were, under new names: the server keeps the old as done.
+    """Resubmit withdrawn submissions unchanged. They get new names, as the server has archived the old ones.
 
-    Forms write no lists of persons, so the main repository has all of them.
+    Forms write no lists of persons, so only the main repository is concerned.
     """
     for record in records:
         (submitted,) = commits_of_submission(repository, record.commit, 1)

@@ -9,7 +9,7 @@ from generator.core.language import _
 
 
 def plain_words(error: Exception) -> str:
-    """Return what the county's desk says of an error; a refusal's detail goes to the log."""
+    """Return the message that the county's desk shows for an error, and log a refusal's technical detail."""
     if not isinstance(error, GitRefusedError) or not error.detail:
         return str(error)
     log_problem(error.detail)
@@ -24,4 +24,4 @@ def log_problem(problem: object) -> None:
     try:
         print(problem, file=sys.stderr, flush=True)
     except OSError:
-        return  # the log may lie on the disk that is full
+        return  # the log may be on the disk that is full

@@ -62,9 +62,10 @@ class Posting:
 
 
 def superseded_paths(contents: SubmissionContents, number: str) -> set[str]:
-    """Return the paths of an approved submission whose newest line in the register is not its own.
+    """Return the paths of an approved submission whose newest line in the register belongs to another one.
 
-    A table that changed without a submission, as by the revert of an earlier month, stays its last one's.
+    A table that changed without a submission, for example through the revert of an earlier month, still
+    belongs to its last submission.
     """
     stored = find_submission(contents.record_roots.main_repository, contents, number)
     tables = contents.read([(number, stored.commit, stored.message)]).get(number, ())
@@ -76,13 +77,12 @@ def superseded_paths(contents: SubmissionContents, number: str) -> set[str]:
     # 本期无 is also replaced by any one of a period's several tables.
     periods = {record_key(path).rpartition("--")[0] for path in newest}
     replaced = {path for path in stored.submission.nil_paths if path.rpartition(".")[0] in periods}
-    return replaced | {
-        table.sheet.path
-        for table in changed
-        if newest.get(table.sheet.path) != number
-        or not (table.now and table.ours)
-        or table.location.item is CONTACTS
-    }
+    for table in changed:
+        is_newest = newest.get(table.sheet.path) == number
+        has_both_versions = bool(table.now and table.ours)
+        if not is_newest or not has_both_versions or table.location.item is CONTACTS:
+            replaced.add(table.sheet.path)
+    return replaced
 
 
 def posted_registers(

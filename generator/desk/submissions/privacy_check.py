@@ -33,7 +33,7 @@ from generator.read.folders.find_files import office_phones
 from generator.read.folders.stored_files import PARTIES_SUFFIX
 from generator.read.formats.cells.damaged_text import FORMULA, UNSEEN
 from generator.read.formats.cells.plain_text import plain
-from generator.read.registers.party_file import read_party_lines
+from generator.read.registers.party_file import PartyLine, read_party_lines
 
 LONGEST = 200
 _ROLE_LENGTH = 40
@@ -115,9 +115,8 @@ def reject_listed_names(
     lists = (
         (content or b"", location.item.schema) for location, content in versions if location.item.is_private
     )
-    if any(names_listed(text, *content_and_schema) for content_and_schema in lists) or names_listed_person(
-        [f"{REASON}: {text}"], county
-    ):
+    is_on_these_lists = any(names_listed(text, content, schema) for content, schema in lists)
+    if is_on_these_lists or names_listed_person([f"{REASON}: {text}"], county):
         raise GitRefusedError(
             _(
                 "The reason names a person on the list. It stays public, so do not say who: "
@@ -129,7 +128,7 @@ def reject_listed_names(
 def reject_party_names(
     text: str, record_roots: RecordRoots, tables: Iterable[TableLocation], handed_in: Iterable[bytes | None]
 ) -> None:
-    """Raise GitRefusedError if a public ``text`` names a person who stands beside the village's ledgers.
+    """Raise GitRefusedError if a public ``text`` names a payee, handler or approver of the village's ledgers.
 
     ``handed_in`` are the files of parties that came with the ``tables``, or that these replaced.
     """
@@ -137,7 +136,9 @@ def reject_party_names(
         return
     folders = {beside.path.parent for beside in map(record_roots.parties_beside, tables) if beside}
     stored = (path.read_bytes() for folder in folders for path in folder.glob(f"*{PARTIES_SUFFIX}"))
-    lines = (line for content in (*stored, *handed_in) for line in read_party_lines(content or b"", 1) or ())
+    lines: list[PartyLine] = []
+    for content in (*stored, *handed_in):
+        lines += read_party_lines(content or b"", 1) or ()
     plain_note = plain(text)
     if any(
         name in plain_note

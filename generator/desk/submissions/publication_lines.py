@@ -74,16 +74,13 @@ def with_publication_lines(
         kind = cells.get("类型", "")
         # The 本期无 that one of a period's several tables corrects is registered under the period alone.
         nil = (table.location.stem.partition("--")[0], RegisterKind.NOTHING_TO_REPORT)
-        attempts = [
-            int(line["次"])
-            for line in _lines(before)
-            if line.get("项目") in item_names
-            and (
-                line.get("期间") == table.location.stem
-                or (kind == RegisterKind.CORRECTED and (line.get("期间"), line.get("类型")) == nil)
-            )
-            and (line.get("次") or "").isdecimal()
-        ]
+        attempts = []
+        for line in _lines(before):
+            is_same_table = line.get("期间") == table.location.stem
+            corrects_nil = kind == RegisterKind.CORRECTED and (line.get("期间"), line.get("类型")) == nil
+            attempt = line.get("次") or ""
+            if line.get("项目") in item_names and (is_same_table or corrects_nil) and attempt.isdecimal():
+                attempts.append(int(attempt))
         cells["次"] = str(max(attempts, default=0) + 1)
         if kind in ("", RegisterKind.PUBLISHED, RegisterKind.CORRECTED):
             cells["类型"] = RegisterKind.CORRECTED if attempts else RegisterKind.PUBLISHED
@@ -142,11 +139,12 @@ def _is_line(current: bytes, approved: bytes, header: bytes) -> bool:
     """Return whether a line is the ``approved`` one, but for its posting."""
     texts = (line.decode("utf-8-sig", "replace").rstrip("\r\n") for line in (header, approved, current))
     names, old, new = (next(csv.reader([text.replace("\0", "")]), []) for text in texts)
-    return old == new or (
-        len(names) == len(old) == len(new)
-        and all(
-            was == cell or name in POSTING_COLUMNS for name, was, cell in zip(names, old, new, strict=True)
-        )
+    if old == new:
+        return True
+    if not len(names) == len(old) == len(new):
+        return False
+    return all(
+        was == cell or name in POSTING_COLUMNS for name, was, cell in zip(names, old, new, strict=True)
     )
 
 

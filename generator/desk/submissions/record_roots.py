@@ -48,13 +48,13 @@ class RecordRoot:
 
 @dataclass(frozen=True, slots=True)
 class TableLocation:
-    """Where a table belongs: the file, its village's folder, its item and its period."""
+    """Where a table belongs."""
 
     path: Path
-    base: Path
-    folder: str
+    base: Path  # the content root, public or private
+    folder: str  # the village's folder below ``base``
     item: DisclosureItem
-    stem: str
+    stem: str  # the period, with the slug if there is one
     mappings: Sequence[ColumnMapping] = field(default=(), compare=False)
 
 
@@ -62,7 +62,7 @@ class RecordRoots:
     """All record roots of one county.
 
     While it ``is_watched``, only ``reload`` looks at the configuration files. ``counties`` returns the
-    county's villages, for an owner that has them at hand.
+    county's villages; an owner that caches them may replace that function.
     """
 
     def __init__(self, root: Path) -> None:
@@ -90,7 +90,8 @@ class RecordRoots:
             if self._config is None or stats != self._loaded_stats:
                 config = load_config(self.root, needs_private=True)
                 require_private_root(config)
-                # What is known of a repository's submissions is kept with its object.
+                # Keep the known objects, because the cached status of submissions is keyed by the repository
+                # object.
                 known = {root.folder: root for root in self._record_roots if root.repository is not None}
                 self._record_roots = tuple(
                     known.get(root.folder, root) if root.repository else root for root in _find_roots(config)
@@ -161,14 +162,12 @@ class RecordRoots:
         """Return the location of the table with the display path ``display_path``.
 
         Paths may come from another machine, so GitRefusedError is raised for any that is not a table's.
-        A village's own file counts as one, for its telephone numbers.
+        A village.yaml counts as a table, because a submission can change its phone numbers.
         """
         config = self.open()
         for base in self.content_roots():
-            path = next(
-                (p for p in (self.root / display_path, base.parent / display_path) if p.is_relative_to(base)),
-                None,
-            )
+            candidates = (self.root / display_path, base.parent / display_path)
+            path = next((candidate for candidate in candidates if candidate.is_relative_to(base)), None)
             if path is None or ".." in path.parts or self.display_path(path) != display_path:
                 continue
             parsed = parse_record_path(path.relative_to(base.parent).as_posix(), config)
@@ -183,9 +182,8 @@ class RecordRoots:
                 continue
             if path.parent != base / parsed.village / parsed.name or is_outside(path, base):
                 continue
-            if parsed.item.is_private == (base != self.content_roots()[0]) and parsed.stem == record_key(
-                path.name
-            ):
+            is_private_root = base != self.content_roots()[0]
+            if parsed.item.is_private == is_private_root and parsed.stem == record_key(path.name):
                 return TableLocation(
                     path, base, parsed.village, parsed.item, parsed.stem, mappings_of(parsed)
                 )

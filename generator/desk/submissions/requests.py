@@ -69,23 +69,31 @@ def revert_request(approved: Submission, role: str, reason: str, moment: datetim
 
 
 def _request(kind: SubmissionKind, approved: Sequence[Submission], role: str, moment: datetime) -> Submission:
+    titles: list[str] = []
+    paths: list[str] = []
+    about: list[str] = []
+    for submission in approved:
+        titles += submission.titles
+        paths += submission.paths
+        about += [submission.name] * len(submission.paths)
     return Submission(
         name="",
-        titles=tuple(title for submission in approved for title in submission.titles),
-        paths=tuple(path for submission in approved for path in submission.paths),
+        titles=tuple(titles),
+        paths=tuple(paths),
         role=validate_role(role),
         reason="",
         moment=moment,
         state=SubmissionStatus.WAITING,
         kind=kind,
-        about=tuple(submission.name for submission in approved for _path in submission.paths),
+        about=tuple(about),
     )
 
 
 def effects_of(contents: SubmissionContents, request: Submission) -> Effects:
     """Return what a request would do now; raises GitRefusedError if it cannot be signed.
 
-    Later periods count only once it has a ``reviewer``: until then they may be reverted too.
+    Later periods are checked only once the request has a ``reviewer``, because until then they may be
+    reverted too.
     """
     roots = contents.record_roots
     if request.kind is SubmissionKind.POSTING:
@@ -121,7 +129,7 @@ def request_trailers(request: Submission) -> dict[str, str]:
 def store_request(
     contents: SubmissionContents, request: Submission, effects: Effects, earlier: Sequence[Submission]
 ) -> Submission:
-    """Commit a request on a branch of its own; it names the ``earlier`` ones, and so differs from them."""
+    """Commit a request on a new branch. Its message names the ``earlier`` requests, so its id is new."""
     roots, sheets = contents.record_roots, effects.sheets
     trailers = request_trailers(request) | {REASON: request.reason}
     text = format_message(

@@ -87,12 +87,9 @@ def _restored_lists(
                 "withdraw it on the computer where it was reviewed"
             )
         )
-    # Those of an approval on another machine were never written here.
-    parties = [
-        parties
-        for parties in contents.parties(stored.number, stored.commit, tables)
-        if parties.now != parties.before
-    ]
+    # If the approval was made on another machine, its parties were never written here and need no restoring.
+    submitted_parties = contents.parties(stored.number, stored.commit, tables)
+    parties = [file for file in submitted_parties if file.now != file.before]
     for table in (*tables, *parties):
         if table.record_root.repository is not None or table.sheet.is_nil:
             continue

@@ -48,7 +48,9 @@ class ReviewerLists:
     def require_places(self, scopes: Sequence[str]) -> None:
         """Raise GitRefusedError unless ``scopes`` are villages, townships or the county."""
         villages = walk_county(self._record_roots.open()).villages
-        known = {EVERYWHERE, *(v.folder for v in villages), *(v.township for v in villages if v.township)}
+        known = {EVERYWHERE}
+        known.update(village.folder for village in villages)
+        known.update(village.township for village in villages if village.township)
         if not scopes:
             raise GitRefusedError(_("Choose the villages this reviewer is responsible for"))
         for scope in scopes:
@@ -153,6 +155,6 @@ def with_signer(before: bytes | None, name: str, public: str) -> bytes:
     """Return the allowed_signers file with one line appended."""
     text = before or b""
     end = b"\r\n" if b"\r\n" in text else b"\n"
-    return (
-        text + (b"" if not text or text.endswith(b"\n") else end) + signer_line(name, public).encode() + end
-    )
+    if text and not text.endswith(b"\n"):
+        text += end
+    return text + signer_line(name, public).encode() + end

@@ -131,7 +131,10 @@ class Reviewers:
 
     @contextmanager
     def unlocking(self, name: str, passphrase: str, moment: datetime) -> Iterator[None]:
-        """Do the slow part of ``opened`` before a block that takes the write lock; it refuses nothing."""
+        """Unlock a key ahead of ``opened``, so that the slow step runs before the write lock is taken.
+
+        Errors are ignored here, because ``opened`` reports them.
+        """
         try:
             with suppress(GitRefusedError, DamagedKeyError, OSError):
                 self._attempts.check(name, moment)
@@ -190,7 +193,8 @@ class Reviewers:
     ) -> Reviewer:
         """Create a passphrase-protected key for a reviewer, and commit its public key.
 
-        The caller answers for the admission. For an account's key, ``invitation`` says who consented.
+        The caller must have checked that the reviewer may be admitted. For an account's key, ``invitation``
+        says who consented.
         """
         request = self.new_key(role, scopes, passphrase, _OF_ACCOUNT if invitation else "")
         person = request.person
@@ -214,11 +218,12 @@ class Reviewers:
         if person := next((person for person in self.people() if person.name == name), None):
             author = desk_author(self._record_roots.root, moment)
             self.lists.advance(lambda tip: self.lists.retirement(tip, person, reason, author))
-        # Until now the public half has shown that something was left to do.
+        # Delete the public key last: while it exists, ``account_keys`` lists the key, so a failed retirement
+        # is retried.
         self._key_path(f"{name}.pub").unlink(missing_ok=True)
 
     def _village_names(self, folders: Iterable[str]) -> list[str]:
-        names = {v.folder: v.name for v in walk_county(self._record_roots.open()).villages}
+        names = {village.folder: village.name for village in walk_county(self._record_roots.open()).villages}
         return sorted({names.get(folder, folder) for folder in folders})
 
     def _new_name(self, scopes: Sequence[str], prefix: str) -> str:
@@ -226,11 +231,10 @@ class Reviewers:
         file_stem = "county" if scope == EVERYWHERE else re.sub("[^a-z0-9]+", "-", scope).strip("-")[:50]
         taken = self.lists.names()
         # The suffix is random so that two machines enrolling at once do not give two keys one name.
-        while (name := f"{prefix}{file_stem}-{secrets.token_hex(2)}") in taken or self._key_path(
-            name
-        ).exists():
-            continue
-        return name
+        while True:
+            name = f"{prefix}{file_stem}-{secrets.token_hex(2)}"
+            if name not in taken and not self._key_path(name).exists():
+                return name
 
     def _key_path(self, name: str) -> Path:
         return self._keys / name

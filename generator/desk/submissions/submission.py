@@ -14,24 +14,22 @@ from generator.importer.staging.table_csv import RowsDiff
 
 @dataclass(frozen=True, slots=True)
 class SubmittedTable:
-    """One submitted table: its path, its content, and the version that it is based on.
-
-    ``seen`` is the SHA-256 of the target file when the clerk's upload began ("" where there was none).
-    ``register`` holds the cells of its line in publications.csv by column, less the reviewer's, or is empty
-    if it needs no line. ``notes`` (kind, text) tell the reviewer how its amounts were reconciled.
-    A table from a form ``includes`` the version that the form showed; if that one waits, this replaces it.
-    ``parties`` is a ledger's private file of payees, handlers and approvers, if that changes.
-    """
+    """One submitted table: its path, its content, and the version that it is based on."""
 
     village: Village
     item: str
     stem: str
     path: Path
     content: bytes
+    # The SHA-256 of the target file when the clerk's upload began; "" if there was no file.
     seen: str
+    # The cells of its line in publications.csv, without the reviewer's. Empty if it needs no line.
     register: Mapping[str, str]
+    # Pairs of a kind and a text, which tell the reviewer how the amounts were reconciled.
     notes: tuple[tuple[str, str], ...] = ()
+    # The version that a form showed. If that version awaits review, this table replaces it.
     includes: bytes | None = None
+    # A ledger's private file of payees, handlers and approvers, if that file changes.
     parties: bytes | None = None
 
 
@@ -74,25 +72,21 @@ EVERY_KIND = tuple(SubmissionKind)
 
 @dataclass(frozen=True, slots=True)
 class Submission:
-    """A stored submission: ``name`` is its branch, ``titles`` describe its tables.
+    """A stored submission and its status."""
 
-    ``paths`` are display paths. ``reviewer`` (a role) and ``commit`` are "" until approval. ``answer`` is the
-    reason for a rejection or revert, and ``moment`` the time of the last change of status. ``withdrawn_by``
-    is the role that withdrew it while it waited, if that is not its author's; ``replaced_by`` is that of
-    a waiting submission which was handed in over it.
-    """
-
-    name: str
-    titles: tuple[str, ...]
-    paths: tuple[str, ...]
-    role: str
+    name: str  # the name of its branch
+    titles: tuple[str, ...]  # one for each table
+    paths: tuple[str, ...]  # the display paths of the tables
+    role: str  # the role of its author
     reason: str
-    moment: datetime
+    moment: datetime  # when its status last changed
     state: SubmissionStatus
-    reviewer: str = ""
-    commit: str = ""
-    answer: str = ""
+    reviewer: str = ""  # the reviewer's role; "" until it is reviewed
+    commit: str = ""  # the merge; "" until it is approved
+    answer: str = ""  # the reason for a rejection or a revert
+    # The role that withdrew it while it waited, if that is not its author's.
     withdrawn_by: str = ""
+    # The role of the author of a newer submission that replaces it.
     replaced_by: str = ""
     # Those of ``paths`` that are declared 本期无.
     nil_paths: tuple[str, ...] = ()
@@ -124,7 +118,7 @@ class Submission:
 
     @property
     def is_sent_back(self) -> bool:
-        """Return whether somebody else has ended its wait, so that its author has to hear of it."""
+        """Return whether somebody else returned or withdrew it, so that its author must be told."""
         return self.state is SubmissionStatus.RETURNED or bool(self.withdrawn_by)
 
 

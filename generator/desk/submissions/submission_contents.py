@@ -37,18 +37,15 @@ from generator.read.folders.find_files import ANSWERS, INVOICES
 
 @dataclass(frozen=True, slots=True)
 class SubmittedVersions:
-    """One table's base version (``before``), submitted version (``ours``) and current version (``now``).
+    """The three versions of one submitted table."""
 
-    ``sheet`` is its entry in the commit message, and ``name`` its path in the record root.
-    """
-
-    sheet: SubmittedTableEntry
+    sheet: SubmittedTableEntry  # its entry in the commit message
     location: TableLocation
     record_root: RecordRoot
-    name: str
-    before: bytes | None
-    ours: bytes
-    now: bytes | None
+    name: str  # its path in the record root
+    before: bytes | None  # the version that the submission is based on
+    ours: bytes  # the submitted version
+    now: bytes | None  # the current version
 
     @property
     def has_moved(self) -> bool:
@@ -77,6 +74,10 @@ def differing(location: TableLocation, theirs: bytes | None, ours: bytes) -> Row
     return NO_DIFFERENCE if before is None or after is None else difference(schema, before, after)
 
 
+# A file to read: the submission's name, the entry, its location and root, its name there, and the commit.
+_FileRequest = tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]
+
+
 class SubmissionContents:
     """Reads and stores submitted tables; lists for a folder without git are stored below ``home_folder``."""
 
@@ -95,9 +96,7 @@ class SubmissionContents:
         left out if one of its lists is missing on this machine or has an invalid path.
         """
         tables_by_name: dict[str, list[SubmittedVersions]] = {}
-        requests_by_root: dict[
-            Path, list[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
-        ] = {}
+        requests_by_root: dict[Path, list[_FileRequest]] = {}
         missing: set[str] = set()
         for number, commit, message in wanted:
             tables_by_name[number] = []
@@ -196,7 +195,7 @@ class SubmissionContents:
         return merge
 
     def _contents(
-        self, requests: Sequence[tuple[str, SubmittedTableEntry, TableLocation, RecordRoot, str, str]]
+        self, requests: Sequence[_FileRequest]
     ) -> Iterator[tuple[bytes | None, bytes | None, bytes | None]]:
         repository = requests[0][3].repository
         if repository is None:
@@ -263,8 +262,8 @@ def done_ref(kind: str, number: str) -> str:
 def merge_commit_of(record_root: RecordRoot, number: str) -> str | None:
     """Return the merge commit that approved a submission in ``record_root``, or None."""
     assert record_root.repository is not None
-    greps = number_greps(number)
-    for logged in list_notes(record_root.repository.repo_root, "-F", "--merges", *greps, "-n", "5", "HEAD"):
+    options = ("-F", "--merges", *number_greps(number), "-n", "5")
+    for logged in list_notes(record_root.repository.repo_root, *options, "HEAD"):
         if parse_message(logged.text).get(NUMBER) == number:
             return logged.commit
     return None

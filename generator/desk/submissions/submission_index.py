@@ -74,7 +74,7 @@ class WaitingIndex:
         self._has_moved: dict[tuple[str, str], bool] = {}
 
     def records(self, repository: Repository, contents: SubmissionContents) -> Sequence[SubmissionRecord]:
-        """Return them, newest first; conflicting or replaced ones are STALE."""
+        """Return the waiting submissions, newest first; conflicting or replaced ones are STALE."""
         with self._lock:
             refs = [ref_stamp(other.store, WAITING_FOLDER) for other in contents.record_roots.repositories()]
             if self._stamp != (refs, self._unversioned_stamps(contents)):
@@ -107,30 +107,29 @@ class WaitingIndex:
         messages = {
             key: self._messages.get(key) or parse_message(entry.text) for key, entry in logged.items()
         }
-        # The branch of a list may come or go by itself, so those are always read.
-        has_moved = {
-            key: self._has_moved[key]
-            for key, message in messages.items()
-            if key in self._has_moved
-            and changed is not None
-            and not any(entry.is_apart or entry.path in changed for entry in message.sheets)
-        }
+        # Reuse the last result for submissions whose tables have not changed. The branch of a list of persons
+        # may appear or vanish on its own, so a submission with a list is always read again.
+        has_moved = {}
+        for key, message in messages.items():
+            if key not in self._has_moved or changed is None:
+                continue
+            if not any(entry.is_apart or entry.path in changed for entry in message.sheets):
+                has_moved[key] = self._has_moved[key]
         unknown = [key for key in messages if key not in has_moved]
         tables = contents.read((*key, messages[key]) for key in unknown if not messages[key].get(KIND))
         has_moved |= {key: any(table.has_moved for table in tables.get(key[0], ())) for key in unknown}
         replaced = {name: message.get(PREPARED) for message in messages.values() for name in message.instead}
-        self._records = [
-            _record(
-                key[0],
-                logged[key],
-                message,
-                SubmissionStatus.STALE if key[0] in replaced or has_moved[key] else SubmissionStatus.WAITING,
-                key[1],
-                replaced_by=replaced.get(key[0], ""),
+        records = []
+        for key, message in messages.items():
+            if not message.sheets:
+                continue
+            name, commit = key
+            is_stale = name in replaced or has_moved[key]
+            state = SubmissionStatus.STALE if is_stale else SubmissionStatus.WAITING
+            records.append(
+                _record(name, logged[key], message, state, commit, replaced_by=replaced.get(name, ""))
             )
-            for key, message in messages.items()
-            if message.sheets
-        ]
+        self._records = records
         self._heads = heads
         self._messages = messages
         self._has_moved = has_moved
@@ -162,7 +161,7 @@ class FinishedIndex:
         self._groups: Mapping[Villages, Sequence[SubmissionRecord]] = {}
 
     def groups(self, repository: Repository) -> Mapping[Villages, Sequence[SubmissionRecord]]:
-        """Return them by village, those of each kind newest first."""
+        """Return the finished submissions by village, those of each kind newest first."""
         with self._lock:
             stamp = ref_stamp(repository.store, *ARCHIVES)
             if stamp != self._stamp:
@@ -194,17 +193,11 @@ class FinishedIndex:
             numbers = {record.number for record in records}
             older = [record for record in groups.get(villages, ()) if record.number not in numbers]
             ordered = newest_first([*records, *older])
-            by_kind = (
-                [
-                    submission_record
-                    for submission_record in ordered
-                    if submission_record.submission.kind is kind
-                ]
-                for kind in SubmissionKind
-            )
-            groups[villages] = [
-                submission_record for of_kind in by_kind for submission_record in of_kind[:KEPT_PER_VILLAGE]
-            ]
+            latest = []
+            for kind in SubmissionKind:
+                of_kind = [record for record in ordered if record.submission.kind is kind]
+                latest += of_kind[:KEPT_PER_VILLAGE]
+            groups[villages] = latest
         self._head = head
         self._archived = archived
         self._groups = groups
@@ -291,25 +284,30 @@ def _record(
     replaced_by: str = "",
 ) -> SubmissionRecord:
     is_approved = len(log_entry.parents) == 2
+    reason = message.get(REASON)
+    if not reason and is_approved:
+        reason = message.get(WITHDRAWN)
+    is_withdrawn = state is SubmissionStatus.UNDONE and not is_approved
+    kind = next((kind for kind in SubmissionKind if kind == message.get(KIND)), SubmissionKind.TABLES)
+    nil_paths = tuple(sheet.path for sheet in message.sheets if sheet.is_nil)
+    about = tuple(sheet.about for sheet in message.sheets)
     submission = Submission(
         name=number,
         titles=message.titles,
         paths=message.paths,
         role=message.get(PREPARED),
-        reason=message.get(REASON) or (message.get(WITHDRAWN) if is_approved else ""),
+        reason=reason,
         moment=log_entry.moment,
         state=state,
         reviewer=message.reviewer[0],
         commit=log_entry.commit if is_approved else "",
         answer=answer,
         replaced_by=replaced_by,
-        nil_paths=tuple(sheet.path for sheet in message.sheets if sheet.is_nil),
-        is_merged=state is SubmissionStatus.UNDONE
-        and not is_approved
-        and answer in (FixedReason.MERGED, FixedReason.OVERWRITTEN),
+        nil_paths=nil_paths,
+        is_merged=is_withdrawn and answer in (FixedReason.MERGED, FixedReason.OVERWRITTEN),
         earlier_roles=tuple(csv_cells(message.get(ALSO_PREPARED))),
-        kind=next((kind for kind in SubmissionKind if kind == message.get(KIND)), SubmissionKind.TABLES),
-        about=tuple(sheet.about for sheet in message.sheets),
+        kind=kind,
+        about=about,
         posting=tuple(csv_cells(message.get(POSTED))),
         is_again=bool(message.get(AGAIN)),
     )

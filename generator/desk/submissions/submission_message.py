@@ -111,19 +111,16 @@ _CELLS_UP_TO_KIND = 4
 
 @dataclass(frozen=True, slots=True)
 class SubmittedTableEntry:
-    """One table of a submission: its display path, title, and line of publications.csv ("" for none).
+    """One table of a submission, as the commit message describes it."""
 
-    ``is_apart`` is true if the table is stored outside the main repository. ``notes`` tell the reviewer how
-    its amounts were reconciled, each one of NOTES and a text.
-    """
-
-    path: str
+    path: str  # the display path
     title: str
-    register: str = ""
-    is_apart: bool = False
+    register: str = ""  # its line of publications.csv, if it has one
+    is_apart: bool = False  # whether it is stored outside the main repository
+    # Pairs of one of NOTES and a text, which tell the reviewer how the amounts were reconciled.
     notes: tuple[tuple[str, str], ...] = ()
-    has_parties: bool = False
-    about: str = ""
+    has_parties: bool = False  # whether it comes with a private file of payees, handlers and approvers
+    about: str = ""  # in a request: the name of the approved submission that brought the table
 
     @property
     def is_nil(self) -> bool:

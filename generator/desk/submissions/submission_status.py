@@ -34,7 +34,7 @@ __all__ = ["SubmissionRecord", "find_submission", "list_finished", "list_waiting
 
 
 class LapsedError(GitRefusedError):
-    """What a posting or a revert is about has changed, so that nothing is left to sign."""
+    """The tables of a posting or a revert have changed since the request, so nothing is left to sign."""
 
 
 _waiting: WeakKeyDictionary[SubmissionContents, WaitingIndex] = WeakKeyDictionary()
@@ -72,7 +72,7 @@ def list_submissions(
     waiting = list(of_wanted_villages(list_waiting(repository, contents_store, kinds), is_wanted))
     groups = [group for group in finished_by_village(repository).values() if is_wanted(group[0].submission)]
     finished = newest_first(record for group in groups for record in group if record.submission.kind in kinds)
-    # One may have been finished between the two readings.
+    # A submission may have been finished between the two readings, and would then be listed twice.
     numbers = {record.number for record in finished}
     return [*(record for record in waiting if record.number not in numbers), *finished]
 

@@ -444,15 +444,16 @@ def _refuse_duplicate(
 ) -> None:
     ours = {new.entry.path: (new.table.content, new.entry.register) for new in incoming}
     for tables, their_parties in waiting:
-        has_parties = (
-            parties.items() <= {parties.location.path: parties.ours for parties in their_parties}.items()
-        )
+        their_files = {file.location.path: file.ours for file in their_parties}
+        has_parties = parties.items() <= their_files.items()
         theirs = {table.sheet.path: (table.ours, table.sheet.register) for table in tables}
         if has_parties and all(theirs.get(path) == submitted for path, submitted in ours.items()):
             raise GitRefusedError(
                 _("The same content is already submitted and awaiting review; no need to submit it again")
             )
-    if not parties and all(new.committed == new.table.content and not new.entry.register for new in incoming):
+    if parties:
+        return
+    if all(new.committed == new.table.content and not new.entry.register for new in incoming):
         raise GitRefusedError(_("Exactly the same as what is already published; there is nothing to submit"))
 
 

@@ -23,7 +23,7 @@ class Writer:
         self._executor = ThreadPoolExecutor(1, "writer", self._note_thread)
 
     def run(self, write: Callable[[], _Result]) -> _Result:
-        """Return the result of ``write`` once its turn has come and gone; raises what it raises."""
+        """Wait for the turn of ``write``, run it and return its result; its exceptions are passed on."""
         if self._executor is None or threading.current_thread() is self._thread:
             return write()
         # The context carries the language of messages.

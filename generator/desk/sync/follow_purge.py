@@ -46,7 +46,7 @@ from generator.privacy.purge.replacements import Replacements, by_digest
 def purges_in(repository: Repository, commit: str, *, unless_in: str = "") -> list[PurgeRecord]:
     """Return the purge records in ``commit``, less those of the commit ``unless_in``.
 
-    The server has judged their signatures.
+    Their signatures are not verified here, because the server has done that.
     """
     paths, known = (
         git_lines(repository.repo_root, "ls-tree", "--name-only", tip, "--", f"{PURGES}/") if tip else ()
@@ -78,7 +78,7 @@ class Purge:
         self._stored = by_digest(object_id for object_id, kind in stored.items() if kind == "commit")
 
     def unsent(self) -> list[CommitMessage]:
-        """Return the own commits of the main branch that the server never had, oldest first."""
+        """Return the desk's commits on the main branch that the server never had, oldest first."""
         last = next(filter(self._was_sent, self._line("HEAD")), None)
         return own_commits(self._repository, "HEAD", f"^{last}") if last else []
 
@@ -104,19 +104,9 @@ class Purge:
                 moves += self._emptied(main, ref, tip, self._theirs, moment)
                 for other in record_roots.repositories()[1:]:
                     if in_other := other.find(ref):
-                        move_or_refuse(
-                            other,
-                            list(
-                                _without_list(
-                                    other,
-                                    ref,
-                                    in_other,
-                                    "HEAD",
-                                    desk_author(record_roots.root, moment),
-                                    subject,
-                                )
-                            ),
-                        )
+                        author = desk_author(record_roots.root, moment)
+                        list_moves = _without_list(other, ref, in_other, "HEAD", author, subject)
+                        move_or_refuse(other, list(list_moves))
             else:
                 moves += _without_list(
                     repository, ref, tip, self._theirs, desk_author(record_roots.root, moment), subject
@@ -166,17 +156,19 @@ class Purge:
         return moved
 
     def _emptied(self, main: Repository, ref: str, tip: str, base: str, moment: datetime) -> Iterator[Move]:
-        """Yield the moves that leave of a submission only its titles, and the request to hand it in again."""
+        """Yield the moves that return a submission to its clerk, with nothing left of it but its titles."""
         (entry,) = commits_of_submission(main, tip, 1)
         message = parse_message(entry.text)
         yield ref, "", tip
         # A purge may have changed the names of files too.
         patterns = [replace(record, removed=()) for record in self._records]
-        sheets = [
-            replace(sheet, register="", notes=())
-            for sheet in message.sheets
-            if not any(record.names(sheet.path) and sheet.path not in record.paths for record in patterns)
-        ]
+        sheets = []
+        for sheet in message.sheets:
+            is_renamed = any(
+                record.names(sheet.path) and sheet.path not in record.paths for record in patterns
+            )
+            if not is_renamed:
+                sheets.append(replace(sheet, register="", notes=()))
         if ref.startswith(DONE) or not sheets:
             return
         number = BRANCH + ref.removeprefix(WAITING_FOLDER)

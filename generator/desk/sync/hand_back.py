@@ -1,7 +1,7 @@
-"""Takes commits that the server cannot have off the main branch, and makes their submissions wait again.
+"""Takes commits that cannot be sent off the main branch, and makes their submissions wait again.
 
-An approval's signature covers its parents, so those that came after such a commit go with it. Lists of
-persons are in a repository of their own, and reach the server before the records that name them.
+An approval's signature covers its parents, so later approvals are taken back too. Lists of persons are in a
+repository of their own, and reach the server before the records that name them.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ def own_commits(repository: Repository, *revisions: str) -> list[CommitMessage]:
 
 
 def note_causes(state: PublisherState, dropped: Sequence[CommitMessage], cause: str) -> None:
-    """Note what people are told about ``dropped``, of which the first is taken back for ``cause``."""
+    """Record why each of ``dropped`` was taken back: the first for ``cause``, the others for following it."""
     for index, commit in enumerate(dropped):
         message = parse_message(commit.text)
         if message.get(NUMBER) and message.get(WITHDRAWN) and not _approved_by(commit):
@@ -66,18 +66,20 @@ def is_administrative(repository: Repository, commit: CommitMessage) -> bool:
 def with_kept(repository: Repository, base: str, commits: Sequence[CommitMessage]) -> tuple[str, int]:
     """Return ``base`` with those of ``commits`` that are administrative and fit, and how many they are."""
     count = 0
-    for commit in (commit for commit in commits if is_administrative(repository, commit)):
+    for commit in commits:
+        if not is_administrative(repository, commit):
+            continue
         names = repository.changes(commit.parents[0], commit.commit)
         if repository.changes(commit.parents[0], base).keys().isdisjoint(names):
             base = replay(repository, commit, base)
-            count = count + 1
+            count += 1
     return base, count
 
 
 def hand_back(record_roots: RecordRoots, dropped: Sequence[CommitMessage], moment: datetime) -> bool:
-    """Put the main branch back before ``dropped``, its last own commits, oldest first.
+    """Move the main branch back to before ``dropped``, which are the desk's last commits, oldest first.
 
-    Returns whether one of them is gone that belongs to no submission, such as a posting.
+    Returns whether a commit is lost that belongs to no submission, such as a posting.
     """
     main, *others = record_roots.repositories()
     first = dropped[0].commit
@@ -94,7 +96,7 @@ def hand_back(record_roots: RecordRoots, dropped: Sequence[CommitMessage], momen
         if number := _approved_by(commit):
             tips[f"{WAITING}{number}"] = commit.parents[1]
     for ref, tip in tips.items():
-        # What was handed in on top of them must not bring them along.
+        # Replay a submission that is based on a dropped commit, or pushing it would send that commit too.
         moved = tip
         if reaches(main.repo_root, tip, first):
             moved = new_head
@@ -106,9 +108,9 @@ def hand_back(record_roots: RecordRoots, dropped: Sequence[CommitMessage], momen
         for other in others
         if other.find("HEAD")
     ]
-    for repository, _old, its_moves in (*plans, (main, head, moves)):
-        if its_moves:
-            move_or_refuse(repository, its_moves)
+    for repository, _old, ref_moves in (*plans, (main, head, moves)):
+        if ref_moves:
+            move_or_refuse(repository, ref_moves)
     for repository, old, _moves in (*plans, (main, head, moves)):
         repository.follow(list(repository.changes(old, "HEAD")), old)
     return saved < sum(not parse_message(commit.text).get(NUMBER) for commit in dropped)
@@ -139,7 +141,7 @@ def _restore_lists(
         since = repository.changes(twin.commit, head) | files
         files |= {name: blob for name, blob in before.items() if since.get(name, after[name]) == after[name]}
         if _approved_by(twin):
-            # Another id, or the branch would count as merged.
+            # Replay the commit to give it a new id. With the old id, git would count the branch as merged.
             (submitted,) = commits_of_submission(repository, twin.parents[1], 1)
             line = trailer_line(root, REVIEWED_AGAIN, twin.commit)
             again = replay(repository, submitted, submitted.parents[0], f"{line}\n")

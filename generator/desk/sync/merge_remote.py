@@ -179,10 +179,10 @@ class RemoteMerge:
         reviewer_files = {self._record_roots.root / name for name in (PEOPLE, SIGNERS)}
         for name, blob in changed.items():
             path = repository.repo_root / name
-            is_record = any(
-                path.is_relative_to(base) for base in content_roots
-            ) or self._record_roots.is_mapping(path)
-            if (blob is not None and not blob.is_plain) or not (is_record or path in reviewer_files):
+            is_in_content = any(path.is_relative_to(base) for base in content_roots)
+            is_allowed = is_in_content or self._record_roots.is_mapping(path) or path in reviewer_files
+            is_special_file = blob is not None and not blob.is_plain
+            if is_special_file or not is_allowed:
                 raise GitRefusedError(
                     _(
                         "The main branch you brought changes a file outside the disclosures ({path}) "
@@ -242,7 +242,7 @@ class RemoteMerge:
             name for name in their_changes if name in our_changes and our_changes[name] != their_changes[name]
         )
         files: dict[str, bytes | Blob | None] = {
-            n: blob for n, blob in their_changes.items() if n not in our_changes
+            name: blob for name, blob in their_changes.items() if name not in our_changes
         }
         conflicts: list[str] = []
         contents = repository.read(

@@ -44,10 +44,11 @@ _STEPS = 10
 _FIRST_RETRY = timedelta(seconds=30)
 _LAST_RETRY = timedelta(minutes=30)
 _UPKEEP = timedelta(hours=1)
-# Submissions are sent once no approval has been for this long, or when they have been held for the longest.
+# Submissions are sent once there has been no approval for _QUIET, or after they have waited for
+# _LONGEST_HOLD.
 _QUIET = timedelta(seconds=20)
 _LONGEST_HOLD = timedelta(minutes=5)
-# Pushed to the lists' repository only for the push's sake, which asks the server to publish.
+# A push to this ref of the lists' repository runs the server's hook, and so asks for a publication.
 _PUBLISH_REF = "refs/cunwu/publish"
 
 
@@ -72,7 +73,7 @@ class _Outgoing:
 
 
 class Publisher:
-    """Sends what the desk commits, and takes in what reaches the server by other ways."""
+    """Sends the desk's commits to the server, and merges those that others have pushed to it."""
 
     def __init__(
         self,
@@ -110,16 +111,17 @@ class Publisher:
         situation = (heads, [clone.stamp() for clone in clones])
         if situation == self._settled and (self._held_since is None or self._is_holding(moment)):
             return self._when_idle(clones, moment)
-        for clone, its_heads in zip(clones, heads, strict=True):
-            if its_heads != clone.known_heads():
+        for clone, server_heads in zip(clones, heads, strict=True):
+            if server_heads != clone.known_heads():
                 clone.fetch()
         self._take_in(clones, moment)
         with self._locked(is_atomic=False):
-            # At one moment: a list must not be missing for a record that names it.
-            outgoing = [
-                _Outgoing(c, c.repository.find("HEAD"), refs_below(c.folder, WAITING_FOLDER, *ARCHIVES), its)
-                for c, its in zip(clones, heads, strict=True)
-            ]
+            # Read all clones under one lock, so that no record is sent without the list that it names.
+            outgoing = []
+            for clone, server_heads in zip(clones, heads, strict=True):
+                tip = clone.repository.find("HEAD")
+                refs = refs_below(clone.folder, WAITING_FOLDER, *ARCHIVES)
+                outgoing.append(_Outgoing(clone, tip, refs, server_heads))
         self._carry_receipts(outgoing)
         if self._send_branches(outgoing, moment):
             self._quiet_at = moment + _QUIET
@@ -139,7 +141,7 @@ class Publisher:
         return is_busy and moment - (self._held_since or moment) < _LONGEST_HOLD
 
     def _connected(self) -> list[ServerClone]:
-        """Return the clones that have a server, the main one first; none if that has none."""
+        """Return the clones that have a server, the main one first; none if the main clone has no server."""
         clones = []
         for record_root in self._record_roots.all():
             clone = self._clones.get(record_root.folder) or ServerClone.of(record_root)
@@ -150,12 +152,12 @@ class Publisher:
         return clones
 
     def _take_in(self, clones: Sequence[ServerClone], moment: datetime) -> None:
-        """Merge what was fetched, and hand back what stands in its way."""
+        """Merge what was fetched, and take back the desk's commits that conflict with it."""
         main = clones[0]
         logs = [f"HEAD:{self._log_name(main.record_root)}"]
         log_before = main.repository.blobs(logs) if self.state.has_failed else None
         for _step in range(_STEPS):
-            # Each step changes things, and the desk may write between two.
+            # Start again after each step: it has moved refs, and the desk may have written meanwhile.
             if not any(self._merge(clone, main, moment) for clone in clones):
                 break
         else:
@@ -166,7 +168,7 @@ class Publisher:
                 with self._locked(is_atomic=False):
                     self._sync.adopt(clone.repository, clone.remote)
         if log_before is not None and main.repository.blobs(logs) != log_before:
-            # Somebody else's push, or the night, has published since.
+            # The log has changed, so somebody else's push or the nightly job has published since the failure.
             self._note_publication(has_failed=False)
 
     def _log_name(self, record_root: RecordRoot) -> str:
@@ -185,7 +187,7 @@ class Publisher:
         try:
             with self._locked(is_atomic=False):
                 if is_new or (clone is not main and merge_base(clone.folder, "HEAD", theirs) is None):
-                    # The lists' history begins anew where the server was restored from its backup.
+                    # The lists have a new, unrelated history if the server was restored from its backup.
                     catch_up(clone.folder, clone.tracking)
                 else:
                     self._remote_merge.take_judged(clone.record_root, theirs)
@@ -213,7 +215,9 @@ class Publisher:
     def _follow_purge(self, clone: ServerClone, main: ServerClone, purge: Purge, moment: datetime) -> None:
         with self._locked(is_atomic=True):
             if clone is main:
-                unsent = _from_first(purge.unsent(), lambda c: not is_administrative(main.repository, c))
+                unsent = _from_first(
+                    purge.unsent(), lambda commit: not is_administrative(main.repository, commit)
+                )
             else:
                 unsent = _from_first(main.unsent(), _has_list)
             if unsent:
@@ -262,9 +266,10 @@ class Publisher:
         self.state.save(self._home)
 
     def _carry_receipts(self, outgoing: Sequence[_Outgoing]) -> None:
-        """Exchange receipts if a new commit names or erases one: that reads all records."""
+        """Exchange receipts only if a new commit names or erases one, as an exchange reads all records."""
         main = outgoing[0]
-        tips = [*filter(None, [main.tip]), *(c for ref, c in main.refs.items() if WAITING_FOLDER in ref)]
+        waiting = [commit for ref, commit in main.refs.items() if WAITING_FOLDER in ref]
+        tips = [main.tip, *waiting] if main.tip else waiting
         if self._carried:
             if set(tips) <= set(self._carried):
                 return
@@ -352,7 +357,7 @@ class Publisher:
             is_sent = known.get(ref) == commit or (ref in known and ref.startswith(ARCHIVES))
             if not is_sent and ref not in merged and commit not in self._refused:
                 if not clone.push_ref(ref, commit):
-                    # It stays here, where it is reviewed all the same.
+                    # The server refuses the submission. It stays at the desk, where it can still be reviewed.
                     self._refused.add(commit)
                 return True
         return False
@@ -367,7 +372,7 @@ class Publisher:
         finished = {f"{WAITING_FOLDER}{ref.rpartition('/')[2]}" for ref in known if ref.startswith(ARCHIVES)}
         below = f"refs/remotes/{clone.remote}/{BRANCH}"
         finished |= {
-            WAITING_FOLDER + r.removeprefix(below) for r in refs_holding(clone.folder, side.tip, below)
+            WAITING_FOLDER + ref.removeprefix(below) for ref in refs_holding(clone.folder, side.tip, below)
         }
         gone = sorted(finished & left)
         if gone and not clone.delete_refs(gone):
@@ -377,7 +382,7 @@ class Publisher:
     def _when_idle(self, clones: Sequence[ServerClone], moment: datetime) -> bool:
         """Ask again for a publication that is owed, and look after the clones."""
         if self.state.owes_pruning and self._held_since is None:
-            # Not before now: the server's copies were still being followed.
+            # Pruning had to wait until the server's copies of the submissions were replaced.
             with self._locked(is_atomic=False):
                 for clone in clones:
                     prune(clone.folder)
@@ -400,8 +405,10 @@ class Publisher:
 
 
 def _has_list(commit: CommitMessage) -> bool:
-    sheets = parse_message(commit.text).sheets
-    return any(entry.has_parties or (entry.is_apart and not entry.is_nil) for entry in sheets)
+    for entry in parse_message(commit.text).sheets:
+        if entry.has_parties or (entry.is_apart and not entry.is_nil):
+            return True
+    return False
 
 
 def _from_first(

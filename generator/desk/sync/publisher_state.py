@@ -1,4 +1,4 @@
-"""What the county's desk must remember about publishing, and how it says so to people."""
+"""What the county's desk remembers about publishing, and the messages that explain it to users."""
 
 from __future__ import annotations
 
@@ -41,20 +41,19 @@ _REVIEW_AGAIN = {
 
 @dataclass(slots=True)
 class PublisherState:
-    """The part of the publisher's knowledge that outlives a restart.
+    """The part of the publisher's state that survives a restart."""
 
-    A publication ``is_owed`` from before records are sent until the server has published them, and
-    ``has_failed`` if the server said that it did not. ``handed_back`` has the cause for each approval that
-    was taken back, and ``still_public`` the submissions whose revert was. ``lost_on`` is the last day on
-    which anything else was. ``owes_pruning`` holds from a purge until the clones have deleted the submissions
-    that it emptied.
-    """
-
+    # True from just before records are sent until the server has published them.
     is_owed: bool = False
+    # Whether the server reported that it did not publish.
     has_failed: bool = False
+    # Why an approval was taken back, by the name of its submission.
     handed_back: dict[str, str] = field(default_factory=dict)
+    # The submissions whose revert was taken back.
     still_public: list[str] = field(default_factory=list)
+    # The last date on which any other commit was taken back.
     lost_on: str = ""
+    # True from a purge until the clones have deleted the submissions that it emptied.
     owes_pruning: bool = False
 
     @classmethod
@@ -69,7 +68,7 @@ class PublisherState:
         write_atomic(home_folder / _FILE, json.dumps(asdict(self)).encode())
 
     def explained(self, submission: Submission) -> Submission:
-        """Return a submission whose ``answer`` says why it is back where it was, if it is."""
+        """Return the submission; if its approval or revert was taken back, ``answer`` explains why."""
         if submission.is_open:
             cause = self.handed_back.get(submission.name)
             return (
@@ -85,7 +84,7 @@ class PublisherState:
         return submission
 
     def loss(self, today: date) -> str:
-        """Return, for a week, the sentence on registrations that were taken back."""
+        """Return a warning for a week after a change, such as a posting, was taken back; or ""."""
         if not self.lost_on or today - date.fromisoformat(self.lost_on) > timedelta(days=_DAYS_TOLD):
             return ""
         text = _(

@@ -1,4 +1,4 @@
-"""One of the desk's clones, and what it says to its repository on the server."""
+"""One of the desk's clones, and its pushes to and fetches from the server."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ _PUSH_SECONDS = 3600.0
 
 
 class ServerError(WordedError):
-    """The server could not be reached, or took nothing for a reason that may pass."""
+    """The server could not be reached, or refused a push for a temporary reason."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,7 @@ class ServerClone:
 
     @classmethod
     def of(cls, record_root: RecordRoot) -> ServerClone | None:
-        """Return the clone at ``record_root``; None where it is none."""
+        """Return the clone at ``record_root``; None if that is not a repository with a remote."""
         repository = record_root.repository
         branch = git_output(record_root.folder, "symbolic-ref", "HEAD") if repository else None
         remote = remote_of(record_root.folder, branch) if branch else None
@@ -105,9 +105,9 @@ class ServerClone:
         """Return whether the server has submissions that are not here, or some here have been merged."""
         known = {ref for ref in self.known_refs() if ref.startswith((WAITING + BRANCH, *ARCHIVES))}
         local_refs = refs_below(self.folder, WAITING_FOLDER, *ARCHIVES)
-        return not known <= set(local_refs) or bool(
-            local_refs and refs_holding(self.folder, "HEAD", WAITING_FOLDER)
-        )
+        if not known <= set(local_refs):
+            return True
+        return bool(local_refs and refs_holding(self.folder, "HEAD", WAITING_FOLDER))
 
     def fetch(self) -> None:
         """Fetch the server's branches and archived submissions; raises ServerError."""
@@ -124,7 +124,7 @@ class ServerClone:
         if not self._is_taken(self._push([f"+{commit}:{ref}"])):
             return False
         if ref.startswith(DONE):
-            # Git itself follows only branches.
+            # A push updates the remote-tracking refs of branches only, so this one is moved by hand.
             tracking = f"refs/remotes/cunwu-{self.remote}/{ref.removeprefix(DONE)}"
             self.repository.move([(tracking, commit, self.repository.find(tracking) or "")], self.remote)
         return True
@@ -175,5 +175,5 @@ class ServerClone:
 
 
 def is_refusal(result: PushResult) -> bool:
-    """Return whether the server has looked at the commits and will not have them."""
+    """Return whether the server has checked the commits and rejected them."""
     return result.is_declined and read_outcome(result.output_lines) is not Outcome.NOT_JUDGED

@@ -217,7 +217,11 @@ class Sync:
         assert repository is not None
         branch = repository.branch()
         mains = [ref for ref in heads if ref.startswith(_HEADS) and not ref.startswith(WAITING_FOLDER)]
-        main = branch if branch in mains else (mains[0] if len(mains) == 1 else "")
+        main = ""
+        if branch in mains:
+            main = branch
+        elif len(mains) == 1:
+            main = mains[0]
         wanted = {
             WAITING_FOLDER: f"refs/remotes/{_BUNDLE_REMOTE}/{BRANCH}",
             DONE: f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/",
@@ -288,16 +292,10 @@ class Sync:
         count = 0 if theirs is None else self._remote_merge.take(clone.record_root, theirs, is_trusted=True)
         adopted = self.adopt(clone.repository, clone.remote)
         report = [adopted] if adopted and clone.folder == self._record_roots.main_repository.repo_root else []
-        return (
-            [
-                *report,
-                ngettext("Main branch: {count} new commit", "Main branch: {count} new commits", count).format(
-                    count=count
-                ),
-            ]
-            if count
-            else report
-        )
+        if count:
+            text = ngettext("Main branch: {count} new commit", "Main branch: {count} new commits", count)
+            report.append(text.format(count=count))
+        return report
 
     def _adopt_submissions(self, repository: Repository, source: str, *, is_trusted: bool) -> str:
         """Create branches for the new submissions of ``source``, and return a message with their count."""

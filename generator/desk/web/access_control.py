@@ -102,7 +102,7 @@ def free_port(wanted: int, hosts: list[str]) -> int:
 def _probe() -> socket.socket:
     """Return a socket that binds as the server's does: the last run's closed connections do not count."""
     probe = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
-    # On Windows they do not anyway, and the option would take a port that is in use.
+    # On Windows, closed connections never block a port, and the option would take one that is in use.
     if not IS_WINDOWS:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     return probe

@@ -104,27 +104,22 @@ def _no_month_checks() -> KeyedCache[MonthCheck]:
 class AppContext:
     """The services of one county's web app (the "desk").
 
-    ``gate`` controls access, ``reader`` imports uploads, and ``office`` handles submissions. ``home`` is the
-    user's data folder, and ``clock`` returns the current time with its zone.
-
-    ``county_desk`` is None on the desk of one PC, where everybody may do everything. On the county's desk
-    each request has a copy with its ``account``, and the methods return only what that may see.
-
-    The request process has the ``pool``. In a pool process, ``owner`` stands in for the request process's
-    context. A desk with neither does all its work in the calling thread.
+    On the county's desk each request has a copy with its ``account``, and the methods return only what that
+    account may see. A desk with neither ``pool`` nor ``owner`` does all its work in the calling thread.
     """
 
     root: Path
-    home: Path
-    clock: Callable[[], datetime]
+    home: Path  # the user's data folder
+    clock: Callable[[], datetime]  # returns the current time with its zone
     gate: AccessControl
     counties: CountyCache
     uploads: UploadStore
-    reader: ImportCache
-    office: SubmissionService
+    reader: ImportCache  # imports uploads
+    office: SubmissionService  # handles submissions
     previewer: Previewer = field(default_factory=Previewer)
     pending: PendingForms = field(default_factory=PendingForms)
     sent_forms: SentForms = field(default_factory=SentForms)
+    # None on the desk of one PC, where everybody may do everything.
     county_desk: CountyDesk | None = None
     account: Account | None = None
     statuses: StatusCache = field(default_factory=StatusCache)
@@ -142,7 +137,9 @@ class AppContext:
     barred: KeyedCache[str] = field(default_factory=lambda: KeyedCache(_MAX_BARRED, lambda _reason: 1))
     # Fills the caches again in the background, after the settings have changed.
     warm_up_again: Callable[[], None] = field(default=lambda: None)
+    # Only the request process has the pool.
     pool: RequestPool | None = None
+    # In a pool process, this stands in for the request process's context.
     owner: AppContext | None = None
 
     @classmethod
@@ -164,17 +161,17 @@ class AppContext:
             gate=gate,
             counties=CountyCache(root),
             uploads=uploads,
-            reader=ImportCache(uploads, office.reverted_content),
+            reader=ImportCache(uploads, office.details.reverted_content),
             office=office,
             county_desk=county_desk,
             flags=_new_flags(county_desk),
         )
-        context.office.recover()
+        context.office.workspace.recover()
         snapshot = context.whole_county()
         require_valid_checks(snapshot.config.catalogue)
         require_private_root(snapshot.config)
         context.erasures = ErasureWatch(office, uploads, context.originals)
-        context.office.after_write = context.follow_erasures
+        context.office.workspace.after_write = context.follow_erasures
         return context
 
     @classmethod
@@ -195,7 +192,7 @@ class AppContext:
             gate=AccessControl(0),
             counties=CountyCache(root),
             uploads=owner.uploads,
-            reader=ImportCache(owner.uploads, office.reverted_content),
+            reader=ImportCache(owner.uploads, office.details.reverted_content),
             office=office,
             pending=owner.pending,
             sent_forms=owner.sent_forms,
@@ -250,8 +247,8 @@ class AppContext:
             self._erase_statements,
             lambda: self._delete_expired_lists(moment),
             lambda: self._delete_decided(moment),
-            lambda: self.office.expire_copies(copy_expiry(self.counties.last(), moment)),
-            lambda: self.office.withdraw_abandoned(
+            lambda: self.office.copies.expire_copies(copy_expiry(self.counties.last(), moment)),
+            lambda: self.office.copies.withdraw_abandoned(
                 partial(is_abandoned, self.counties.last(), moment), moment
             ),
         )
@@ -259,7 +256,7 @@ class AppContext:
         for step in steps:
             try:
                 step()
-            except Exception as failure:  # one step must not keep what another deletes
+            except Exception as failure:  # a failing step must not stop the other deletions
                 failures.append(failure)
         self.has_clean_up_failed = bool(failures)
         if failures:
@@ -302,7 +299,7 @@ class AppContext:
 
     def _forget_drafts(self) -> None:
         # New caches, so that a request that is still running fills only the old ones.
-        self.reader = ImportCache(self.uploads, self.office.reverted_content)
+        self.reader = ImportCache(self.uploads, self.office.details.reverted_content)
         self.previewer = Previewer()
         self.pages = PageDataLoader()
         self.pending = PendingForms()
@@ -314,11 +311,11 @@ class AppContext:
     def start_publishing(self) -> None:
         """Have the county's desk publish in the background, and watch its clone for all requests."""
         self._watch()
-        self.office.start_publisher(self.clock)
+        self.office.sync.start_publisher(self.clock)
 
     def _watch(self) -> None:
         self.counties.is_watched = True
-        self.office.watch(lambda: self.whole_county().county, self.counties.look)
+        self.office.workspace.watch(lambda: self.whole_county().county, self.counties.look)
 
     def snapshot(self) -> CountySnapshot:
         """Return the county's configuration, and the villages of the account; raises SetupError."""
@@ -408,9 +405,9 @@ class AppContext:
         if dismissal is None or self.account is None:
             return dismissal is not None
         role = self.stored_role(self.account.role)
-        return role in (dismissal.role, *dismissal.fields) or role not in self.office.authors_of(
-            submission.name
-        )
+        if role in (dismissal.role, *dismissal.fields):
+            return True
+        return role not in self.office.details.authors_of(submission.name)
 
     def dismiss(self, name: str, submission: Submission) -> None:
         """Take the submission with the short ``name`` off this person's board."""

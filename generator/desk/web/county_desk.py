@@ -17,21 +17,20 @@ from generator.desk.stores.packet_store import PacketStore
 
 @dataclass(frozen=True, slots=True)
 class CountyDesk:
-    """The accounts of a county's desk, and the ``address`` at which browsers reach it, without a path.
+    """The accounts of a county's desk, and its link to the server."""
 
-    ``site`` is the folder into which the server publishes. ``account_lock`` is held while an account and its
-    signing key change together. Only the demonstration has a ``demo_password``: it shows it, and lets
-    everybody in.
-    """
-
+    # The address at which browsers reach the desk, without a path.
     address: str
     accounts: AccountStore
     sessions: Sessions
     packets: PacketStore
     setting_changes: SettingChanges
+    # The folder into which the server publishes.
     site: Path | None = None
     throttle: Throttle = field(default_factory=Throttle)
+    # Held while an account and its signing key change together.
     account_lock: threading.Lock = field(default_factory=threading.Lock)
+    # Set only in the demonstration, which shows this password and lets everybody in.
     demo_password: str = ""
     # The command that passes a request to the server's gate; empty if the desk has no server.
     server_gate: tuple[str, ...] = ()
@@ -40,7 +39,7 @@ class CountyDesk:
     def open(
         cls, address: str, home_folder: Path, site: Path | None = None, server_gate: tuple[str, ...] = ()
     ) -> CountyDesk:
-        """Return the desk whose accounts lie in ``home_folder``; raises SetupError."""
+        """Return the desk whose accounts are in ``home_folder``; raises SetupError."""
         database = AccountDatabase(home_folder)
         return cls(
             address.rstrip("/"),

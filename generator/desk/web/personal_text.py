@@ -12,11 +12,11 @@ _PERSONAL_DIGITS = 15
 
 
 def personal_text_filter(offices: frozenset[str]) -> Callable[[str], bool]:
-    """Return a function that says whether a text is personal; telephones of ``offices`` are not."""
+    """Return a function that says whether a text is personal; the phone numbers of ``offices`` are not."""
 
     @lru_cache(maxsize=20_000)
     def hides(text: str) -> bool:
-        # Two days have as many digits as an account.
+        # Dates are not counted, because two of them have as many digits as a bank account number.
         digits = sum(map(str.isdigit, without_days(text)))
         return bool(text) and (digits >= _PERSONAL_DIGITS or bool(detect(text, offices=offices)))
 

@@ -24,7 +24,8 @@ from generator.desk.web.app_context import current_context
 from generator.desk.web.form_input import local_target
 from generator.render.parts.place_names import latin_name, place_name
 
-# Apart from the session, so that the choice holds before signing in and after signing out.
+# This cookie is separate from the session, so that the choice applies before signing in and after signing
+# out.
 _COOKIE = "cunwu-language"
 _KEPT_FOR = timedelta(days=365)
 # Each language is offered under its own name, which is never translated.

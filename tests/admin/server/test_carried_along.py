@@ -71,8 +71,8 @@ def test_the_desk_sends_lists_and_receipts_and_another_desk_fetches_them(office:
     stored = office.attach()
     commit(office.root)
 
-    said = SubmissionService(office.root, office.folder / "home").push()
-    SubmissionService(other / "county", other / "home").push()
+    said = SubmissionService(office.root, office.folder / "home").sync.push()
+    SubmissionService(other / "county", other / "home").sync.push()
 
     assert said.endswith("已送到县里")
     assert "向某甲" in office.page(LISTED)

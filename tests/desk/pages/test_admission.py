@@ -48,17 +48,17 @@ def asked(clerk: Clerk, places: str = "qingxi/qingshi", words: str = OWN, at: st
 
 
 def request_at(clerk: Clerk) -> AdmissionRequest:
-    (request,) = clerk.context.office.waiting_admissions(clerk.context.clock().date())
+    (request,) = clerk.context.office.keys.waiting_admissions(clerk.context.clock().date())
     return request
 
 
 def ask(county: DeskCounty) -> AdmissionRequest:
     with cheap_keys():
-        return county.office.ask_admission(COMMITTEE, ["qingxi/qingshi"], counties.PASSPHRASE, TODAY)
+        return county.office.keys.ask_admission(COMMITTEE, ["qingxi/qingshi"], counties.PASSPHRASE, TODAY)
 
 
 def names_at(county: DeskCounty) -> list[str]:
-    return [reviewer.name for reviewer in county.office.reviewers()]
+    return [reviewer.name for reviewer in county.office.keys.reviewers()]
 
 
 @pytest.fixture
@@ -126,14 +126,14 @@ def test_the_administrator_admits_the_first_reviewer_who_then_approves(clerk, co
 )
 def test_a_reviewer_admits_with_her_passphrase_and_only_for_her_own_places(clerk, places, words, status):
     enrolled(clerk)
-    (first,) = clerk.context.office.reviewers()
+    (first,) = clerk.context.office.keys.reviewers()
     page = clerk.follow(asked(clerk, places))
 
     form = {"code": request_at(clerk).code, "reviewer": first.name, "passphrase": words}
 
     assert page.has_field("passphrase") == (places == "qingxi/qingshi")
     assert clerk.post("/reviewers/request", form).status == status
-    assert len(clerk.context.office.reviewers()) == (2 if status == 302 else 1)
+    assert len(clerk.context.office.keys.reviewers()) == (2 if status == 302 else 1)
 
 
 def test_a_code_that_is_cut_or_mistyped_is_refused(clerk):
@@ -168,9 +168,9 @@ def test_only_a_keeper_admits_at_the_server_and_then_an_editor_can_send(tmp_path
     assert names_at(office) == [request.person.name]
 
     monkeypatch.setenv("CUNWU_USER", "sun")
-    village.office.push()
-    village.sign_off(handed.name, village.office.reviewers()[0])
-    village.office.push()
+    village.office.sync.push()
+    village.sign_off(handed.name, village.office.keys.reviewers()[0])
+    village.office.sync.push()
     assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
@@ -178,13 +178,13 @@ def test_only_a_keeper_admits_at_the_server_and_then_an_editor_can_send(tmp_path
 def test_an_editor_may_send_what_reviewers_admitted_on_two_machines(far, village, township):
     first, second = village.enrol(), township.enrol("qingxi", role="乡镇经管站")
     for county in (village, township, village):
-        county.office.push()
+        county.office.sync.push()
     start, requests = far.git("rev-parse", "main"), (ask(village), ask(township))
-    village.office.admit(requests[0], first.name, counties.PASSPHRASE, MORNING)
-    township.office.admit(requests[1], second.name, counties.PASSPHRASE, MORNING)
-    township.office.push()
+    village.office.keys.admit(requests[0], first.name, counties.PASSPHRASE, MORNING)
+    township.office.keys.admit(requests[1], second.name, counties.PASSPHRASE, MORNING)
+    township.office.sync.push()
     between = far.git("rev-parse", "main")
-    village.office.push()
+    village.office.sync.push()
 
     assert check_push(far.root, start, between, "sun") == check_push(far.root, between, "main", "sun") == []
     assert len(names_at(village)) == 4
@@ -192,12 +192,12 @@ def test_an_editor_may_send_what_reviewers_admitted_on_two_machines(far, village
 
 def test_an_admission_keeps_its_signature_when_a_clone_catches_up(far, village, township):
     first = village.enrol()
-    village.office.push()
-    township.office.push()
+    village.office.sync.push()
+    township.office.sync.push()
     township.repo.write("README.md", "说明")
     township.repo.commit("说明")
-    township.office.push()
-    village.office.admit(ask(village), first.name, counties.PASSPHRASE, MORNING)
+    township.office.sync.push()
+    village.office.keys.admit(ask(village), first.name, counties.PASSPHRASE, MORNING)
 
     village.repo.git("fetch", "--quiet")
     catch_up(village.root, "origin/main")
@@ -208,13 +208,13 @@ def test_an_admission_keeps_its_signature_when_a_clone_catches_up(far, village, 
 def test_a_bundle_brings_a_reviewer_only_with_somebody_s_consent(tmp_path, village, township):
     other, request = township.enrol("qingxi", role="乡镇经管站"), ask(village)
     assert cunwu("admit", request.code, "--root", village.root, "--yes", "--offline").returncode == 0
-    village.office.admit(later := ask(village), request.person.name, counties.PASSPHRASE, MORNING)
-    (bundle,) = village.office.bundle(tmp_path / "优盘", TODAY)
+    village.office.keys.admit(later := ask(village), request.person.name, counties.PASSPHRASE, MORNING)
+    (bundle,) = village.office.sync.bundle(tmp_path / "优盘", TODAY)
 
     with pytest.raises(GitRefusedError, match="看不出是谁批准的"):
-        township.office.receive(bundle)
+        township.office.sync.receive(bundle)
     cunwu("admit", request.code, "--root", township.root, "--yes", "--offline")
-    township.office.receive(bundle)
+    township.office.sync.receive(bundle)
 
     assert sorted(names_at(township)) == sorted([other.name, request.person.name, later.person.name])
 

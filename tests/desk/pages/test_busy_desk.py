@@ -47,11 +47,11 @@ def test_the_submissions_are_listed_again_without_git_while_nothing_moves(
 ):
     county = new_county(tmp_path)
     county.hand_in()
-    listed, unsent = county.office.submissions(), county.office.unsent()
+    listed, unsent = county.office.submissions(), county.office.sync.unsent()
 
     monkeypatch.setenv("PATH", "")
 
-    assert (county.office.submissions(), county.office.unsent()) == (listed, unsent)
+    assert (county.office.submissions(), county.office.sync.unsent()) == (listed, unsent)
 
 
 def test_slow_work_on_one_entry_of_a_cache_holds_up_no_other():
@@ -128,7 +128,7 @@ def test_a_server_that_cannot_be_reached_is_on_the_board_in_plain_words(desk: De
     clerk = desk.person("clerk")
     git(county, "remote", "add", "origin", str(county.with_name("gone.git")))
 
-    desk.context.office.publish_round(desk.now)
+    desk.context.office.sync.publish_round(desk.now)
 
     board = clerk.get("/").text
     assert "网站暂时更新不了" in board

@@ -42,7 +42,7 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     else:
         clerk = supervisor = Clerk(county, tmp_path / "home")
         enrolled(clerk)
-        signed = {"reviewer": clerk.context.office.reviewers()[0].name, "passphrase": PASSPHRASE}
+        signed = {"reviewer": clerk.context.office.keys.reviewers()[0].name, "passphrase": PASSPHRASE}
 
     def decide(act: str) -> str:
         return supervisor.follow(
@@ -86,7 +86,7 @@ def test_a_nil_list_reaches_the_server_and_adds_nothing_to_the_lists(tmp_path_fa
     table = desk.table(f"content/{QINGSHI}/subsidy/2026Q4.csv", b"", register={"类型": "本期无"})
 
     nil = desk.hand_in(replace(table, path=path))
-    desk.sign_off(nil.name, publishing.office.reviewers()[0])
+    desk.sign_off(nil.name, publishing.office.keys.reviewers()[0])
 
     assert (publishing.settle(), publishing.is_in_step()) == ("", True)
     assert "补贴发放,2026Q4,1,本期无" in publishing.server.git("show", f"main:{REGISTER}")

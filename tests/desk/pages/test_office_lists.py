@@ -108,7 +108,7 @@ def test_a_list_in_a_folder_without_git_waits_at_home_and_is_written_at_the_land
     kept = [path for path in county.home.rglob("*.csv") if path.is_file()]
     assert all(path.stat().st_mode & 0o777 == 0o600 for path in kept)
     assert (county.home / "held").stat().st_mode & 0o077 == 0
-    assert county.office.tables_of(handed.name) == ((LIST, before, table.content),)
+    assert county.office.details.tables_of(handed.name) == ((LIST, before, table.content),)
     county.sign_off(handed.name, reviewer)
     assert listing(lists) == table.content
     assert is_sealed(county, "2026Q1--farmland")

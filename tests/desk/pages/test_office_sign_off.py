@@ -33,10 +33,10 @@ def test_the_desk_s_commits_merges_and_reverts_pass_the_servers_rule(
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
     one = village.sign_off(village.hand_in().name, first)
     township.sign_off(township.hand_in(township.table(MICRO), minutes=1).name, second)
-    township.office.push()
-    village.office.push()
+    township.office.sync.push()
+    village.office.sync.push()
     village.office.undo(one.name, CLERK, "表交错了", after(9), first.name, PASSPHRASE)
-    village.office.push()
+    village.office.sync.push()
 
     assert far.git("log", "--merges", "--format=%H", f"{start}..main").count("\n") >= 2
     assert check_push(far.root, start, "main", "") == []
@@ -49,6 +49,6 @@ def test_the_desk_takes_nothing_in_that_nobody_signed_off(village: DeskCounty, t
     before = village.repo.git("rev-parse", "main")
 
     with pytest.raises(GitRefusedError, match=r"没有第二个人签名审核，没有收下"):
-        village.office.push()
+        village.office.sync.push()
 
     assert village.repo.git("rev-parse", "main") == before

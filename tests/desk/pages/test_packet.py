@@ -28,7 +28,7 @@ def accountant(desk: Desk) -> Person:
 
 def submitted(desk: Desk) -> list[str]:
     office = desk.context.office
-    return [table[2].decode() for one in office.waiting() for table in office.tables_of(one.name)]
+    return [table[2].decode() for one in office.waiting() for table in office.details.tables_of(one.name)]
 
 
 @pytest.mark.soak

@@ -66,9 +66,9 @@ def read_for_the_auditor(desk: Desk, days_later: int = 0) -> set[str]:
 
 def follow_the_server(desk: Desk) -> None:
     desk.wait(minutes=10)
-    while desk.context.office.publish_round(desk.now):
+    while desk.context.office.sync.publish_round(desk.now):
         desk.wait(minutes=1)
-    assert desk.context.office.problem() == ""
+    assert desk.context.office.sync.problem() == ""
     desk.context.follow_erasures()
 
 

@@ -140,14 +140,14 @@ class Walk:
                 form | {"version": page.field("version"), "over": page.field("over")},
             )
         for merged in (one for one in self.office.waiting() if one not in before):
-            line = "".join(self.office.registers_of(merged.name).values())
-            for earlier in self.office.included_in(merged.name):
+            line = "".join(self.office.details.registers_of(merged.name).values())
+            for earlier in self.office.details.included_in(merged.name):
                 assert set(earlier.roles) <= set(merged.roles)
-                for theirs in self.office.registers_of(earlier.name).values():
+                for theirs in self.office.details.registers_of(earlier.name).values():
                     assert all(text in line for text in re.findall(r"原因\d+号|村部|2027-01-08", theirs))
 
     def approve(self, submission: Submission) -> None:
-        tables = self.office.tables_of(submission.name)
+        tables = self.office.details.tables_of(submission.name)
         address = f"/review/{submission_slug(submission.name)}"
         if self.post(self.supervisor, address, {"act": "pass", **SIGNED}).status == 302:
             for path, now, ours in tables:
@@ -159,7 +159,7 @@ class Walk:
 
     def withdraw(self, submission: Submission) -> None:
         own = self.words_in(submission).difference(
-            *map(self.words_in, self.office.included_in(submission.name))
+            *map(self.words_in, self.office.details.included_in(submission.name))
         )
         address = f"/done/{submission_slug(submission.name)}/undo"
         assert self.post(self.clerk, address, {"reason": "不交了"}).status == 302
@@ -192,7 +192,7 @@ class Walk:
     def words_in(self, submission: Submission) -> set[str]:
         return {
             word
-            for _path, _now, ours in self.office.tables_of(submission.name)
+            for _path, _now, ours in self.office.details.tables_of(submission.name)
             for word in WORDS.findall(ours.decode())
         }
 

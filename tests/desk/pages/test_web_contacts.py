@@ -59,7 +59,7 @@ def test_a_number_is_public_once_the_villages_supervisor_has_signed(desk, county
 @pytest.mark.soak
 def test_a_second_change_replaces_the_waiting_one_and_can_be_reverted(clerk, county):
     before = (county / FILE).read_bytes()
-    reviewer = enrolled(clerk) and clerk.context.office.reviewers()[0].name
+    reviewer = enrolled(clerk) and clerk.context.office.keys.reviewers()[0].name
     send(clerk, clerk.get(FORM), **OFFICE)
     send(clerk, clerk.get(FORM), **{"hours.0": "上午", "role": "报账员"})
     name = waiting(clerk).rpartition("/")[2]

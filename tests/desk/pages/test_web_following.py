@@ -49,7 +49,7 @@ def publish(clerk: Clerk, content: bytes, **form: str) -> str:
 
 
 def revert(clerk: Clerk, address: str, **form: str) -> Page:
-    signed = {"reviewer": clerk.context.office.reviewers()[0].name, "passphrase": PASSPHRASE}
+    signed = {"reviewer": clerk.context.office.keys.reviewers()[0].name, "passphrase": PASSPHRASE}
     sent = {"role": "报账员", "reason": "改错了", **signed, **form}
     return clerk.post(f"{address.replace('review', 'done')}/undo", sent)
 

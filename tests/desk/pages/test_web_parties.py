@@ -50,7 +50,7 @@ def submitted(clerk: Clerk, payee: str) -> str:
 def undo(clerk: Clerk, address: str) -> None:
     office = clerk.context.office
     (name,) = (one.name for one in office.submissions() if address.endswith(submission_slug(one.name)))
-    office.undo(name, "报账员", "交错了", NOW, office.reviewers()[0].name, PASSPHRASE)
+    office.undo(name, "报账员", "交错了", NOW, office.keys.reviewers()[0].name, PASSPHRASE)
 
 
 @pytest.mark.parametrize("has_git", with_soak((True, False), False))
@@ -118,7 +118,7 @@ def test_no_copy_at_the_desk_outlives_a_name_that_was_erased_by_hand(
     reviewed(clerk, submitted(clerk, "甲施工队"))
     (county / _PRIVATE).write_text((county / _PRIVATE).read_text().replace("甲施工队", ""))
 
-    clerk.context.office.expire_copies(lambda _any: False)
+    clerk.context.office.copies.expire_copies(lambda _any: False)
 
     files = (path for path in (tmp_path / "home").rglob("*") if path.is_file())
     assert not [path for path in files if "甲施工队".encode() in path.read_bytes()]
@@ -133,7 +133,7 @@ def test_the_countys_desk_sends_parties_to_the_lists_repository_alone(
     )
     name = FINANCE.replace(".csv", ".parties.csv")
     handed = publishing.desk.hand_in(replace(publishing.desk.table(), parties=content))
-    reviewer = publishing.office.reviewers()[0]
+    reviewer = publishing.office.keys.reviewers()[0]
     publishing.push_by_hand(name, content.replace("甲".encode(), "乙".encode()), is_list=True)
     assert publishing.settle() == ""
     with pytest.raises(GitRefusedError, match="记下的对方、经办人、审批人变了"):
@@ -157,7 +157,12 @@ def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk)
 
     with pytest.raises(GitRefusedError, match="不要写是谁"):
         office.undo(
-            office.submissions()[0].name, "报账员", "不是佘大勇", NOW, office.reviewers()[0].name, PASSPHRASE
+            office.submissions()[0].name,
+            "报账员",
+            "不是佘大勇",
+            NOW,
+            office.keys.reviewers()[0].name,
+            PASSPHRASE,
         )
     page = clerk.put_in("账.csv", sheet("邝小芸").replace("水渠".encode(), "水沟".encode()))
     assert "不要写是谁" in hand_in(clerk, page, reason="少记了邝小芸的", **_POSTING).text

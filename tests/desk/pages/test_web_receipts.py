@@ -69,7 +69,7 @@ def signed_off(clerk: Clerk) -> Page:
     """Let a second person enrol and sign what waits."""
     enrolled(clerk)
     (address,) = re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)
-    reviewer = clerk.context.office.reviewers()[0].name
+    reviewer = clerk.context.office.keys.reviewers()[0].name
     form = {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass"}
     return clerk.follow(clerk.post(address, form))
 

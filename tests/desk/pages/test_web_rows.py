@@ -32,7 +32,7 @@ def ask(clerk: Clerk, words: str) -> Page:
 
 
 def approve(clerk: Clerk) -> None:
-    if not clerk.context.office.reviewers():
+    if not clerk.context.office.keys.reviewers():
         enrolled(clerk)
     assert reviewed(clerk, waiting(clerk)).status == 302
 

@@ -45,7 +45,7 @@ class RunningDesk:
         self.log = folder / "desk.log"
         with cheap_keys():
             office = SubmissionService(self.root, self.home)
-            self.reviewer = office.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, NOW).name
+            self.reviewer = office.keys.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, NOW).name
         self.start()
 
     def start(self) -> None:

@@ -49,7 +49,7 @@ def killed(write: Callable[[], object]) -> None:
 
 def reopened(county: Publishing) -> None:
     county.restart()
-    county.office.recover()
+    county.office.workspace.recover()
     for clone in (county.desk.repo, county.lists):
         assert clone.git("status", "--porcelain") == ""
         assert [path.name for path in clone.root.glob(".git/**/*.lock") if "cunwu" not in path.name] == []
@@ -72,7 +72,7 @@ def test_an_approval_of_a_list_is_whole_or_has_not_happened(
 ):
     county, (prepare, state) = new_publishing(tmp_path_factory), MOMENTS[moment]
     before, table = (county.lists.root / LIST_NAME).read_bytes(), county.shorter_list()
-    handed, reviewer = county.desk.hand_in(table), county.office.reviewers()[0]
+    handed, reviewer = county.desk.hand_in(table), county.office.keys.reviewers()[0]
     prepare(county)
 
     killed(lambda: county.desk.sign_off(handed.name, reviewer))
@@ -100,7 +100,7 @@ def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there(tmp_path_fac
 @pytest.mark.soak
 def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
-    handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.reviewers()[0]
+    handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.keys.reviewers()[0]
     kill_at_move(county.lists, "committed")
 
     killed(lambda: county.office.reject(handed.name, reviewer.name, PASSPHRASE, "缺一户", after(3)))
@@ -112,7 +112,7 @@ def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approv
 @pytest.mark.soak
 def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
-    table, reviewer = county.shorter_list(), county.office.reviewers()[0]
+    table, reviewer = county.shorter_list(), county.office.keys.reviewers()[0]
     name = county.desk.sign_off(county.desk.hand_in(table).name, reviewer).name
     kill_at_move(county.lists, "committed")
 
@@ -126,7 +126,7 @@ def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_fa
 @pytest.mark.soak
 def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
-    county.desk.sign_off(county.desk.hand_in().name, county.office.reviewers()[0])
+    county.desk.sign_off(county.desk.hand_in().name, county.office.keys.reviewers()[0])
     county.hook("post-receive", 'rm "$0"; kill -9 0')
     county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{county.folder}/asked"', of_lists=True)
 
@@ -145,7 +145,7 @@ def test_one_pc_writes_an_approved_list_that_lies_outside_git(tmp_path: Path):
     kill_at_move(county.repo, "committed")
 
     killed(lambda: county.sign_off(handed.name, reviewer))
-    SubmissionService(county.root, county.home).recover()
+    SubmissionService(county.root, county.home).workspace.recover()
 
     assert listing(lists) == table.content
     assert county.is_clean()
@@ -159,6 +159,6 @@ def test_one_pc_keeps_what_somebody_has_edited_since_the_kill(tmp_path: Path):
     killed(lambda: county.sign_off(handed.name, reviewer))
     county.repo.write(FINANCE, "手改的\n")
 
-    SubmissionService(county.root, county.home).recover()
+    SubmissionService(county.root, county.home).workspace.recover()
 
     assert (county.read(FINANCE), county.read(MICRO)) == ("手改的\n".encode(), micro.content)

@@ -47,7 +47,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Publishing:
 
 def approved(county: Publishing, table: SubmittedTable | None = None) -> Submission:
     handed = county.desk.hand_in(table or county.desk.table())
-    return county.desk.sign_off(handed.name, county.office.reviewers()[0])
+    return county.desk.sign_off(handed.name, county.office.keys.reviewers()[0])
 
 
 def on_server(repository: Repo, file: str) -> bytes:
@@ -59,12 +59,12 @@ def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
     table, theirs = county.desk.table(), county.desk.read(NEIGHBOUR) + b"\n"
     landed = approved(county, table)
     county.push_by_hand(NEIGHBOUR, theirs)
-    assert landed.commit in (county.office.unsent() or ())
+    assert landed.commit in (county.office.sync.unsent() or ())
 
     assert county.settle() == ""
 
     assert (on_server(county.server, FINANCE), county.desk.read(NEIGHBOUR)) == (table.content, theirs)
-    assert county.office.unsent() == frozenset()
+    assert county.office.sync.unsent() == frozenset()
     assert county.is_in_step()
 
 
@@ -74,7 +74,7 @@ def test_the_server_holds_what_waits_and_what_was_returned(county: Publishing):
     county.settle()
     assert all(handed.name in side.git("branch") for side in (county.server, county.server_lists))
 
-    county.office.reject(handed.name, county.office.reviewers()[0].name, PASSPHRASE, "缺一户", after(3))
+    county.office.reject(handed.name, county.office.keys.reviewers()[0].name, PASSPHRASE, "缺一户", after(3))
     county.settle()
 
     for side in (county.server, county.server_lists):
@@ -99,7 +99,7 @@ def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Pu
     assert states == [SubmissionStatus.LANDED, SubmissionStatus.STALE, SubmissionStatus.WAITING]
     assert "县里也改了这张表" in county.submission(clashing.name).answer
     assert "请再审核一次" in county.submission(later.name).answer
-    assert county.office.tables_of(clashing.name) == ((FINANCE, theirs, table.content),)
+    assert county.office.details.tables_of(clashing.name) == ((FINANCE, theirs, table.content),)
     county.desk.sign_off(later.name, reviewer, minutes=20)
     county.settle()
     assert county.is_in_step()
@@ -135,7 +135,7 @@ def test_a_refused_approval_blocks_nothing_and_takes_its_list_back(county: Publi
     again = county.submission(refused.name)
     assert again.state is SubmissionStatus.WAITING
     assert "没有放行" in again.answer
-    county.desk.sign_off(refused.name, county.office.reviewers()[0], minutes=20)
+    county.desk.sign_off(refused.name, county.office.keys.reviewers()[0], minutes=20)
     county.settle()
     assert on_server(county.server_lists, LIST_NAME) == table.content
     assert county.is_in_step()
@@ -170,7 +170,7 @@ def test_a_server_that_cannot_judge_is_tried_again_and_nothing_is_taken_back(cou
     assert "会自己再试" in problem
     assert not TECHNICAL.search(problem)
     assert county.submission(landed.name).state is SubmissionStatus.LANDED
-    assert landed.commit in (county.office.unsent() or ())
+    assert landed.commit in (county.office.sync.unsent() or ())
     hook.unlink()
     assert county.settle() == ""
     assert county.is_in_step()
@@ -207,8 +207,8 @@ def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(c
     county.settle()
     county.restart()
 
-    assert "没有更新成" in county.office.unpublished()
-    assert not TECHNICAL.search(county.office.unpublished())
+    assert "没有更新成" in county.office.sync.unpublished()
+    assert not TECHNICAL.search(county.office.sync.unpublished())
     assert not asked.exists()
     assert county.settle() == ""
     assert asked.read_text().split() == ["publish"]
@@ -222,20 +222,20 @@ def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(cou
     county.settle()
     county.hook("post-receive", f'rm "$0"; echo >"{begun}"; cat "{may_end}"')
     counties = CountyCache(county.desk.root)
-    county.office.watch(lambda: counties.now().county, counties.look)
-    county.office.start_publisher(lambda: after(9))
+    county.office.workspace.watch(lambda: counties.now().county, counties.look)
+    county.office.sync.start_publisher(lambda: after(9))
     try:
-        landed = county.desk.sign_off(handed.name, county.office.reviewers()[0])
+        landed = county.desk.sign_off(handed.name, county.office.keys.reviewers()[0])
         begun.read_text()
 
         other = county.desk.hand_in(county.desk.table(MICRO))
 
         assert [entry.name for entry in county.office.submissions()] == [other.name, handed.name]
-        assert landed.commit in (county.office.unsent() or ())
+        assert landed.commit in (county.office.sync.unsent() or ())
     finally:
         if not (county.server.root / "hooks/post-receive").exists():
             may_end.write_text("")
-        county.office.stop_publisher()
+        county.office.sync.stop_publisher()
     assert county.server.git("rev-parse", "main") == landed.commit
 
 
@@ -268,7 +268,7 @@ def test_a_purge_leaves_nothing_in_the_desks_clone_and_the_value_does_not_come_b
     waiting = county.desk.hand_in(county.desk.table(MICRO))
     unsent = county.desk.hand_in(county.desk.table(NEIGHBOUR))
     county.settle()
-    county.desk.sign_off(unsent.name, county.office.reviewers()[0])
+    county.desk.sign_off(unsent.name, county.office.keys.reviewers()[0])
     reviewer = county.desk.enrol("qingxi", role="乡镇经管站")
     purge(county, county.keeper)
 
@@ -334,7 +334,7 @@ def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
 
 
 def test_a_list_that_a_purge_changed_is_shown_again_once_it_is_handed_in_unchanged(county: Publishing):
-    county.desk.sign_off(county.desk.hand_in(county.shorter_list()).name, county.office.reviewers()[0])
+    county.desk.sign_off(county.desk.hand_in(county.shorter_list()).name, county.office.keys.reviewers()[0])
     county.settle()
     content = (county.lists.root / LIST_NAME).read_text("utf-8-sig")
     head, first, _rest = content.split("\n", 2)
@@ -363,7 +363,7 @@ def test_the_desk_of_one_pc_says_who_must_register_its_account(county: Publishin
     approved(county)
 
     with pytest.raises(GitRefusedError, match="请县里的管理员登记这个账号") as refusal:
-        SubmissionService(county.desk.root, county.desk.home).push()
+        SubmissionService(county.desk.root, county.desk.home).sync.push()
 
     assert not re.search("[a-z]|网络", str(refusal.value))
 
@@ -375,16 +375,16 @@ def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path:
     desk = machine(tmp_path, tmp_path / "srv/county.git", "desk")
     (desk.root / "content_private").mkdir()
     handed = desk.hand_in(desk.table(LEDGER, desk.read(LEDGER) + b"\n"))
-    while desk.office.publish_round(after(1)):
+    while desk.office.sync.publish_round(after(1)):
         assert holders(tmp_path / "desk")
 
     assert server.erase().returncode == 0
-    while desk.office.publish_round(after(2)):
+    while desk.office.sync.publish_round(after(2)):
         continue
 
-    assert (desk.office.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
+    assert (desk.office.sync.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
     assert [(one.name, one.state) for one in desk.office.submissions()] == [(handed.name, "waiting")]
-    assert desk.office.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
+    assert desk.office.details.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
 
 
 @pytest.mark.soak
@@ -408,7 +408,7 @@ def test_a_revert_that_waited_passes_the_servers_own_hooks_and_its_reason_is_pub
     supervisor.follow(supervisor.post(asked, signed))
     settled(desk)
 
-    assert (desk.context.office.problem(), (site / "debts/2026Q1/index.html").is_file()) == ("", False)
+    assert (desk.context.office.sync.problem(), (site / "debts/2026Q1/index.html").is_file()) == ("", False)
     assert "拿错了表" in (site / "corrections/index.html").read_text("utf-8")
 
 
@@ -419,7 +419,7 @@ def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
     name = approved(county).name
     county.push_by_hand(FINANCE, theirs)
 
-    while desk.context.office.publish_round(desk.now):
+    while desk.context.office.sync.publish_round(desk.now):
         continue
 
     for address in ("/", f"/review/{submission_slug(name)}"):
@@ -427,7 +427,7 @@ def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
 
 
 def settled(desk: Desk) -> None:
-    while desk.context.office.publish_round(desk.now):
+    while desk.context.office.sync.publish_round(desk.now):
         continue
 
 
@@ -476,7 +476,7 @@ def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(c
 
 @pytest.mark.soak
 def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(county: Publishing):
-    before, reviewer = on_server(county.lists, LIST_NAME), county.office.reviewers()[0]
+    before, reviewer = on_server(county.lists, LIST_NAME), county.office.keys.reviewers()[0]
     landed = approved(county, county.shorter_list())
     asked = county.office.ask(revert_request(landed, "报账员", "交错了", after(8)))
     assert county.settle() == ""
@@ -572,11 +572,11 @@ def test_the_desk_of_one_pc_takes_a_keepers_village_and_tries_again_when_overtak
     settings, village = "site_config/county.yaml", "content/qingxi/zhuyuan/village.yaml"
     county.push_by_hand(settings, county.desk.read(settings) + b"sign_off: required\n")
     office = SubmissionService(county.desk.root, county.desk.home)
-    office.push()
+    office.sync.push()
     county.push_by_hand(village, county.desk.read(village) + b"# x\n")
     landed, other = approved(county), overtake(county, county.server)
 
-    assert "已送到县里" in office.push()
+    assert "已送到县里" in office.sync.push()
 
     assert {landed.commit, other} <= set(county.server.git("rev-list", "main").split())
 

@@ -230,7 +230,7 @@ def hand_in(clerk: Clerk, page: Page, **form: str) -> Page:
 def enrolled(clerk: Clerk) -> Page:
     """List a reviewer of 青石村 whose key is at this desk, and return the page of reviews."""
     with cheap_keys():
-        clerk.context.office.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, NOW)
+        clerk.context.office.keys.enrol("村务监督委员会", ["qingxi/qingshi"], PASSPHRASE, NOW)
     return clerk.get("/review")
 
 
@@ -242,11 +242,11 @@ def waiting(clerk: Clerk) -> str:
 
 
 def reviewed(clerk: Clerk, address: str, **form: str) -> Page:
-    reviewer = clerk.context.office.reviewers()[0].name
+    reviewer = clerk.context.office.keys.reviewers()[0].name
     return clerk.post(address, {"reviewer": reviewer, "passphrase": PASSPHRASE, "act": "pass", **form})
 
 
 def signed(clerk: Clerk, **form: str) -> dict[str, str]:
     """Return ``form`` as the first reviewer signs it."""
-    reviewer = clerk.context.office.reviewers()[0].name
+    reviewer = clerk.context.office.keys.reviewers()[0].name
     return {"reviewer": reviewer, "passphrase": PASSPHRASE, **form}

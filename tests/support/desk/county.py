@@ -101,7 +101,7 @@ class DeskCounty:
     def enrol(self, *places: str, role: str = COMMITTEE) -> Reviewer:
         """Return a new reviewer, of 青石村 where nothing else is said."""
         with cheap_keys():
-            return self.office.enrol(role, places or ("qingxi/qingshi",), PASSPHRASE, MORNING)
+            return self.office.keys.enrol(role, places or ("qingxi/qingshi",), PASSPHRASE, MORNING)
 
     def sign_off(self, name: str, reviewer: Reviewer, minutes: int = 5) -> Submission:
         """Return what landed, which must not clash."""

@@ -41,8 +41,8 @@ class Publishing:
     def settle(self, minutes: int = 10) -> str:
         """Run the publisher until it has nothing to do or fails, and return its problem."""
         for _round in range(20):
-            if not self.office.publish_round(after(minutes)):
-                return self.office.problem()
+            if not self.office.sync.publish_round(after(minutes)):
+                return self.office.sync.problem()
         raise AssertionError("the publisher finds no end")
 
     def hook(self, name: str, script: str, *, of_lists: bool = False) -> Path:

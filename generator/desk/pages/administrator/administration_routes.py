@@ -110,7 +110,7 @@ def _page(problem: str = "") -> str:
     accounts = context.require_county_desk().accounts.all()
     faults = account_faults(context, accounts)
     views = [account_view(entry, snapshot, faults.get(entry.number)) for entry in accounts]
-    # The list is cut short, and must not hide these.
+    # Accounts with a fault come first, because the list is cut short and must not hide them.
     views.sort(key=lambda view: not view.advice)
     matching = [view for view in views if plain_name(wanted) in plain_name(view.search_text)]
     return render_template(

@@ -95,11 +95,15 @@ class SettingEntry:
     def value(self) -> object:
         """Return what the file is to hold; None for nothing."""
         keys = [column.key for column in self.setting.columns]
-        values = [
-            {key: cell for key, cell in zip(keys, row, strict=True) if cell} if keys[0] else row[0]
-            for row in self.rows
-        ]
-        return (values if self.setting.is_list else values[0]) if values else None
+        if not self.rows:
+            return None
+        values: list[str | dict[str, str]] = []
+        for row in self.rows:
+            if keys[0]:
+                values.append({key: cell for key, cell in zip(keys, row, strict=True) if cell})
+            else:
+                values.append(row[0])
+        return values if self.setting.is_list else values[0]
 
     def validate(self) -> None:
         """Raise BadFormError or GitRefusedError for a new cell that is unfit for a public page."""
@@ -119,15 +123,16 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
     value: Any = values
     for key in setting.key.split("."):
         value = (value or {}).get(key)
-    listed = (value if setting.is_list else [value]) if value else []
-    stored = tuple(
-        tuple(entry.get(c.key, "") if c.key else entry for c in setting.columns) for entry in listed
-    )
+    stored_rows = []
+    if value:
+        for entry in value if setting.is_list else [value]:
+            stored_rows.append(tuple(entry.get(box.key, "") if box.key else entry for box in setting.columns))
+    stored = tuple(stored_rows)
     known = {cell for row in stored for cell in row}
-    cells = (
-        [cell if cell in known else _tidy(column, cell) for cell in form.getlist(setting.key + column.key)]
-        for column in setting.columns
-    )
+    cells = []
+    for column in setting.columns:
+        posted = form.getlist(setting.key + column.key)
+        cells.append([cell if cell in known else _tidy(column, cell) for cell in posted])
     typed = [row for row in dict.fromkeys(zip_longest(*cells, fillvalue="")) if any(row)]
     seen = form.get(f"seen.{setting.key}")
     if seen is None or _digest(typed) in (seen, _digest(stored)):

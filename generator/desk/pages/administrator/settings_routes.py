@@ -78,11 +78,9 @@ def change(page: str) -> AnyResponse:
     except SetupError as error:
         wrong = next((entry for entry in entries if error.key.startswith(entry.setting.key)), None)
         explanation = pgettext("by law", "Required") if wrong and not wrong.rows else error.problem
-        explanation = (
-            _("{where}: {problem}").format(where=translate_message(wrong.setting.label), problem=explanation)
-            if wrong
-            else explanation
-        )
+        if wrong:
+            label = translate_message(wrong.setting.label)
+            explanation = _("{where}: {problem}").format(where=label, problem=explanation)
         return _page("settings.html.j2", page, entries, explanation, wrong=wrong)
     except (BadFormError, GitRefusedError) as problem:
         return _page("settings.html.j2", page, _read(page)[1], str(problem))
@@ -148,4 +146,6 @@ def _page(
         subsidies=[name for item in items if item.open_schemes for name in item.schemes.values()],
         **more,
     )
-    return Response(html, 409 if any(entry.is_overtaken for entry in entries) else 422 if problem else 200)
+    if any(entry.is_overtaken for entry in entries):
+        return Response(html, 409)
+    return Response(html, 422 if problem else 200)

@@ -29,7 +29,7 @@ from generator.read.package_reader import PackageReader
 from generator.read.tables.csv_file import decode_csv
 from generator.render.village.period.table_warnings import public_warnings
 
-# A threshold concerns every village but only ever reminds, so a few of them tell enough.
+# A threshold concerns every village but can only cause reminders, so a sample of villages is checked.
 _SAMPLE = 20
 Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
 _REFUSALS: dict[Effect, str] = {
@@ -97,7 +97,8 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
             listing = list_files(village, old)
             if has_limits or _is_concerned(listing.all_files, old.settings.words, new.settings.words):
                 before, after = (
-                    check_tables(reader.read_package(village, listing), by, day) for reader, by in readers
+                    check_tables(reader.read_package(village, listing), config, day)
+                    for reader, config in readers
                 )
                 by_path = {resource.path: resource for resource in after.resources}
                 for resource in before.resources:

@@ -1,4 +1,4 @@
-"""Routes for what lies one tap behind a submission's page: its rows, its original and its receipts."""
+"""Routes for the evidence that a submission's page links to: its rows, its original and its receipts."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def rows(name: str) -> str:
     tables = table_reviews(context, submission)
     published = {}
     if submission.state is SubmissionStatus.LANDED and context.may(Action.INQUIRE):
-        for place, (path, _now, _ours) in enumerate(context.office.tables_of(submission.name)):
+        for place, (path, _now, _ours) in enumerate(context.office.details.tables_of(submission.name)):
             if location := parse_table_path(path, context.snapshot()):
                 published[place] = open_record(context, location.village, location.item.name, location.stem)
     return render_template("review_rows.html.j2", name=name, tables=tables, published=published)
@@ -55,7 +55,7 @@ def original_file(name: str, number: int) -> Response:
     if kept is None or number >= len(kept.files):
         raise UploadNotFoundError(name)
     content = context.originals.file(kept, number)
-    # WeChat shows a picture, and downloads nothing.
+    # Pictures are sent inline, because WeChat's browser can show a picture but cannot download a file.
     media_type = _PICTURE_TYPES.get(content[:3])
     return Response(content, mimetype=media_type) if media_type else download(content, kept.files[number])
 
@@ -67,7 +67,7 @@ def receipts(name: str) -> str:
     snapshot = context.snapshot()
     new: list[ReceiptRow] = []
     earlier: list[ReceiptRow] = []
-    for path, before, after in context.office.tables_of(submission_named(context, name).name):
+    for path, before, after in context.office.details.tables_of(submission_named(context, name).name):
         location = parse_table_path(path, snapshot)
         if location is not None:
             attached = new_receipts(snapshot.config, location, before, after)

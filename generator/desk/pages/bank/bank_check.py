@@ -39,12 +39,15 @@ def check_bank(books: Books, statements: Sequence[WaitingStatement], month: Peri
     else:
         state = BankState.AGREES
     lines = (item.line for result in differing for item in result.open_items)
+    difference = sum((abs(result.bank_balance - result.ledger.closing) for result in differing), ZERO)
+    unmatched = tuple(Unmatched(line.day, line.amount, line.row is not None) for line in lines)
+    refusals = {
+        number: refusal for number, refusal in filing.refusals.items() if number not in filing.undivided
+    }
     return BankCheck(
         state,
-        difference=sum((abs(result.bank_balance - result.ledger.closing) for result in differing), ZERO),
-        unmatched=tuple(Unmatched(line.day, line.amount, line.row is not None) for line in lines),
-        refusals={
-            number: refusal for number, refusal in filing.refusals.items() if number not in filing.undivided
-        },
+        difference=difference,
+        unmatched=unmatched,
+        refusals=refusals,
         undivided=frozenset(filing.undivided),
     )

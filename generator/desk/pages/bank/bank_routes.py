@@ -84,12 +84,19 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         explanations = read_bank_files(books.package).explanations
     except BankError as error:
         refusal = error
-    # A month is called by its worst sheet.
-    months = {s.month: s for s in sorted(sheets, key=lambda s: (s.month, not s.agrees, not s.is_waiting))}
+    # The worst sheet of each month sorts last, and so represents the month.
+    by_severity = sorted(sheets, key=lambda sheet: (sheet.month, not sheet.agrees, not sheet.is_waiting))
+    months = {sheet.month: sheet for sheet in by_severity}
     month = request.values.get("month", "")
     month = month if month in months else max(months, default="")
     asked = {*request.form.getlist("override"), refusal.override if refusal else None}
     waiting = current_context().require_county_desk().packets.statements(books.village.folder)
+    waiting_months = sorted({month for statement in waiting for month in statement.months})
+    month_sheets = [sheet for sheet in sheets if sheet.month == month]
+    is_stale = any(sheet.agrees != sheet.is_marked for sheet in sheets)
+    overrides = {
+        override.value: translate_message(text) for override, text in _VOUCHED.items() if override in asked
+    }
     return render_template(
         "bank_village.html.j2",
         village=books.village,
@@ -99,16 +106,12 @@ def of_village(village: str, refusal: BankError | None = None) -> str:
         month=month,
         missing=missing,
         said=explanations,
-        waiting_months=sorted({month for statement in waiting for month in statement.months}),
+        waiting_months=waiting_months,
         asked_from=f"{ASKED_FROM:,}",
-        sheets=[sheet for sheet in sheets if sheet.month == month],
-        is_stale=any(sheet.agrees != sheet.is_marked for sheet in sheets),
+        sheets=month_sheets,
+        is_stale=is_stale,
         problem=for_user(str(refusal or "")).rstrip("。. "),
-        overrides={
-            override.value: translate_message(text)
-            for override, text in _VOUCHED.items()
-            if override in asked
-        },
+        overrides=overrides,
         form=request.form,
         columns=refusal.columns if refusal else {},
         column_names=_column_titles(),
@@ -148,9 +151,9 @@ def _write(village: str, change_of: Callable[[Books], BankChange], done: str) ->
     def make() -> Mapping[Path, bytes | None]:
         books = _books(village)
         change = change_of(books)
-        month = next((result for result in change.concerned if not result.agrees), None) or next(
-            reversed(change.concerned), None
-        )
+        # Open the first month that disagrees, or else the last one that the change concerns.
+        month = next((result for result in change.concerned if not result.agrees), None)
+        month = month or next(reversed(change.concerned), None)
         shown.append(f"/bank/{books.village.slug}?month={month.month.text if month else ''}")
         return change.files
 

@@ -48,12 +48,8 @@ def books_with(context: AppContext, change: DraftChange) -> Books:
 def plan_filing(books: Books, statements: Iterable[WaitingStatement]) -> Filing:
     """Add the statements to a copy of ``books``, earliest month first. Nothing is written."""
     filing = Filing(books)
-    for statement in sorted(
-        statements,
-        key=lambda waiting_statement: (
-            waiting_statement.export.start if waiting_statement.export else date.min
-        ),
-    ):
+    by_start = sorted(statements, key=lambda waiting: waiting.export.start if waiting.export else date.min)
+    for statement in by_start:
         if statement.export is None:
             continue
         try:

@@ -73,21 +73,23 @@ class Button:
 
 @dataclass(frozen=True, slots=True)
 class BoardEntry:
-    """One table in one state; ``item`` is None for a draft whose tables are not recognised yet.
-
-    ``day`` decides its month. ``url`` shows it, ``button`` does the next thing, and ``reminder`` is a
-    sentence to send to the person whose turn it is. ``task`` names what is to be done if the state does not.
-    """
+    """One table in one state."""
 
     title: str
     state: State
     turn: Turn = Turn.NOBODY
     note: str = ""
+    # The page that shows the table.
     url: str = ""
+    # Does the next step.
     button: Button | None = None
+    # None for a draft whose tables are not recognised yet.
     item: DisclosureItem | None = None
+    # Decides in which month the entry is listed.
     day: date = date.max
+    # A sentence to send to the person whose turn it is.
     reminder: str = ""
+    # What is to be done, if the state does not say so.
     task: str = ""
     period: Period | None = None
     # The page on which an owed table can be declared 本期无.
@@ -125,12 +127,11 @@ def work_by_village(
         key = (parsed.name, parsed.stem) if folder and parsed.item else None
         return work.setdefault(folder, VillageWork()), key
 
-    # What waits is newer than what is finished: a returned submission's moment is that of its return.
-    for submission in sorted(
-        submissions,
-        key=lambda other_submission: (other_submission.is_open, other_submission.moment),
-        reverse=True,
-    ):
+    # Open submissions count as the newest, because the moment of a returned one is that of its return.
+    newest_first = sorted(
+        submissions, key=lambda submission: (submission.is_open, submission.moment), reverse=True
+    )
+    for submission in newest_first:
         for path, about in zip(submission.paths, submission.about, strict=True):
             if not submission.is_request:
                 village_work, key = locate(path)
@@ -175,7 +176,7 @@ def _is_superseded(
     if record is not None and record.name and not record.is_nil and digests and not any(digests):
         return True
     standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
-    # 本期无 stands for no table.
+    # A nil report (本期无) has no table, and so supersedes no draft.
     tables = (
         submission
         for submission in submissions
@@ -218,7 +219,8 @@ class EntryMaker:
         for key, record in records.items():
             is_in_month = month.start <= record.last_day <= month.end
             if not record.name:
-                entries += [] if key in busy else [self._owed(village, record)]
+                if key not in busy:
+                    entries.append(self._owed(village, record))
             elif is_in_month or record.error or record.disagreement or key in work.submissions:
                 submissions = work.submissions.get(key, ())
                 landed = next(
@@ -230,7 +232,8 @@ class EntryMaker:
                     entry = replace(entry, turn=Turn.NOBODY, button=None, task="")
                 if key in busy:
                     entry = replace(entry, correction=None)
-                entries += [entry] if is_in_month or entry.is_pressing else []
+                if is_in_month or entry.is_pressing:
+                    entries.append(entry)
         entries += self._still_served(village, work, records)
         return sorted(entries, key=lambda entry: (entry.state.rank, entry.day))
 
@@ -279,14 +282,14 @@ class EntryMaker:
             for submission in submissions:
                 if submission.is_sent_back and not self._is_followed(submission, key, submissions, drafts):
                     entries += self._returned(submission)
+            if key and village:
+                entries = [self._for_table(entry, key, records) for entry in entries]
             if entries:
-                by_table[key] = [
-                    self._for_table(entry, key, records) if key and village else entry for entry in entries
-                ]
+                by_table[key] = entries
         return by_table
 
     def _event_item(self, key: RecordKey | None) -> DisclosureItem | None:
-        """Return the item of ``key`` if different records may meet there."""
+        """Return the item of ``key`` if it is one of events, of which several may share a date."""
         item = self._snapshot.config.catalogue.versions[key[0]][-1] if key else None
         return item if item and is_event(item) else None
 
@@ -320,22 +323,23 @@ class EntryMaker:
         others: Sequence[Submission],
         drafts: Sequence[Upload],
     ) -> bool:
-        """Return whether later work stands for a returned submission; nothing stands for typed rows."""
+        """Return whether later work replaces a returned submission; it never replaces recent typed rows."""
         is_recent = self._context.clock() - returned.moment <= timedelta(days=KEPT_DAYS)
-        is_followed = returned is not others[0] or (
-            key is not None and any(upload.begun >= returned.moment for upload in drafts)
-        )
-        if is_followed and key and (item := self._event_item(key)) and not returned.nil_paths:
+        is_followed = returned is not others[0]
+        if key is None:
+            return is_followed
+        newer_drafts = [draft for draft in drafts if draft.begun >= returned.moment]
+        if not is_followed and not newer_drafts:
+            return False
+        item = self._event_item(key)
+        if item and not returned.nil_paths:
             ours = self._content(returned, key)
             later = others[: others.index(returned)]
-            is_followed = any(
-                is_same_event(item, ours, self._content(submission, key)) for submission in later
-            ) or any(
-                draft.begun >= returned.moment and is_draft_of(item, draft.document, ours) for draft in drafts
-            )
-        return is_followed and not (
-            is_recent and key is not None and is_typed(self._context.office, returned)
-        )
+            is_resubmitted = any(is_same_event(item, ours, self._content(other, key)) for other in later)
+            drafts_of_event = (is_draft_of(item, draft.document, ours) for draft in newer_drafts)
+            if not is_resubmitted and not any(drafts_of_event):
+                return False
+        return not (is_recent and is_typed(self._context.office, returned))
 
     def _for_table(
         self, entry: BoardEntry, key: RecordKey, records: Mapping[RecordKey, RecordStatus]
@@ -571,7 +575,9 @@ class EntryMaker:
         """Return the entry with a revert or a posting that somebody has to attend to; None without one."""
         for kind, (waits, is_returned) in _REQUEST_TASKS.items():
             asked = work.requests.get((landed.name, kind))
-            if asked is None or (asked.posting and not (record.is_unposted or asked.is_again)):
+            if asked is None:
+                continue
+            if asked.posting and not record.is_unposted and not asked.is_again:
                 continue
             name = submission_slug(asked.name)
             url = f"/review/{name}"

@@ -81,15 +81,17 @@ def _message(data: VillageData, resource: Resource, address: str) -> GroupMessag
     days = [(link.note, link.title) for link in dates if link.last and not names_somebody(link.title)]
     balance = bill.dated_balance if bill else ""
     is_demo = data.config.settings.is_demo
+    line_points = [{"label": label, "figure": figure} for label, figure in lines]
+    day_points = [{"when": when, "text": what} for when, what in days]
     points = {
         "title": title,
         "sentences": [] if balance else sentences,
         "text": text,
         "linesTitle": lines_title,
-        "lines": [{"label": label, "figure": figure} for label, figure in lines],
+        "lines": line_points,
         "remarks": [*notice, *remarks],
         "source": source,
-        "days": [{"when": when, "text": what} for when, what in days],
+        "days": day_points,
         "address": address,
         "today": day(data.checked_village.as_of),
         "isDemo": is_demo,
@@ -103,14 +105,16 @@ def _message(data: VillageData, resource: Resource, address: str) -> GroupMessag
         }
     if view.election:
         points["sentences"] = [sentences[0].replace("：", "：\n").replace("，", "，\n"), *sentences[1:]]
+    heading = title if notice else _("[{title}]").format(title=title)
+    # In a ledger's correction, the changed entries take the place of the largest ones.
+    listed = [] if notice and bill else _listed(lines_title, lines)
     parts = [
-        title if notice else _("[{title}]").format(title=title),
+        heading,
         *notice,
         *sentences,
         balance,
         text,
-        # In a ledger's correction, the changed entries take the place of the largest ones.
-        *([] if notice and bill else _listed(lines_title, lines)),
+        *listed,
         *remarks,
         source,
         _("Demo data, all fictitious") if is_demo else "",

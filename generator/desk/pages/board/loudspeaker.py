@@ -81,14 +81,17 @@ def loudspeaker_text(
 
     def text() -> str:
         chosen = (
-            part for parts, n in zip((payments, reminders, again), counts, strict=True) for part in parts[:n]
+            part
+            for parts, count in zip((payments, reminders, again), counts, strict=True)
+            for part in parts[:count]
         )
         sentences = (*opening, *chosen, closing)
         if is_chinese:
             return spoken_figures("".join(sentences))
         return " ".join(sentence.strip() for sentence in sentences if sentence)
 
-    # By turns, so that a month of long labels still has its first payment and its first day.
+    # Add payments (0), dates (1) and the repetition (2) in turn, so that the first payment and the first date
+    # fit even if labels are long.
     for kind in (0, 1, 0, 1, 0, 1, 1, 2):
         counts[kind] += 1
         if len(text()) > (_CHARACTERS if is_chinese else _LETTERS):

@@ -104,7 +104,7 @@ class TownshipTab:
 
 @dataclass(frozen=True, slots=True)
 class MonthBoard:
-    """The first page; ``trouble`` is why submissions cannot be read, ``refusal`` why the server refused."""
+    """The first page of the desk."""
 
     place: str
     month: Period
@@ -119,8 +119,8 @@ class MonthBoard:
     columns: Sequence[str]
     groups: Sequence[tuple[str, Sequence[BoardRow]]]
     own_list: Sequence[tuple[str, Sequence[BoardEntry]]] | None  # replaces the rows if there is one village
-    trouble: str
-    refusal: str
+    trouble: str  # why the submissions cannot be read
+    refusal: str  # why the server refused to publish
     # Only a board with a packet has a ``tab`` and ``ledgers``. Its ``groups`` then omit the month's ledgers.
     tab: BoardTab | None
     ledgers: Sequence[LedgerLine]
@@ -162,30 +162,40 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
     own_places = place_titles(context.account.places if context.account else (EVERYWHERE,), snapshot)
     has_one_village = len(snapshot.county.villages) == 1 and not context.has_packet
     is_year_end = start <= month.end == Period.holding(month.end, "year").end < today
+    months = _listed_months(recent, month, start, work)
+    deadline = _deadline(context, snapshot, villages, month)
+    banner = _staffing_banner(context, snapshot)
+    if banner is None:
+        banner = _banner(context, [row for row, _entries in all_rows], tabs)
+    own_list = _entries_by_turn(context, all_entries, state, turns) if has_one_village else None
+    refusal = proof.refusal if context.may(Action.READ) or context.county_desk else ""
+    board_tab = None
+    ledgers = []
+    if context.has_packet:
+        board_tab = _chosen_board_tab(choice.get("tab"), state, is_year_end=is_year_end)
+        ledgers = list(_ledger_lines(by_village, month, snapshot))
+    unfinished = sum(entry.is_pressing for entry in all_entries)
     return MonthBoard(
         place=tab.name if tab else own_places,
         month=month,
-        months=_listed_months(recent, month, start, work),
+        months=months,
         today=today,
-        deadline=_deadline(context, snapshot, villages, month),
-        banner=_staffing_banner(context, snapshot)
-        or _banner(context, [row for row, _entries in all_rows], tabs),
+        deadline=deadline,
+        banner=banner,
         townships=tabs,
         township=tab.folder if tab else "",
         state=state,
         counts=_state_counts(all_entries),
         columns=columns,
         groups=_rows_by_turn(context, rows, state, turns),
-        own_list=_entries_by_turn(context, all_entries, state, turns) if has_one_village else None,
+        own_list=own_list,
         trouble=trouble,
-        refusal=proof.refusal if context.may(Action.READ) or context.county_desk else "",
-        tab=_chosen_board_tab(choice.get("tab"), state, is_year_end=is_year_end)
-        if context.has_packet
-        else None,
-        ledgers=list(_ledger_lines(by_village, month, snapshot)) if context.has_packet else [],
+        refusal=refusal,
+        tab=board_tab,
+        ledgers=ledgers,
         by_village=by_village,
         is_year_end=is_year_end,
-        unfinished=sum(entry.is_pressing for entry in all_entries),
+        unfinished=unfinished,
     )
 
 
@@ -198,11 +208,8 @@ def _table(
     ]
     items, has_rest = _columns(of_month, snapshot)
     rows = [
-        (
-            _row(village_entries.name, village_entries.entries, month, items, has_rest, turns),
-            village_entries.entries,
-        )
-        for village_entries in by_village
+        (_row(name, entries, month, items, has_rest, turns), entries)
+        for _village, name, entries in by_village
     ]
     rows.sort(key=lambda pair: _row_order(pair[0], turns))
     return [*(translate_term(item.title) for item in items), *([_("Others")] if has_rest else [])], rows
@@ -230,8 +237,10 @@ def _ledger_lines(
 ) -> Iterator[LedgerLine]:
     kinds = snapshot.config.catalogue.versions[LEDGER][-1].applies_to
     for village, name, entries in by_village:
+        if village is None:
+            continue
         entry = next((entry for entry in entries if _is_in_packet(entry, month)), None)
-        if village and (entry or (village.kind in kinds and village.is_open_on(month.end))):
+        if entry or (village.kind in kinds and village.is_open_on(month.end)):
             yield LedgerLine(village, name, entry)
 
 
@@ -315,12 +324,16 @@ def _rows_by_turn(
     turns: Sequence[Turn],
 ) -> list[tuple[str, list[BoardRow]]]:
     """Group the rows by whose turn it is; with a ``state``, only those that have an entry in that state."""
-    listed = [row for row, entries in rows if state is None or any(entry.state is state for entry in entries)]
-    return [
-        (group_title(context, turn), members)
-        for turn in turns
-        if (members := [row for row in listed if row.turn is turn])
-    ]
+    listed = []
+    for row, entries in rows:
+        if state is None or any(entry.state is state for entry in entries):
+            listed.append(row)
+    groups = []
+    for turn in turns:
+        members = [row for row in listed if row.turn is turn]
+        if members:
+            groups.append((group_title(context, turn), members))
+    return groups
 
 
 def _entries_by_turn(
@@ -418,13 +431,16 @@ def _row(
             cells[columns.index(entry.item.name) if entry.item.name in columns else -1].append(entry)
     ordered = sorted(entries, key=lambda entry: turns.index(entry.turn))
     pressing = [entry for entry in ordered if entry.is_pressing]
-    first = next(iter(pressing), None) or next(
-        (entry for cell in cells for entry in cell if entry.note and entry.state is not State.OLD_DRAFT), None
-    )
+    first = next(iter(pressing), None)
+    if first is None:
+        with_notes = (entry for cell in cells for entry in cell if entry.note)
+        first = next((entry for entry in with_notes if entry.state is not State.OLD_DRAFT), None)
+    # An entry that is alone in its cell is shown there in full, and is repeated only if it is pressing.
     alone = {id(cell[0]) for cell in cells[: len(columns)] if len(cell) == 1}
-    others = [
-        entry for entry in ordered if entry is not first and (entry.is_pressing or id(entry) not in alone)
-    ]
+    others = []
+    for entry in ordered:
+        if entry is not first and (entry.is_pressing or id(entry) not in alone):
+            others.append(entry)
     return BoardRow(name, cells, first, others)
 
 
@@ -474,22 +490,21 @@ def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[Townsh
                 subject = join_texts(" ", (row.name, entry.title)) if entry.item else entry.title
                 heading = _("{title}: {state}").format(title=subject, state=entry.task or entry.state.word)
                 return Banner(heading, entry.note, entry.button)
-    if acts and (tab := next((tab for tab in tabs if tab.waiting), None)):
-        heading = _("{name}: {count} waiting for you").format(name=tab.name, count=tab.waiting)
-        return Banner(heading, button=Button(pgettext("button", "Open"), f"/?township={tab.folder}"))
+        for tab in tabs:
+            if tab.waiting:
+                heading = _("{name}: {count} waiting for you").format(name=tab.name, count=tab.waiting)
+                return Banner(heading, button=Button(pgettext("button", "Open"), f"/?township={tab.folder}"))
     unfinished = sum(row.turn not in (Turn.NOBODY, Turn.IDLE) for row in rows)
-    text = (
-        _("Villages not done yet: {count}").format(count=unfinished)
-        if unfinished
-        else _("Every village below is done")
-    )
-    if not unfinished and (idle := sum(row.turn is Turn.IDLE for row in rows)):
+    idle = sum(row.turn is Turn.IDLE for row in rows)
+    if unfinished:
+        text = _("Villages not done yet: {count}").format(count=unfinished)
+    elif idle:
         text = _("Villages with no table this month: {count}").format(count=idle)
-    return (
-        Banner(_("Nothing on this page waits for you") if tabs else _("Nothing is waiting for you"), text)
-        if acts
-        else Banner(text)
-    )
+    else:
+        text = _("Every village below is done")
+    if not acts:
+        return Banner(text)
+    return Banner(_("Nothing on this page waits for you") if tabs else _("Nothing is waiting for you"), text)
 
 
 def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | None:
@@ -508,9 +523,9 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
     names = distinct_names(snapshot.county.villages, snapshot.county.townships)
     for village in snapshot.county.villages:
         people = [
-            clerk
+            account
             for place in (village.folder, village.township, EVERYWHERE)
-            for clerk in by_place.get(place, ())
+            for account in by_place.get(place, ())
         ]
         lacking = [
             title

@@ -1,4 +1,4 @@
-"""Tells a closed village's people, and the administrators, that it goes on where they have no rights."""
+"""Reports accounts that cover a closed village, but none of the villages that succeed it."""
 
 from __future__ import annotations
 

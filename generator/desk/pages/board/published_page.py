@@ -37,7 +37,8 @@ from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import BadFormError
 from generator.publish.builder.posters.render_posters import open_posters
 
-# For so long after an approval the page refreshes itself, and shows no form whose input that would lose.
+# For this long after an approval the page refreshes itself. It shows no form meanwhile, because a refresh
+# would lose the input.
 _AWAITED = timedelta(minutes=2)
 
 
@@ -68,7 +69,7 @@ def _approved_page(context: AppContext, submission: Submission, problem: str) ->
     """Return the page that says whether an approved submission is public, and how to announce it."""
     snapshot = context.snapshot()
     proof = KnownPublication.at(context)
-    changed = context.office.superseded_paths(submission.name)
+    changed = context.office.details.superseded_paths(submission.name)
     tables = [
         table
         for table in published_tables(context, snapshot, submission, proof)
@@ -78,32 +79,38 @@ def _approved_page(context: AppContext, submission: Submission, problem: str) ->
     pages = [(table.number, table.page) for table in tables if table.state in SHAREABLE]
     if not changed and (village := village_of(submission.paths[0], snapshot)):
         # The snapshot may be older than the approval.
-        _path, _now, content = next(iter(context.office.tables_of(submission.name)))
+        _path, _now, content = next(iter(context.office.details.tables_of(submission.name)))
         state = proof.state_of_contacts(replace(village, contacts=contacts_in(content) or ()), submission)
         pages = [(0, f"{village.slug}/")] if state in SHAREABLE else []
     settings = snapshot.config.settings
     links = [(number, readers_link(settings, page)) for number, page in pages if settings.site_url]
     is_awaited = state is State.PUBLISHING and not problem and context.clock() - submission.moment < _AWAITED
     ready = [table for table in tables if table.state in SHAREABLE]
+    accounts = accounts_line(context, submission)
+    present_versions = list(_present_versions(context, submission, changed))
+    has_drifted = bool(changed_paths(context, submission) - changed)
+    messages = [] if is_awaited else list(group_messages(context, ready))
+    printable = [table for table in tables if not table.record.is_nil and not table.record.error]
+    requests = {
+        kind: (submission_slug(requested.name), requested)
+        for kind, requested in requests_about(context, submission).items()
+    }
     return render_template(
         "done_one.html.j2",
         name=submission_slug(submission.name),
         submission=submission,
         problem=problem,
-        accounts=accounts_line(context, submission),
+        accounts=accounts,
         state=state,
         is_awaited=is_awaited,
         refusal=proof.refusal,
         tables=tables,
-        changed=list(_present_versions(context, submission, changed)),
-        has_drifted=bool(changed_paths(context, submission) - changed),
+        changed=present_versions,
+        has_drifted=has_drifted,
         links=links,
-        messages=[] if is_awaited else list(group_messages(context, ready)),
-        printable=[table for table in tables if not table.record.is_nil and not table.record.error],
-        requests={
-            kind: (submission_slug(requested.name), requested)
-            for kind, requested in requests_about(context, submission).items()
-        },
+        messages=messages,
+        printable=printable,
+        requests=requests,
         posted=request.form,
         **_posting_values(context, snapshot, submission, tables),
     )
@@ -115,11 +122,14 @@ def _posting_values(
     """Return the template variables of the form that records a posting on the notice board."""
     unposted = [table for table in tables if table.record.is_unposted]
     to_post = unposted or [table for table in tables if table.record.line]
+    is_posting_owed = any(table.record.owes_posting(snapshot.config) for table in unposted)
+    proposal = posting_proposal(context, snapshot, to_post) if to_post else None
+    beside = unposted_beside(context, submission, unposted[0].location.village) if unposted else {}
     return {
         "to_post": [table.record for table in to_post],
-        "is_posting_owed": any(table.record.owes_posting(snapshot.config) for table in unposted),
-        "proposal": posting_proposal(context, snapshot, to_post) if to_post else None,
-        "beside": unposted_beside(context, submission, unposted[0].location.village) if unposted else {},
+        "is_posting_owed": is_posting_owed,
+        "proposal": proposal,
+        "beside": beside,
     }
 
 

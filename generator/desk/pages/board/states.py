@@ -20,7 +20,7 @@ class State(StrEnum):
     """Where a table stands, the most pressing first."""
 
     HELD = "held"
-    TAKEN_BACK = "taken-back"  # an approval that the server could not have
+    TAKEN_BACK = "taken-back"  # an approval that could not be sent to the server
     RETURNED = "returned"
     STALE = "stale"
     BARRED = "barred"  # it waits for review, but no longer continues the published ledger
@@ -105,12 +105,14 @@ class KnownPublication:
         """Return what is known now."""
         if context.county_desk is not None:
             release = context.served.release(context.county_desk.site)
-            return cls(release, frozenset(), context.office.problem(), cache(partial(_rolled_back, context)))
-        unsent = context.office.unsent() if has_submissions else None
-        return cls(None, unsent or frozenset(), context.office.unpublished())
+            return cls(
+                release, frozenset(), context.office.sync.problem(), cache(partial(_rolled_back, context))
+            )
+        unsent = context.office.sync.unsent() if has_submissions else None
+        return cls(None, unsent or frozenset(), context.office.sync.unpublished())
 
     def state_of_contacts(self, village: Village, submission: Submission) -> State:
-        """Return the state of the telephone numbers that ``village`` has by an approved submission."""
+        """Return the state of the phone numbers that an approved submission gave to ``village``."""
         if submission.commit in self.unsent:
             return State.UNSENT
         if self.release is None:
@@ -138,7 +140,7 @@ class KnownPublication:
         return self.release.has_any(village, (record.item.name, record.stem))
 
     def state_of_absent(self, village: Village, key: RecordKey) -> State | None:
-        """Return why the site still shows what it is not to show; None unless it is known to."""
+        """Return why the site still shows a record that should be gone; None if it is not known to."""
         if self.release is None or not self.release.has_any(village, key):
             return None
         return self._not_shown(village, State.WITHDRAWING)

@@ -51,7 +51,11 @@ def row(key: str) -> Response:
         if cell.isdigit() or column in grid.added:
             # The answer for a whole row replaces those for its cells, which would otherwise win.
             cell = str(number)
-            rows = {p: w for p, w in rows.items() if (*p[:2], row_of(p[2])) != (file, sheet, number)}
+            rows = {
+                place: answer
+                for place, answer in rows.items()
+                if (*place[:2], row_of(place[2])) != (file, sheet, number)
+            }
         return replace(upload, rows={**rows, (file, sheet, cell): word})
 
     return apply_edit(context, key, edit, next_url(key))
@@ -64,7 +68,10 @@ def figure(key: str) -> Response:
 
     def edit(upload: Upload, form: Form) -> Upload:
         tables = context.read(upload).report.placed
-        known = [*upload.figures, *(names_of(t, sums) for t in tables for sums in t.verdict.tallies)]
+        known = [
+            *upload.figures,
+            *(names_of(table, sums) for table in tables for sums in table.verdict.tallies),
+        ]
         names = next((names for names in known if figure_key(names) == form.get("account")), None)
         if names is None:
             raise BadFormError(_("This table has changed. Go back, reload and enter it again."))

@@ -87,11 +87,8 @@ def _with_line_choices(context: AppContext, upload: Upload, item: DisclosureItem
     ticked = MultiDict(form).getlist("line")
     village = context.snapshot().county.village_named(upload.hints.village)
     lines = read_document_source(context.uploads, upload, item, village).lines
-    numbers = [
-        line.number
-        for line in lines
-        if line.disposition == OPEN and ("all" in ticked or str(line.number) in ticked)
-    ]
+    open_numbers = [line.number for line in lines if line.disposition == OPEN]
+    numbers = [number for number in open_numbers if "all" in ticked or str(number) in ticked]
     if act == "keep-lines":
         return replace(upload, document=with_lines(item, upload.document or {}, lines, numbers))
     return replace(upload, left_out=(*upload.left_out, *numbers))

@@ -85,21 +85,19 @@ def _have_same_content(first: Upload, second: Upload) -> bool:
 
 
 def changes_since(context: AppContext, upload: Upload, version: str) -> list[EditConflict]:
-    """Return what was changed in an upload since ``version``, if known; ``ours`` is the text of then."""
+    """Return what was changed in an upload since ``version``, if known; ``ours`` is the earlier text."""
     earlier = context.uploads.earlier(upload, version)
     return _shown_collisions(context, upload, earlier) if earlier else []
 
 
 def _shown_collisions(context: AppContext, upload: Upload, changed: Upload) -> list[EditConflict]:
     is_personal = context.hides(context.snapshot())
-    return [
-        replace(
-            conflict,
-            now=translate_message(HIDDEN) if is_personal(conflict.now) else conflict.now,
-            ours=translate_message(HIDDEN) if is_personal(conflict.ours) else conflict.ours,
-        )
-        for conflict in collisions(upload, changed)
-    ]
+    conflicts = []
+    for conflict in collisions(upload, changed):
+        now = translate_message(HIDDEN) if is_personal(conflict.now) else conflict.now
+        ours = translate_message(HIDDEN) if is_personal(conflict.ours) else conflict.ours
+        conflicts.append(replace(conflict, now=now, ours=ours))
+    return conflicts
 
 
 def _conflict_page(
@@ -124,10 +122,8 @@ def _conflict_page(
 def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
     """Yield the differences between the current upload and the one that a form would produce."""
     for key in sorted({*now.edits, *ours.edits}):
-        pair = (now.edits.get(key), ours.edits.get(key))
-        if pair[0] != pair[1]:
-            texts = [_("(as in the table)") if text is None else text or _("(empty)") for text in pair]
-            yield EditConflict(" ".join(key), texts[0], texts[1])
+        if now.edits.get(key) != ours.edits.get(key):
+            yield EditConflict(" ".join(key), _edit_text(now.edits.get(key)), _edit_text(ours.edits.get(key)))
     if now.hints != ours.hints:
         yield EditConflict(_("This table is"), _hints_text(now.hints), _hints_text(ours.hints))
     for sheet in sorted({*now.sheets, *ours.sheets}):
@@ -152,6 +148,13 @@ def collisions(now: Upload, ours: Upload) -> Iterator[EditConflict]:
                 now.form.get(name, ""),
                 ours.form.get(name, ""),
             )
+
+
+def _edit_text(edit: str | None) -> str:
+    """Return what a conflict shows for a cell; ``edit`` is None if the cell was not edited."""
+    if edit is None:
+        return _("(as in the table)")
+    return edit or _("(empty)")
 
 
 def _differences(

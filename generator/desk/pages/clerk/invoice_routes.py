@@ -126,4 +126,5 @@ def _page(
         for picture, proposal in zip(pictures, proposals, strict=True)
     ]
     page = cover_page(imported, table, None, pictures, findings=findings, proposals=rows)
-    return Response(page, 422 if findings and (chosen or not pictures) else 200, mimetype="text/html")
+    is_refused = findings and (chosen or not pictures)
+    return Response(page, 422 if is_refused else 200, mimetype="text/html")

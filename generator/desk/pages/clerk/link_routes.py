@@ -76,17 +76,14 @@ def of_village(village: str) -> str:
         for entry in entries
         if (entry.row.resource.path, entry.row.line) in gaps or is_worth_asking(books, entry)
     )
+    unlinked = [(entry, choices) for entry in asked if (choices := link_choices(books, entry))]
+    linked = [
+        (entry, links_of(books)[entry])
+        for entry in entries
+        if any(stated.get(linked_entry(entry), {}).values())
+    ]
     return render_template(
-        "links.html.j2",
-        village=books.village,
-        unlinked=[(entry, choices) for entry in asked if (choices := link_choices(books, entry))],
-        linked=[
-            (entry, links_of(books)[entry])
-            for entry in entries
-            if any(stated.get(linked_entry(entry), {}).values())
-        ],
-        name_of=_name,
-        money=money,
+        "links.html.j2", village=books.village, unlinked=unlinked, linked=linked, name_of=_name, money=money
     )
 
 
@@ -107,14 +104,8 @@ def state(village: str) -> Response:
                     "Correct that month's ledger and fill in its link or meeting."
                 )
             )
-        entry = next(
-            (
-                net_entry
-                for net_entry in books.ledger.net_entries
-                if _name(net_entry) == request.form.get("entry")
-            ),
-            None,
-        )
+        wanted = request.form.get("entry")
+        entry = next((entry for entry in books.ledger.net_entries if _name(entry) == wanted), None)
         choices = link_choices(books, entry) if entry else ()
         language = books.config.settings.language
         cells = {choice.role: choice.cell(language) for choice in choices if choice.name in chosen}

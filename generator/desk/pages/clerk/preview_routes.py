@@ -100,5 +100,5 @@ def _changes(context: AppContext, kind: str, key: str) -> tuple[Sequence[DraftCh
         return changes_of(imported, imported.upload.form), key
     submission = submission_named(context, key)
     changes = changes_of_submission(context, submission)
-    # Its lines of the register say 待审核.
+    # The register lines say 待审核 (awaiting review), so they are dropped once the submission is decided.
     return changes if submission.is_open else [replace(change, lines=()) for change in changes], key

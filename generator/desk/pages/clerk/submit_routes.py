@@ -98,41 +98,44 @@ def _form(
         form["role"] = next((entry.role for entry in context.handed_in()[0]), "")
     paths = {table.target.display_path: None for table in imported.tables}
     following = [table.target.display_path for table in imported.following]
+    placed = imported.report.placed
+    views = zip(recognised_tables(imported), placed, strict=True)
+    tables = [view for view, table in views if table.target.display_path in paths]
+    following_titles = [title for title, _address in previewed_pages(context, following)[: len(following)]]
+    postings = [
+        (table.draft.period.title, table.draft.footer)
+        for table in imported.tables
+        if table.entry and table.draft.footer.posted_from
+    ]
+    has_list = any(
+        table.draft.item.is_private and not table.draft.item.withholds(table.draft.slug)
+        for table in imported.tables
+    )
+    meanwhile = []
+    if is_changed:
+        meanwhile = changes_since(context, imported.upload, request.form.get("version", ""))
+    is_all_same = bool(placed) and all(table.state == ImportState.SAME for table in placed)
     return render_template(
         "submit.html.j2",
         work=imported.upload,
         form=form,
-        tables=[
-            view
-            for view, table in zip(recognised_tables(imported), imported.report.placed, strict=True)
-            if table.target.display_path in paths
-        ],
+        tables=tables,
         pages=previewed_pages(context, [*paths, *following]),
-        following=[title for title, _address in previewed_pages(context, following)[: len(following)]],
+        following=following_titles,
         notices=hand_in_notices(context, imported),
         closings=replaced_closings(imported),
         base=work_base(imported.upload.key),
         has_receipts=bool(tables_with(imported)),
-        others=len(imported.report.placed) - len(imported.tables),
+        others=len(placed) - len(imported.tables),
         asks_why=asks_why(context, imported),
         open_columns=open_columns(imported.tables),
-        postings=[
-            (table.draft.period.title, stated)
-            for table in imported.tables
-            if table.entry and (stated := table.draft.footer).posted_from
-        ],
+        postings=postings,
         earlier=_continued_form(context, imported),
-        has_list=any(
-            table.draft.item.is_private and not table.draft.item.withholds(table.draft.slug)
-            for table in imported.tables
-        ),
+        has_list=has_list,
         problem=problem,
         attached=_attached(imported.upload),
-        meanwhile=changes_since(context, imported.upload, request.form.get("version", ""))
-        if is_changed
-        else [],
-        is_all_same=bool(imported.report.placed)
-        and all(entry.state == ImportState.SAME for entry in imported.report.placed),
+        meanwhile=meanwhile,
+        is_all_same=is_all_same,
     )
 
 
@@ -301,7 +304,8 @@ def take_up(name: str) -> AnyResponse:
         return form
     upload = taken_up_as_new(context, submission, upload or _from_records(context, submission))
     if submission.is_sent_back and event_paths(context, submission):
-        # Only this tells that the draft stands for it: its heading and its number may change.
+        # The follow-up is the only link between the draft and the submission, as an event's heading and
+        # number may change.
         taken = FollowUp(context.role_in({"role": submission.role}), {upload.key: ""})
         context.follow_ups().put(submission_slug(submission.name), FollowUpKind.TAKE_UP, taken)
     return redirect(url_for("sheet.show", key=upload.key))
@@ -322,12 +326,13 @@ def _from_records(context: AppContext, submission: Submission) -> Upload:
     snapshot = context.snapshot()
     files = []
     sheets = {}
-    # Those that are on record stay with their rows by themselves.
-    parties = (
-        {} if submission.state is SubmissionStatus.LANDED else context.office.parties_of(submission.name)
-    )
+    # The parties of an approved submission are on record and stay with their rows, so the sheet need not
+    # carry them.
+    parties = {}
+    if submission.state is not SubmissionStatus.LANDED:
+        parties = context.office.details.parties_of(submission.name)
     form = {"role": submission.role} | ({} if submission.commit else form_of(context, submission.name))
-    for display_path, _before, content in context.office.tables_of(submission.name):
+    for display_path, _before, content in context.office.details.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)
         if location is None or not content:
             continue

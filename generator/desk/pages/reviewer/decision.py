@@ -60,7 +60,7 @@ def _show_approved(submission: Submission) -> AnyResponse:
     if submission.is_request:
         return show_signed(submission)
     text = _("Review passed, written to the public records: {titles}.")
-    if submission.commit in current_context().office.unconfirmed():
+    if submission.commit in current_context().office.sync.unconfirmed():
         text = _("Approved: {titles}. It is finished only when this page says that it is public.")
     flash(text.format(titles=_(", ").join(submission.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
@@ -84,12 +84,12 @@ def _approve_or_reject(name: str) -> AnyResponse:
         and any(notice.is_barred for notice in review_notices(context, submission))
     ):
         raise GitRefusedError(_("Not approved, for the reason above."))
-    sources = context.office.sources_of(submission.name)
+    sources = context.office.details.sources_of(submission.name)
     outcome = context.office.sign_off(submission.name, reviewer, passphrase, context.clock())
     if isinstance(outcome, Submission):
         note_approved(context, submission.name, sources)
         if original := context.originals.find(submission.name):
-            unconfirmed = context.office.unconfirmed()
+            unconfirmed = context.office.sync.unconfirmed()
             delete_decided(context.originals, [original], [outcome], unconfirmed, context.clock())
         file_approved(context, context.folders_of(outcome))
         return _show_approved(outcome)

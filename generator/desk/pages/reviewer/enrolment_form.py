@@ -18,7 +18,7 @@ def enrolment_page(problem: str = "") -> str:
     """Return the form; after a ``problem`` it keeps the posted values."""
     context = current_context()
     snapshot = context.snapshot()
-    waiting = context.office.waiting_admissions(context.clock().date())
+    waiting = context.office.keys.waiting_admissions(context.clock().date())
     return render_template(
         "enrol.html.j2",
         waiting=[(entry, place_titles(entry.person.places, snapshot)) for entry in waiting],
@@ -53,4 +53,4 @@ def _request_from_form() -> AdmissionRequest:
         raise BadFormError(_("The passphrase must have {count} characters or more.").format(count=SHORTEST))
     if problem := password_problem(passphrase, [role, *"/".join(scopes).split("/")]):
         raise BadFormError(problem)
-    return context.office.ask_admission(role, scopes, passphrase, context.clock().date())
+    return context.office.keys.ask_admission(role, scopes, passphrase, context.clock().date())

@@ -51,18 +51,20 @@ def _named_request() -> AdmissionRequest:
 
 def _request_page(asked: AdmissionRequest, problem: str = "") -> str:
     context = current_context()
-    reviewers = context.office.reviewers()
+    reviewers = context.office.keys.reviewers()
+    admitted = next((reviewer for reviewer in reviewers if reviewer.name == asked.person.name), None)
+    able_to_admit = [
+        reviewer
+        for reviewer in reviewers
+        if reviewer.has_key and not folders_without_permission(reviewer.places, asked.person.places)
+    ]
     return render_template(
         "enrol_request.html.j2",
         asked=asked,
         places=place_titles(asked.person.places, context.snapshot()),
-        admitted=next((reviewer for reviewer in reviewers if reviewer.name == asked.person.name), None),
-        reviewers=[
-            reviewer
-            for reviewer in reviewers
-            if reviewer.has_key and not folders_without_permission(reviewer.places, asked.person.places)
-        ],
-        has_remote=context.office.unsent() is not None,
+        admitted=admitted,
+        reviewers=able_to_admit,
+        has_remote=context.office.sync.unsent() is not None,
         picture=qr_svg(asked.code, for_user(_("QR code of the request code"))),
         problem=problem,
         posted=request.form,
@@ -75,7 +77,7 @@ def admit() -> AnyResponse:
     context = current_context()
     asked = _named_request()
     try:
-        context.office.admit(asked, *context.signature_in(request.form), context.clock())
+        context.office.keys.admit(asked, *context.signature_in(request.form), context.clock())
     except (BadFormError, GitRefusedError) as problem:
         status = 422 if isinstance(problem, BadFormError) else 409
         return Response(_request_page(asked, str(problem)), status, mimetype="text/html")

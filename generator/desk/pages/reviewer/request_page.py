@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 
 from flask import render_template, request
 
 from generator.check.calendar.obligations import least_display
 from generator.core.language import _, ngettext, translate_term
-from generator.core.values.resource import RegisterKind
+from generator.core.values.resource import Publication, RegisterKind
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.clerk.submitting.submission_accounts import accounts_line
 from generator.desk.pages.reviewer.list_names import display_of, names_text
@@ -49,17 +50,26 @@ def request_page(
                 reviews = revert_reviews(context, approved, shows_persons=context.may(Action.APPROVE))
     except GitRefusedError as refusal:
         obstacle = plain_words(refusal) if context.county_desk else str(refusal)
-    tables = zip(asked.titles, asked.about, asked.paths, strict=True)
+    tables = [
+        (title, submission_slug(about), path in signed)
+        for title, about, path in zip(asked.titles, asked.about, asked.paths, strict=True)
+    ]
+    # A request that is signed on the spot is not stored, and so has no name.
+    name = ""
+    accounts = ""
+    if asked.name:
+        name = submission_slug(asked.name)
+        accounts = accounts_line(context, asked)
     return render_template(
         "review_request.html.j2",
-        name=asked.name and submission_slug(asked.name),
+        name=name,
         submission=asked,
-        tables=[(title, submission_slug(about), path in signed) for title, about, path in tables],
+        tables=tables,
         notices=notices,
         reviews=reviews,
         obstacle=obstacle,
         is_returning=is_returning,
-        accounts=asked.name and accounts_line(context, asked),
+        accounts=accounts,
         desk_address=context.county_desk.address if context.county_desk else "",
         reviewers=reviewers_for(context, asked),
         problem=problem,
@@ -103,9 +113,7 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
         return
     after = [replace(line, posted_from=first, posted_to=last) if line is newest else line for line in before]
     if names := names_text(location.item, location.slug, after, today):
-        displays = (display_of(lines, today) for lines in (before, after))
-        is_shown, stays_shown = (display and (display.posted_from or today) <= today for display in displays)
-        if is_shown and not stays_shown:
+        if _is_on_display(before, today) and not _is_on_display(after, today):
             yield _(
                 "The list is on display on the site. "
                 "With these days it is taken down as soon as they are signed."
@@ -116,3 +124,9 @@ def _notices(context: AppContext, posting: Posting, path: str) -> Iterator[str]:
                 "with these days the list will not be displayed on the site."
             ).format(last=last)
         yield _("Once signed, {title}: {names}").format(title=location.title, names=names)
+
+
+def _is_on_display(lines: Sequence[Publication], today: date) -> bool:
+    """Return whether a list's ``lines`` in the register display it today, and not only later."""
+    display = display_of(lines, today)
+    return display is not None and (display.posted_from or today) <= today

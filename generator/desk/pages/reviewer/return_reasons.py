@@ -25,10 +25,10 @@ class ReturnReason:
 
     @property
     def text(self) -> str:
-        """Return the reason as it is recorded: for good, so without the contents of a row."""
-        return (
-            _("{row}: {request}").format(row=self.row.key, request=self.request) if self.row else self.request
-        )
+        """Return the reason as it is recorded. The record is permanent, so it quotes no contents of a row."""
+        if self.row:
+            return _("{row}: {request}").format(row=self.row.key, request=self.request)
+        return self.request
 
 
 def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:

@@ -37,12 +37,12 @@ def revert_reviews(context: AppContext, submission: Submission, *, shows_persons
     """Return what a revert does, also to later periods; persons appear only if they will be displayed."""
     snapshot = context.snapshot()
     office = context.office
-    bases = office.bases_of(submission.name)
-    registered = office.registers_of(submission.name)
+    bases = office.details.bases_of(submission.name)
+    registered = office.details.registers_of(submission.name)
     reviews = []
     tables = []
-    parties = office.parties_of(submission.name)
-    for path, now, _ours in office.tables_of(submission.name):
+    parties = office.details.parties_of(submission.name)
+    for path, now, _ours in office.details.tables_of(submission.name):
         if village := village_of(path, snapshot):
             numbers = contact_changes(village, path, now, bases[path] or b"")
             reviews.append(RevertReview(None, TableReview(numbers.title, (numbers.summary,)), numbers))

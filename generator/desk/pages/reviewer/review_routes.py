@@ -24,12 +24,12 @@ review = Blueprint("review", __name__)
 def show() -> str:
     """Return the list of submissions that wait for a reviewer."""
     context = current_context()
-    service = context.office
     waiting = [entry for entry in context.submissions(kinds=EVERY_KIND) if entry.is_open]
+    reviewers = context.office.keys.reviewers()
     return render_template(
         "review.html.j2",
         waiting=[(submission_slug(entry.name), entry) for entry in waiting],
-        reviewers=[(entry, place_titles(entry.places, context.snapshot())) for entry in service.reviewers()],
+        reviewers=[(reviewer, place_titles(reviewer.places, context.snapshot())) for reviewer in reviewers],
     )
 
 

@@ -29,17 +29,20 @@ def submission_page(name: str, problem: str = "", *, is_returning: bool = False)
     folders = context.folders_of(submission)
     tables = table_reviews(context, submission)
     is_open = submission.is_open
+    template = "review_return.html.j2" if is_returning and is_open else "review_one.html.j2"
+    notices = review_notices(context, submission) if is_open and not is_returning else []
+    pictures = [receipt for row in new_receipts_of(context, submission) for receipt in row.receipts]
     return render_template(
-        "review_return.html.j2" if is_returning and is_open else "review_one.html.j2",
+        template,
         name=name,
         submission=submission,
         accounts=accounts_line(context, submission),
         later=later_slug(context, submission),
         is_waiting=is_open,
-        notices=review_notices(context, submission) if is_open and not is_returning else [],
+        notices=notices,
         tables=tables,
         reasons=return_reasons(tables),
-        pictures=[receipt for row in new_receipts_of(context, submission) for receipt in row.receipts],
+        pictures=pictures,
         has_original=original_of(context, submission) is not None,
         link=f"{context.county_desk.address}/review/{name}" if context.county_desk else "",
         reviewers=reviewers_for(context, submission),

@@ -64,9 +64,9 @@ class _SubmissionReview:
         self._context = context
         self._submission = submission
         self._snapshot = context.snapshot()
-        self._notes = context.office.notes_of(submission.name)
-        self._versions = context.office.tables_of(submission.name)
-        self._bases = context.office.bases_of(submission.name)
+        self._notes = context.office.details.notes_of(submission.name)
+        self._versions = context.office.details.tables_of(submission.name)
+        self._bases = context.office.details.bases_of(submission.name)
         if submission.state is SubmissionStatus.STALE:
             self._drop_untrue_notes()
         is_approved = submission.state is SubmissionStatus.LANDED
@@ -81,7 +81,7 @@ class _SubmissionReview:
             self._villages[slug] = self._village_with(change)
             self._register_lines |= {(slug, line.item, line.stem): line for line in change.lines}
         self._compared: dict[str, ComparedTables] = {}
-        self._parties = context.office.parties_of(submission.name) if submission.is_open else {}
+        self._parties = context.office.details.parties_of(submission.name) if submission.is_open else {}
 
     def tables(self) -> list[TableReview]:
         """Return the review of each file of the submission."""
@@ -98,7 +98,7 @@ class _SubmissionReview:
                     versions[path] = (current if submission.is_open else self._bases[path], submitted)
             for name in (WORDS, MAPPING_FILE):
                 file = f"{village.folder}/{name}"
-                before, after = self._context.office.village_file(submission.name, file)
+                before, after = self._context.office.details.village_file(submission.name, file)
                 if before or after:
                     versions[config.display_path(config.settings.content / file)] = (before, after)
             day = self._context.day(self._snapshot)
@@ -237,7 +237,7 @@ class _SubmissionReview:
 
 
 def _for_reviewer(context: AppContext, submission: Submission, changes: TableChanges) -> TableChanges:
-    """Return what changes; once that is decided, without what it may have taken out for being personal."""
+    """Return the changes for display. Once a submission is decided, personal data in them is hidden."""
     if submission.is_open:
         return changes
     if changes.is_private:

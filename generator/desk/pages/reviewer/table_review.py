@@ -30,44 +30,50 @@ Notes = Sequence[tuple[str, str]]
 
 @dataclass(frozen=True, slots=True)
 class TableReview:
-    """One table, document or nil report of a submission.
-
-    ``sums`` and ``sentences`` are the lead of its public page. ``errors`` would keep it off that page.
-    ``reading`` is what a commit of the table would print. ``decided`` lists the clerk's answers.
-    ``text`` is a whole document, and ``changes`` what a correction
-    changes. ``names`` says whether a list's names are displayed. A table ``is_outdated`` once it is approved
-    and has been changed again. ``advice`` is for the reviewer alone. ``page`` is where a document is.
-    ``mended`` is what differs from the version that was ``returned_for`` a reason. A table that merely
-    ``follows`` another has the register's words for that.
-    """
+    """One table, document or nil report of a submission."""
 
     title: str
+    # The sentences and sums with which its public page begins.
     sentences: tuple[str, ...] = ()
     sums: tuple[ShownSum, ...] = ()
     unit: str = ""
+    # The errors that would keep it off that page.
     errors: tuple[str, ...] = ()
+    # Notes on the figures that were confirmed, that were contradicted, and that were not compared.
     checked: tuple[str, ...] = ()
     doubted: tuple[str, ...] = ()
     unchecked: tuple[str, ...] = ()
+    # The clerk's answers.
     decided: tuple[str, ...] = ()
+    # What a commit of the table would print.
     reading: Reading | None = None
+    # What the import filled in by rule.
     by_rule: tuple[str, ...] = ()
     posting: str = ""
+    # The sentence that says whether a list's names are displayed.
     names: str = ""
+    # Advice that only the reviewer sees.
     advice: str = ""
     rows: tuple[RowCard, ...] = ()
     unusual: tuple[Unusual, ...] = ()
+    # The whole text of a document.
     text: TableChanges | None = None
+    # What a correction changes.
     changes: TableChanges | None = None
+    # What differs from the version that was last returned.
     mended: TableChanges | None = None
     # The published tables that are not submitted, but that the submitted words or mappings change.
     elsewhere: tuple[TableChanges, ...] = ()
+    # The reason for which an earlier version was returned.
     returned_for: str = ""
+    # The register's note, if the table was only recomputed from another.
     follows: str = ""
+    # The address of a document's page.
     page: str = ""
     is_list: bool = False
     is_nil: bool = False
     is_update: bool = False
+    # Whether it was approved, and has been changed again since.
     is_outdated: bool = False
 
     @property
@@ -122,12 +128,14 @@ def review_of(
         resource = replace(resource, findings=())
     package, today = village.checked_village.package, village.checked_village.as_of
     names = names_text(item, location.slug, lines_of(package, location), today)
+    sentences = tuple(sentence for sentence in lead.sentences if sentence != for_user(names))
+    errors = tuple(finding.message for finding in resource.findings if finding.is_error)
     return TableReview(
-        location.title,
-        tuple(sentence for sentence in lead.sentences if sentence != for_user(names)),
-        lead.sums,
-        lead.unit,
-        tuple(finding.message for finding in resource.findings if finding.is_error),
+        title=location.title,
+        sentences=sentences,
+        sums=lead.sums,
+        unit=lead.unit,
+        errors=errors,
         checked=opening.checked,
         doubted=opening.doubted,
         names=names,

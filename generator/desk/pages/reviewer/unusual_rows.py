@@ -48,7 +48,8 @@ def unusual_in(
 ) -> tuple[Unusual, ...]:
     """Return what is unusual in a table: reminders first, then payments by their amount."""
     remarks = list(_reminders(resource, rows))
-    # The checks have just said theirs again, and with the values.
+    # Skip the clerk's reminders that the checks have just repeated, because the checks' findings include the
+    # values.
     checked = {finding.code for finding in resource.findings}
     remarks += [
         Remark(reminder.index, reminder.text, FixedReason.EXPLAIN.text if reminder.index is not None else "")
@@ -77,7 +78,8 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
             request = FixedReason.EXPLAIN.text if index is not None else ""
             text = finding.message
             line = str(finding.facts.get("line"))
-            # A reviewer sees no line of the stored file.
+            # A reviewer does not see the lines of the stored file, so a line number is replaced by the row's
+            # key.
             if line.isdecimal() and int(line) in indexes:
                 other = _("the row “{row}”").format(row=rows[indexes[int(line)]].key)
                 text = translated_as(text.replace(_("row {line}").format(line=line), other), text)

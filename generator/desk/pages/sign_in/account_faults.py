@@ -41,7 +41,7 @@ class AccountFault(Enum):
 
     @property
     def word(self) -> str:
-        """Return what stands in place of the account's state."""
+        """Return the word that is shown instead of the account's state."""
         return translate_message(self.value[0])
 
     @property
@@ -58,7 +58,7 @@ def account_faults(context: AppContext, accounts: Iterable[Account]) -> dict[int
     known = {
         EVERYWHERE,
         *(township.folder for township in county.townships),
-        *(township.folder for township in county.villages),
+        *(village.folder for village in county.villages),
     }
     closed = {village.folder for village in county.villages if village.is_closed_on(today)}
 
@@ -66,7 +66,9 @@ def account_faults(context: AppContext, accounts: Iterable[Account]) -> dict[int
     def places_by_key() -> dict[str, tuple[str, ...]] | None:
         try:
             return {
-                reviewer.name: reviewer.places for reviewer in context.office.reviewers() if reviewer.has_key
+                reviewer.name: reviewer.places
+                for reviewer in context.office.keys.reviewers()
+                if reviewer.has_key
             }
         except (GitRefusedError, SetupError):
             return None  # no single account's fault; the board reports it

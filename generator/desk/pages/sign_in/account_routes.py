@@ -46,13 +46,10 @@ def enter() -> AnyResponse:
     if not county_desk.throttle.may_try(name, address):
         return Response(sign_in_page(_too_many_attempts(), target, held), 429, mimetype="text/html")
     password = form.get("password", "")[: LONGEST + 1]
-    demo_account = next(
-        (offered for offered in one_click_accounts() if offered.name == form.get("demo")), None
-    )
-    demo_account = demo_account or county_desk.accounts.authenticate(
-        name, password, form.get("code", ""), context.clock()
-    )
-    if demo_account is None:
+    signed_in = next((offered for offered in one_click_accounts() if offered.name == form.get("demo")), None)
+    if signed_in is None:
+        signed_in = county_desk.accounts.authenticate(name, password, form.get("code", ""), context.clock())
+    if signed_in is None:
         county_desk.throttle.note_failure(name, address)
         problem = _(
             "The login name or passphrase is wrong; administrators must also enter a new one-time code. "
@@ -60,7 +57,7 @@ def enter() -> AnyResponse:
         )
         return Response(sign_in_page(problem, target, held), 401, mimetype="text/html")
     county_desk.throttle.note_success(name, address)
-    sign_in(demo_account)
+    sign_in(signed_in)
     target = local_target(target)
     if fields := _held_fields(held):
         page = render_template("resume.html.j2", target=target, fields=fields)

@@ -1,4 +1,4 @@
-"""Finds out whose a receipt is: the store keeps those of all villages side by side."""
+"""Decides who may see a receipt by searching the tables, because the store does not record its village."""
 
 from __future__ import annotations
 
@@ -26,7 +26,9 @@ def may_see_receipt(context: AppContext, sha256: str, likely: str = "") -> bool:
 def _readable_tables(context: AppContext, likely: str) -> Iterator[bytes]:
     for submission in context.submissions():
         if not submission.commit:
-            yield from (content for _path, _before, content in context.office.tables_of(submission.name))
+            yield from (
+                content for _path, _before, content in context.office.details.tables_of(submission.name)
+            )
     snapshot = context.snapshot()
     for village in sorted(snapshot.county.villages, key=lambda place: place.slug != likely):
         folder = snapshot.config.settings.content / village.folder

@@ -57,9 +57,8 @@ def require_account() -> AnyResponse | None:
             "to serve another village, ask the county's administrator."
         )
         return problem_page(403, _("This is not your responsibility"), advice)
-    if any(file.filename for file in request.files.values()) and not county_desk.throttle.may_upload(
-        account.number
-    ):
+    has_files = any(file.filename for file in request.files.values())
+    if has_files and not county_desk.throttle.may_upload(account.number):
         advice = _(
             "There were too many uploads in this hour. This one was not accepted; "
             "the earlier ones are all there. Upload it again later."

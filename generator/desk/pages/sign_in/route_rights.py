@@ -173,7 +173,8 @@ def requested_folders(context: AppContext) -> Iterator[str]:
     if "key" in arguments:
         yield from context.uploads.load(arguments["key"]).places
     if "name" in arguments:
-        # The whole county's are many, and needed only to tell another village's from none.
+        # Search the account's own submissions first. The whole county's are many, and are needed only to tell
+        # another village's submission from one that does not exist.
         for listed in (context.submissions, context.office.submissions):
             matching = [
                 entry

@@ -27,7 +27,7 @@ def new_key(context: AppContext, account: Account, password: str) -> str:
         consent = _("the owner changed the password; replaces {name}").format(name=account.signer)
     role = context.stored_role(account.role)
     moment = context.clock()
-    return context.office.enrol(role, account.places, password, moment, invitation=consent).name
+    return context.office.keys.enrol(role, account.places, password, moment, invitation=consent).name
 
 
 def retire_unused_keys(context: AppContext) -> str:
@@ -37,12 +37,12 @@ def retire_unused_keys(context: AppContext) -> str:
     """
     states = {account.signer: account.state for account in context.require_county_desk().accounts.all()}
     problem = ""
-    for name in context.office.account_keys():
+    for name in context.office.keys.account_keys():
         if states.get(name) is AccountState.ACTIVE:
             continue
         reason = translate_message(_REASONS[states[name]] if name in states else _REPLACED)
         try:
-            context.office.retire(name, reason, context.clock())
+            context.office.keys.retire(name, reason, context.clock())
         except GitRefusedError as refusal:
             problem = _(
                 "The former signature is void, but the list of reviewers has not been updated yet: {problem}"

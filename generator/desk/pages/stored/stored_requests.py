@@ -19,7 +19,7 @@ from generator.privacy.purge.purge_record import list_records
 
 
 def convert_stored_requests(office: SubmissionService, config: CountyConfig, now: datetime) -> None:
-    """Turn each such file into a submission; the log names any other, which stays if it may yet pass."""
+    """Turn each such file into a submission. A failure is logged, and the file stays if a retry may work."""
     folder = office.home / "follow-ups"
     for path in sorted((*folder.glob("*.posting.json"), *folder.glob("*.revert.json"))):
         try:

@@ -78,14 +78,12 @@ def document_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:
 def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> list[ChoiceGroup]:
     """Return the county's own items, and the others folded; a county that chose none gets all unfolded."""
     groups = dict(snapshot.config.item_groups(items))
-    return [
-        ChoiceGroup(
-            translate_term(title) or _("What this county publishes"),
-            tuple(Choice(item.name, translate_term(item.title)) for item in members),
-            is_folded=bool(title) and "" in groups,
-        )
-        for title, members in groups.items()
-    ]
+    choice_groups = []
+    for title, members in groups.items():
+        heading = translate_term(title) or _("What this county publishes")
+        choices = tuple(Choice(item.name, translate_term(item.title)) for item in members)
+        choice_groups.append(ChoiceGroup(heading, choices, is_folded=bool(title) and "" in groups))
+    return choice_groups
 
 
 def table_items(snapshot: CountySnapshot) -> Iterator[DisclosureItem]:

@@ -183,13 +183,11 @@ def _rows_of(table: TableChange) -> tuple[RowsDiff, dict[Row, int]]:
     pairs = {line: (in_schema(later[line] | former[line]), in_schema(later[line])) for line in sorted(later)}
     numbers = {after: places.get(line, 0) for line, (_before, after) in pairs.items()}
     numbers |= {in_schema(named(row)): places.get(row.line, 0) for row in edits.added}
-    rows = RowsDiff(
-        added=tuple(in_schema(named(row)) for row in edits.added),
-        removed=tuple(in_schema(named(row)) for row in edits.removed),
-        changed=tuple(pair for line, pair in pairs.items() if line in edited),
-        followed=tuple(pair for line, pair in pairs.items() if line not in edited),
-    )
-    return rows, numbers
+    added = tuple(in_schema(named(row)) for row in edits.added)
+    removed = tuple(in_schema(named(row)) for row in edits.removed)
+    changed = tuple(pair for line, pair in pairs.items() if line in edited)
+    followed = tuple(pair for line, pair in pairs.items() if line not in edited)
+    return RowsDiff(added=added, removed=removed, changed=changed, followed=followed), numbers
 
 
 def _with_new_columns(table: TableChange) -> Iterator[tuple[int, dict[str, str]]]:

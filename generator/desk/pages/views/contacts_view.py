@@ -1,4 +1,4 @@
-"""Describes a submission of a village's telephone numbers."""
+"""Describes a submission of a village's phone numbers."""
 
 from __future__ import annotations
 
@@ -26,10 +26,11 @@ def contact_changes(village: Village, display_path: str, before: bytes | None, a
     rows = []
     for office in (*new, *(office for office in old if office not in new)):
         text = f"{office.phone} {office.hours}".strip()
-        kind = "removed" if office not in new else "whole" if office in old else "added"
-        rows.append(
-            RowChangeView(kind, office.title, (("", text, "") if kind == "removed" else ("", "", text),))
-        )
+        if office in new:
+            kind = "whole" if office in old else "added"
+            rows.append(RowChangeView(kind, office.title, (("", "", text),)))
+        else:
+            rows.append(RowChangeView("removed", office.title, (("", text, ""),)))
     summary = _(
         "Villagers call these numbers with their questions. "
         "Dial each new one: it must work, and be an office's, not somebody's home."

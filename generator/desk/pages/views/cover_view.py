@@ -1,6 +1,6 @@
 """The page on which a clerk previews and redacts receipts before they are stored.
 
-To "cover" is to redact: a bar is an area of a picture to black out. ``offices`` are the public telephone
+To "cover" is to redact: a bar is an area of a picture to black out. ``offices`` are the public phone
 numbers, which need no redaction.
 """
 
@@ -166,21 +166,18 @@ def cover_page(
 ) -> str:
     """Return the page that shows pictures with their bars; without a ``row``, each with the key chosen."""
     key, display_path = imported.upload.key, imported_table.target.display_path
+    distinct_findings = dict.fromkeys(outcome.findings if outcome else findings)
+    row_key = list(row.key) if row else None
     return render_template(
         "cover.html.j2",
         work=imported.upload,
         shown=display_path,
         row=row,
         pictures=pictures,
-        findings=[
-            (finding, finding.desk_hint)
-            for finding in dict.fromkeys(outcome.findings if outcome else findings)
-        ],
+        findings=[(finding, finding.desk_hint) for finding in distinct_findings],
         proposals=proposals,
         described=described,
-        back=url_for(
-            "receipts.show", key=key, table=display_path, key_=list(row.key) if row else None, _anchor="row"
-        ),
+        back=url_for("receipts.show", key=key, table=display_path, key_=row_key, _anchor="row"),
         by_hand=_("Black: {why}").format(why=translate_message(BY_HAND)),
         can_read=not ocr_problem(),
     )

@@ -38,7 +38,10 @@ class RowChangeView:
         """Return two texts as pairs of passages, each the same in both or changed; no figure is cut."""
         old, new = (re.split("(?<=[，；。！？\n])", for_user(text)) for text in (before, after))
         steps = SequenceMatcher(None, old, new).get_opcodes()
-        return [("".join(old[start:end]), "".join(new[at:to])) for _kind, start, end, at, to in steps]
+        return [
+            ("".join(old[old_start:old_end]), "".join(new[new_start:new_end]))
+            for _kind, old_start, old_end, new_start, new_end in steps
+        ]
 
 
 @dataclass(frozen=True, slots=True)

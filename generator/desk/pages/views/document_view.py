@@ -84,7 +84,10 @@ def document_view(
     by_field: FindingsByField = defaultdict(list)
     for finding in cell_findings:
         by_field[finding.cell].append(finding)
-    head = tuple(field_view(f, f.name, fields.get(f.name, ""), by_field[f.name]) for f in item.schema.fields)
+    head = tuple(
+        field_view(field, field.name, fields.get(field.name, ""), by_field[field.name])
+        for field in item.schema.fields
+    )
     lists = tuple(_list(item, name, fields, by_field, wants_more=name == more) for name in item.parts)
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.messages[0]) for cell in cells if cell.is_wrong]
@@ -147,12 +150,14 @@ def field_view(field: Field, name: str, text: str, findings: list[CellFinding], 
         kind = "number"
     elif is_long(field):
         kind = "long"
+    if text not in ("", *choices):
+        choices = (text, *choices)
     return FieldView(
         name=name,
         title=join_texts(" ", filter(None, (row, desk_term(field.name)))),
         text=text,
         kind=kind,
-        choices=choices if text in ("", *choices) else (text, *choices),
+        choices=choices,
         help=_help(field, kind),
         limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,

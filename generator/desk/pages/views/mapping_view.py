@@ -27,18 +27,17 @@ _HEADING_ROWS = 20
 
 @dataclass(frozen=True, slots=True)
 class MappingView:
-    """The form in which a clerk maps headings, missing columns and spellings.
+    """The form in which a clerk maps headings, missing columns and spellings."""
 
-    ``headings`` are (heading, mapped column), ``missing`` (column, constant, enum values, description),
-    ``spellings`` (column, spelling, mapped value, enum values). ``others`` are the headings that nothing
-    is asked about, each with the column that it is read as.
-    """
-
+    # (heading, mapped column)
     headings: tuple[tuple[str, str | None], ...]
     columns: tuple[str, ...]
+    # (column, constant, enum values, description)
     missing: tuple[tuple[str, str, tuple[str, ...], str], ...]
+    # (column, spelling, mapped value, enum values)
     spellings: tuple[tuple[str, str, str, tuple[str, ...]], ...]
     is_asked: bool
+    # The headings that nothing is asked about, each with the column that it is read as.
     others: tuple[tuple[str, str], ...] = ()
     # (heading, the sheet's own text) for each heading that the sheet has in English.
     written: tuple[tuple[str, str], ...] = ()
@@ -66,17 +65,21 @@ def mapping_view(
         return None
     items = _items_of(imported, tab, imported_tables)
     fields = {column.name: column for item in items for column in item.schema.fields}
+    shown_headings = tuple((text, name) for text, name in headings.items() if not hides(text))
+    columns = dict.fromkeys(name for item in items for name in column_choices(item))
+    missing_columns = tuple(_missing_column(name, fields.get(name), upload) for name in to_fill)
+    shown_spellings = tuple(
+        (name, text, word, allowed_words(fields[name]))
+        for (name, text), word in spellings.items()
+        if name in fields and not hides(text)
+    )
     return MappingView(
-        headings=tuple((text, name) for text, name in headings.items() if not hides(text)),
+        headings=shown_headings,
         others=tuple(others.items()),
         written=tuple(_english_headings(tab.grid, items).items()),
-        columns=tuple(dict.fromkeys(name for item in items for name in column_choices(item))),
-        missing=tuple(_missing_column(name, fields.get(name), upload) for name in to_fill),
-        spellings=tuple(
-            (name, text, word, allowed_words(fields[name]))
-            for (name, text), word in spellings.items()
-            if name in fields and not hides(text)
-        ),
+        columns=tuple(columns),
+        missing=missing_columns,
+        spellings=shown_spellings,
         is_asked=bool(questions or missing),
     )
 
@@ -146,7 +149,7 @@ def _missing_column(name: str, column: Field | None, upload: Upload) -> tuple[st
 
 
 def _heading_in(imported: ImportedUpload, tab: Tab, finding: CellFinding) -> str:
-    """Return the heading that a finding asks about; one of several rows is more than its cell's text."""
+    """Return the heading that a finding asks about, which may span several rows of the sheet."""
     text = _text_at(imported, tab, finding.cell)
     heading = str(finding.finding.facts.get("heading", HIDDEN))
     return text if heading == HIDDEN or normalise_label(heading) == normalise_label(text) else heading

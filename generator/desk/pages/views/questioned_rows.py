@@ -17,7 +17,7 @@ _Rows = dict[str, dict[str, object]]
 
 
 def questioned_rows(package: Package, tables: Sequence[StagedTable]) -> Iterator[str]:
-    """Yield a sentence for each reference whose row ``tables`` remove, bring, or may turn into another."""
+    """Yield a sentence for each reference to a row that ``tables`` remove, add, or may turn into another."""
     stems = (
         (table.item, f"{table.period.text}--{table.slug}" if table.slug else table.period.text)
         for table in tables
@@ -59,14 +59,20 @@ def _sentence(
         )
     else:
         text = _("No. {row} of “{title}” changes in {columns}, and {who} still points to this row. ")
-    changed = (name for name, cell in (now or {}).items() if cell != (was or {}).get(name))
-    return text.format(
+    old_cells = was or {}
+    new_cells = now or {}
+    changed = (name for name, cell in new_cells.items() if cell != old_cells.get(name))
+    sentence = text.format(
         title=title,
         row=spoken_row(reference.key),
         who=who.format(record=reference.cited_in, words=reference.words),
         columns=_(", ").join(map(translate_term, changed)),
-        cells=" ".join(str(cell) for cell in (now or {}).values() if cell),
-    ) + ("" if now is None else _("If it is not the same entry, correct the record that points to it too."))
+        cells=" ".join(str(cell) for cell in new_cells.values() if cell),
+    )
+    advice = (
+        "" if now is None else _("If it is not the same entry, correct the record that points to it too.")
+    )
+    return sentence + advice
 
 
 def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:
@@ -80,7 +86,7 @@ def _asked_rows(resources: Iterable[Resource], stem: str) -> _Rows:
 
 
 def _things(resources: Iterable[Resource]) -> _Rows:
-    """Return the latest name of each thing: its figures change as it goes on."""
+    """Return the latest name of each project or contract, without its figures, which change over time."""
     rows: _Rows = {}
     for resource in resources:
         if resource.item.things is not None and not resource.item.is_private:
@@ -90,6 +96,6 @@ def _things(resources: Iterable[Resource]) -> _Rows:
 
 def _rows(resource: Resource, keys: Sequence[str], roles: Sequence[str]) -> _Rows:
     table, schema = resource.table, resource.item.schema
-    names = [name for role in roles if (name := schema.name_of(role)) and name in table.values]
+    names = [name for name in map(schema.name_of, roles) if name and name in table.values]
     columns = {name: table.column(name) for name in names}
     return {key.lower(): {name: columns[name][index] for name in names} for index, key in enumerate(keys)}

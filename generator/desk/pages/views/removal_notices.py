@@ -13,7 +13,7 @@ from generator.desk.web.app_context import AppContext, current_context
 from generator.desk.web.problem_page import problem_page
 
 removals = Blueprint("removals", __name__)
-# How long the first page tells of a deleted draft; its own address does so for KEPT_DAYS.
+# For this many days the first page reports a deleted draft. The draft's own address does so for KEPT_DAYS.
 _TOLD_DAYS = 7
 _REASONS = {
     RemovalReason.AGE: N_("it was not submitted for {days} days"),

@@ -25,58 +25,48 @@ _PLACEHOLDERS = {
 
 @dataclass(frozen=True, slots=True)
 class CellView:
-    """One cell: ``state`` is error, warning or ""; ``typed`` is the initial value of its input.
-
-    ``was`` is the text before the clerk's edit, None without an edit. ``choices`` are its
-    column's enum values. ``followed`` is the former value of a cell that was recomputed after an edit.
-    """
+    """One cell of the grid."""
 
     name: str
     text: str
-    typed: str
-    state: str
+    typed: str  # the initial value of its input
+    state: str  # "error", "warning" or ""
     messages: tuple[str, ...]
-    was: str | None
+    was: str | None  # the text before the clerk's edit; None without an edit
     is_open: bool
     is_personal: bool
     is_number: bool
-    choices: tuple[str, ...] = ()
-    followed: str | None = None
+    choices: tuple[str, ...] = ()  # the enum values of its column
+    followed: str | None = None  # the former value, if it was recomputed after an edit
 
 
 @dataclass(frozen=True, slots=True)
 class RowView:
-    """One row; ``left_out`` says why it is no record, ``before`` how many rows above it are not listed.
-
-    ``is_lone`` is set for a row with a single filled cell, such as a title.
-    """
+    """One row of the grid."""
 
     number: int
     cells: tuple[CellView, ...]
     is_hidden: bool
     state: str
-    left_out: str
-    before: int
-    is_lone: bool
+    left_out: str  # why it is not a record
+    before: int  # how many rows directly above it are not listed
+    is_lone: bool  # whether it has a single filled cell, as a title does
 
 
 @dataclass(frozen=True, slots=True)
 class SheetView:
-    """One of the ``pages`` of a sheet, from row ``first`` on (0: the rows around the findings).
+    """One page of a sheet."""
 
-    ``words`` are the values of its enum columns, by column letter.
-    """
-
-    columns: tuple[tuple[str, bool], ...]
+    columns: tuple[tuple[str, bool], ...]  # each column's letter, and whether it is hidden
     rows: tuple[RowView, ...]
-    pages: tuple[tuple[int, int], ...]
-    first: int
-    after: int
+    pages: tuple[tuple[int, int], ...]  # the first and last row of each page
+    first: int  # the first row of this page; 0 for the excerpt around the findings
+    after: int  # how many rows come after the last listed one
     height: int
-    findings_left: int
-    wider: tuple[int, ...]
-    left: int
-    words: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    findings_left: int  # how many rows with findings the excerpt omits
+    wider: tuple[int, ...]  # the first column of each page of columns
+    left: int  # the first column that is shown
+    words: tuple[tuple[str, tuple[str, ...]], ...] = ()  # the values of the enum columns, by letter
 
 
 @dataclass(frozen=True, slots=True)
@@ -113,7 +103,9 @@ def view_sheet(
     height, width = _extent(grid)
     by_cell, by_row = _by_place(findings)
     choices = _enum_values(imported_tables, language)
-    records = {r.row for table in imported_tables for r in table.draft.records if r.sheet == grid.name}
+    records = {
+        record.row for table in imported_tables for record in table.draft.records if record.sheet == grid.name
+    }
     sheet_cells = _SheetCells(
         grid=grid,
         uploaded=uploaded,
@@ -144,19 +136,20 @@ def view_sheet(
             )
         )
         last = row
+    columns = tuple((column_name(column), column in grid.hidden_columns) for column in visible_columns)
+    pages = tuple((start + 1, min(height, start + PAGE_ROWS)) for start in range(0, height, PAGE_ROWS))
+    words = tuple((column_name(column), choices[column]) for column in visible_columns if column in choices)
     return SheetView(
-        columns=tuple((column_name(column), column in grid.hidden_columns) for column in visible_columns),
+        columns=columns,
         rows=tuple(rows),
-        pages=tuple((start + 1, min(height, start + PAGE_ROWS)) for start in range(0, height, PAGE_ROWS)),
+        pages=pages,
         first=first,
         after=height - last - 1,
         height=height,
         findings_left=missing,
         wider=tuple(range(0, width, PAGE_COLUMNS)),
         left=wanted.left,
-        words=tuple(
-            (column_name(column), choices[column]) for column in visible_columns if column in choices
-        ),
+        words=words,
     )
 
 
@@ -179,7 +172,7 @@ class _SheetCells:
         cell_findings = self.findings.get(name, ())
         cell = self.grid.rows[row][column]
         is_personal = column in self.personal_columns or any(
-            r.finding.code.startswith("private-") for r in cell_findings
+            cell_finding.finding.code.startswith("private-") for cell_finding in cell_findings
         )
         raw = _text(cell)
         is_hidden = bool(raw.strip()) and (is_personal or self.hides(raw))
@@ -194,18 +187,20 @@ class _SheetCells:
             was = before
         state = _worst_severity(cell_findings)
         saved = self.uploaded.rows[row][column]
+        messages = tuple(dict.fromkeys(cell_finding.finding.desk_message for cell_finding in cell_findings))
+        followed = None if saved is cell or is_hidden or self.hides(saved.text) else _text(saved)
         return CellView(
             name=name,
             text=text,
             typed=typed,
             state=state,
-            messages=tuple(dict.fromkeys(r.finding.desk_message for r in cell_findings)),
+            messages=messages,
             was=was,
             is_open=state == "error" or name == wanted.cell or row + 1 == wanted.row,
             is_personal=text == HIDDEN,
             is_number=cell.kind is Kind.NUMBER,
             choices=self.choices.get(column, ()) if row in self.record_rows else (),
-            followed=None if saved is cell or is_hidden or self.hides(saved.text) else _text(saved),
+            followed=followed,
         )
 
 

@@ -57,7 +57,7 @@ def requests_about(context: AppContext, approved: Submission) -> dict[Submission
 
 def changed_paths(context: AppContext, submission: Submission) -> set[str]:
     """Return the paths whose content is no longer the one that the submission brought."""
-    versions = context.office.tables_of(submission.name)
+    versions = context.office.details.tables_of(submission.name)
     return {path for path, now, ours in versions if (now or b"") != ours}
 
 
@@ -74,7 +74,7 @@ def later_slug(context: AppContext, closed: Submission) -> str:
 
 def tell_of_included(context: AppContext, withdrawn: Submission) -> None:
     """Say on the next page that what was merged into a withdrawn submission waits again."""
-    for earlier in context.office.included_in(withdrawn.name):
+    for earlier in context.office.details.included_in(withdrawn.name):
         text = _(
             "What {role} submitted earlier had been merged into this one. "
             "It was not withdrawn with it, and still awaits review."
@@ -88,7 +88,7 @@ def reviewers_for(context: AppContext, submission: Submission) -> list[Reviewer]
     signer = context.account.signer if context.account else None
     return [
         reviewer
-        for reviewer in context.office.reviewers()
+        for reviewer in context.office.keys.reviewers()
         if signer in (None, reviewer.name) and not folders_without_permission(reviewer.places, folders)
     ]
 
@@ -97,7 +97,7 @@ def new_receipts_of(context: AppContext, submission: Submission) -> list[Receipt
     """Return the new receipts of a submission, row by row: the reviewer looks at each."""
     snapshot = context.snapshot()
     receipt_rows: list[ReceiptRow] = []
-    for display_path, before, after in context.office.tables_of(submission.name):
+    for display_path, before, after in context.office.details.tables_of(submission.name):
         location = parse_table_path(display_path, snapshot)
         if location is not None:
             receipt_rows += new_receipts(snapshot.config, location, before, after)

@@ -20,7 +20,7 @@ from generator.render.parts.html_tables import TableLayout, format_cell, heading
 class RowCard:
     """One row, counted from 1: what it is about, its amounts, and its other cells as (heading, text).
 
-    ``key`` names the row without telling its contents: 序号 003.
+    ``key`` names the row without revealing its contents, for example 序号 003.
     """
 
     number: int
@@ -51,14 +51,18 @@ def row_cards(table: Table) -> tuple[RowCard, ...]:
         key = join_texts(
             " ", (translate_term(field.name) + " " + format_cell(field, record[field.name]) for field in keys)
         )
+        amounts = tuple(
+            (translate_term(field.name), text) for field, text in filled if field.role in MONEY_ROLES
+        )
+        cells = tuple((heading(field), text) for field, text in filled if field.role not in MONEY_ROLES)
         cards.append(
             RowCard(
-                index + 1,
-                key or _("Row {row}").format(row=index + 1),
-                format_cell(lead, record[lead.name]),
-                tuple((translate_term(f.name), text) for f, text in filled if f.role in MONEY_ROLES),
-                tuple((heading(f), text) for f, text in filled if f.role not in MONEY_ROLES),
-                tuple(receipts.get(index, ())),
+                number=index + 1,
+                key=key or _("Row {row}").format(row=index + 1),
+                title=format_cell(lead, record[lead.name]),
+                amounts=amounts,
+                cells=cells,
+                receipts=tuple(receipts.get(index, ())),
             )
         )
     return tuple(cards)
@@ -67,11 +71,14 @@ def row_cards(table: Table) -> tuple[RowCard, ...]:
 def rows_with_parties(
     rows: Sequence[RowCard], table: Table, parties: SubmittedVersions, year: int
 ) -> tuple[tuple[RowCard, ...], str]:
-    """Return the cards of ``table`` with their parties, and the sentence that tells of them."""
+    """Return the cards of ``table`` with their parties, and a sentence that points the reviewer to them."""
     keys = entry_keys(table)
     named = fit_lines(read_party_lines(parties.ours, year) or (), keys)[0]
-    stored = {line.key.number: line.parties for line in read_party_lines(parties.before or b"", year) or ()}
-    before: Mapping[int, Parties] = {at: stored.get(key.number, Parties()) for at, key in enumerate(keys)}
+    stored_lines = read_party_lines(parties.before or b"", year) or ()
+    stored = {line.key.number: line.parties for line in stored_lines}
+    before: Mapping[int, Parties] = {
+        index: stored.get(key.number, Parties()) for index, key in enumerate(keys)
+    }
     text = ngettext(
         "{count} row names a payee, handler or approver. "
         "Please check them among the rows; they are not published.",
@@ -79,7 +86,8 @@ def rows_with_parties(
         "Please check them among the rows; they are not published.",
         len(named),
     ).format(count=len(named))
-    if count := sum(any(old) and old != named.get(index) for index, old in before.items()):
+    count = sum(any(old) and old != named.get(index) for index, old in before.items())
+    if count:
         text += ngettext(
             "{count} row differs from what is stored.", "{count} rows differ from what is stored.", count
         ).format(count=count)

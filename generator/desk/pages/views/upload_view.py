@@ -97,9 +97,13 @@ def tabs_of(imported: ImportedUpload) -> list[Tab]:
         for index, grid in enumerate(grids):
             of_sheet = tuple(finding for finding in cell_findings if finding.sheet == grid.name)
             name = mask_digits(grid.name)
-            title = file if len(grids) == 1 else f"{file} · {name}" if several else name
+            title = file
+            if len(grids) > 1:
+                title = f"{file} · {name}" if several else name
             findings = (*of_file, *of_sheet) if index == 0 else of_sheet
-            by_rule = tuple(r for source, r in read_back if source == file and r.sheet in ("", grid.name))
+            by_rule = tuple(
+                note for source, note in read_back if source == file and note.sheet in ("", grid.name)
+            )
             tabs.append(
                 Tab(
                     file=file,
@@ -186,22 +190,17 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
 
 @dataclass(frozen=True, slots=True)
 class FindingView:
-    """One finding with its cell; ``hint`` is "" when the previous finding has the same hint.
-
-    ``is_in_picture`` is set when the cell came from a picture, whose crop can be shown. A question
-    ``asks_row``, or asks the sense of the debit and credit headings in ``sides``. Where only some roles
-    can answer it, they are its ``answers``.
-    """
+    """One finding with its cell."""
 
     cell: str
     column: str
     message: str
-    hint: str
+    hint: str  # "" if the previous finding has the same hint
     is_error: bool
-    is_in_picture: bool = False
-    asks_row: bool = False
-    sides: tuple[str, ...] = ()
-    answers: tuple[str, ...] = ()
+    is_in_picture: bool = False  # whether the cell came from a picture, whose crop can be shown
+    asks_row: bool = False  # whether it asks what a row is
+    sides: tuple[str, ...] = ()  # the debit and credit headings, if it asks what they mean
+    answers: tuple[str, ...] = ()  # the allowed answers, if not all are
 
 
 @dataclass(frozen=True, slots=True)
@@ -272,7 +271,11 @@ def _debit_credit_headings(finding: CellFinding) -> tuple[str, ...]:
 
 def _order(finding: CellFinding) -> tuple[bool, str, int, str]:
     position = parse_cell_name(finding.cell)
-    row = position[0] + 1 if position else int(finding.cell) if finding.cell.isdigit() else 0
+    row = 0
+    if position:
+        row = position[0] + 1
+    elif finding.cell.isdigit():
+        row = int(finding.cell)
     return (not finding.finding.is_error, finding.finding.code, row, finding.cell)
 
 
@@ -325,7 +328,7 @@ def unsure_categories(tab: Tab, table: ImportedTable) -> Iterator[tuple[Record, 
         return
     for record in table.draft.records:
         is_here = (record.file, record.sheet) == (tab.file, tab.sheet)
-        # The checks, which doubt own words, do not quote them.
+        # The checks' findings about the village's own categories quote neither the category nor the side.
         is_own = table.draft.item.schema.field_named(category).is_own(record.cells[category])
         guess = (None, None) if is_own else (record.cells[category], side_of(record))
         if is_here and (key := (record.row + 1, *guess)) in guesses:

@@ -157,7 +157,7 @@ def test_a_statement_is_filed_at_the_next_start_if_the_desk_stopped_after_approv
     press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
     desk.person("supervisor", "qingxi")
     office = desk.context.office
-    office.sign_off(office.waiting()[0].name, office.reviewers()[0].name, PASSWORD, desk.now)
+    office.sign_off(office.waiting()[0].name, office.keys.reviewers()[0].name, PASSWORD, desk.now)
     assert not (county / FILED).exists()
 
     start_clean_up(Desk(county, desk.context.home).context).set()

@@ -85,7 +85,7 @@ def test_a_reset_and_a_new_password_each_make_a_new_key(desk, county):
 def test_a_key_left_by_a_stop_is_retired_and_a_key_of_one_pc_is_not(desk, county):
     account = account_of(desk, desk.person("supervisor"))
     with cheap_keys():
-        older = desk.context.office.enrol("乡镇经管站", ["qingxi"], OTHER, NOW)
+        older = desk.context.office.keys.enrol("乡镇经管站", ["qingxi"], OTHER, NOW)
         new_key(desk.context, account, OTHER)
 
     assert retire_unused_keys(desk.context) == ""

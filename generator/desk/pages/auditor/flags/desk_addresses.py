@@ -1,4 +1,4 @@
-"""Where the worklist's pages lie at the desk, and what can be done there."""
+"""The addresses of the worklist's pages at the desk, and the buttons that lead to the next step."""
 
 from __future__ import annotations
 

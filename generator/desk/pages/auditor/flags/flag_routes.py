@@ -202,7 +202,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     village = village_named(context, name)
     worklist = _worklist(context, village)
     pages = _pages(context, worklist)
-    to = DeskAddresses()
+    addresses = DeskAddresses()
     listed = (*pages.by_village.get(village.slug, ()), *worklist.gaps.get(village.slug, ()))
     question = next((question for question in listed if question.flag.id == flag), None)
     gone = next(
@@ -221,7 +221,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         is_hidden = may_name_others(gone, worklist.rules)
     else:
         return _no_longer_asked()
-    kinds = [step_kind for step_kind in kinds if step_kind is not StepKind.CLOSE or context.may(Action.CLOSE)]
+    kinds = [step for step in kinds if step is not StepKind.CLOSE or context.may(Action.CLOSE)]
     unseen = unseen_notice(context, village)
     done = {
         StepKind.ASK: _("Asked. The village sees it on its month board."),
@@ -239,12 +239,13 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
     is_asked = question is None or bool(question.status.all_steps)
 
     def note(chosen: StepKind) -> AnyResponse:
-        # Only a first question may be left to the rule's own words.
+        # A first question may be sent without text, as the rule's own wording is then used. Later ones need
+        # text.
         if chosen is StepKind.ASK and is_asked and not request.form.get("text", "").strip():
             raise BadFormError(_("Write what you want to ask the village."))
         note_step(context, village, question.flag if question else flag, chosen)
         flash(done[chosen])
-        return redirect(to.listing(Selection()))
+        return redirect(addresses.listing(Selection()))
 
     return step_form(
         partial(_shown, page),
@@ -252,7 +253,7 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
         kinds,
         kind,
         note,
-        action=f"{to.village(village.slug)}/{flag}",
+        action=f"{addresses.village(village.slug)}/{flag}",
         is_hidden=is_hidden,
         unseen=unseen,
         is_gone=question is None,
@@ -264,16 +265,16 @@ def _inquire(name: str, flag: str, kind: StepKind | None) -> AnyResponse | tuple
 def question(village: str, flag: str) -> AnyResponse | tuple[str, int]:
     """Return a question that was put to a village, or note its answer."""
     context = current_context()
-    to = VillageAddresses()
+    addresses = VillageAddresses()
     chosen = village_named(context, village)
     worklist = asked_worklist(context, [chosen])
     if worklist is None:
         return _no_longer_asked()
     # The pages cache their words, so each language needs its own.
-    pages = partial(WorklistPages, _named_for_reader(worklist), to, _renderer())
-    if asked := next(
-        (asked for asked in worklist.questions if asked.flag.id == flag and is_for_village(asked)), None
-    ):
+    pages = partial(WorklistPages, _named_for_reader(worklist), addresses, _renderer())
+    visible = filter(is_for_village, worklist.questions)
+    asked = next((question for question in visible if question.flag.id == flag), None)
+    if asked:
         page = _drawn(lambda: pages().question(asked, is_for_village=True))
         version = version_of(asked)
     elif gone := next(
@@ -321,7 +322,8 @@ def version_of(question: Question | GoneFlag) -> str:
     """Return what a form carries to show that it was filled in for these rows and steps."""
     if isinstance(question, GoneFlag):
         return f"gone-{len(question.steps)}"
-    # The village gets this too, and must not be able to try names against it.
+    # The village receives this digest too. It is keyed with the desk's secret, so that names cannot be tested
+    # against it.
     rows = short_digest(str(current_app.secret_key), question.flag.digest)
     return f"{rows}-{len(question.status.all_steps)}"
 
@@ -390,8 +392,8 @@ def note_step(context: AppContext, village: Village, flag: Flag | str, kind: Ste
         raise BadFormError(_("That is too long: at most {limit} characters.").format(limit=_LONGEST))
     with county_language(context.root):
         usual_role = _("village") if kind is StepKind.ANSWER else _("auditor")
-    by = context.role_in(request.form) or usual_role
-    line = (kind, context.day(snapshot), by, text_field({"text": text}, "text", _LONGEST))
+    role = context.role_in(request.form) or usual_role
+    line = (kind, context.day(snapshot), role, text_field({"text": text}, "text", _LONGEST))
     step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
     if read_flag_log(village, snapshot.config, step.day).repeats_question(step):
         raise BadFormError(_("This question has already been asked, and is waiting for an answer."))

@@ -19,7 +19,7 @@ from generator.desk.web.app_context import AppContext
 
 
 class BoardQuestion(NamedTuple):
-    """A question as a line of the month board; ``facts`` stand below it."""
+    """A question as a line of the month board, with the ``facts`` that are shown below it."""
 
     url: str
     question: str
@@ -35,7 +35,7 @@ def is_for_village(question: Question) -> bool:
 
 
 def may_name_others(gone: GoneFlag, rules: Mapping[str, RedFlag]) -> bool:
-    """Return whether a flag had rows of another village; if its lines do not say, whether it can have had."""
+    """Return whether a flag had rows of another village, or may have had if its log does not say."""
     last = next((step for step in reversed(gone.steps) if step.matter or step.names_others is not None), None)
     if last is not None and last.names_others is not None:
         return last.names_others
@@ -43,7 +43,7 @@ def may_name_others(gone: GoneFlag, rules: Mapping[str, RedFlag]) -> bool:
 
 
 def gone_for_village(worklist: Worklist) -> list[tuple[str, GoneFlag]]:
-    """Return the questions that still stand though their flags are gone, each with its village's slug."""
+    """Return the open questions whose flags are gone, each with its village's slug."""
     return [
         (slug, gone)
         for slug, gone_flags in worklist.gone.items()
@@ -132,12 +132,12 @@ def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist
     """Return the worklist of those ``villages`` that were asked something; None if none was."""
     snapshot = context.whole_county()
     day = context.day(snapshot)
-    asked = {
-        (village.slug, name)
-        for village in villages
-        for name, steps in read_flag_log(village, snapshot.config, day).steps.items()
-        if steps[-1].kind is not StepKind.CLOSE and any(step.kind is not StepKind.ANSWER for step in steps)
-    }
+    asked = set()
+    for village in villages:
+        for name, steps in read_flag_log(village, snapshot.config, day).steps.items():
+            is_closed = steps[-1].kind is StepKind.CLOSE
+            if not is_closed and any(step.kind is not StepKind.ANSWER for step in steps):
+                asked.add((village.slug, name))
     if not asked:
         return None
     slugs = {slug for slug, _name in asked}

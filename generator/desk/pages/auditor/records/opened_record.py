@@ -26,7 +26,7 @@ from generator.subjects.finance.rows import Row
 
 
 class OpenedRecord:
-    """``rows`` go by their keys. They name persons as the site does today; else they have only figures."""
+    """A table with its ``rows`` by key. If the site hides its persons today, the rows have only figures."""
 
     def __init__(self, books: CorrectedBooks, resource: Resource) -> None:
         self.books, self.resource = books, resource

@@ -20,7 +20,10 @@ _Entry = TypeVar("_Entry")
 def filtered(
     entries: Sequence[tuple[_Entry, RecordPath, bool]], snapshot: CountySnapshot
 ) -> tuple[list[_Entry], dict[str, object]]:
-    """Return the wanted entries, and the form's choices; each has a record, and whether it is corrected."""
+    """Return the entries that match the request, and the choices of the filter form.
+
+    Each entry comes with its record, and with whether that record has been corrected.
+    """
     records = {
         (record_path.name, record_path.stem): record_path
         for _entry, record_path, _is_corrected in entries
@@ -41,16 +44,17 @@ def filtered(
         if span.start <= listed.start and listed.end <= span.end
     }
     wants_corrected = "corrected" in request.args
-    wanted = dict.fromkeys(
-        entry
-        for entry, record, is_corrected in entries
-        if (not village or record.village in folders)
-        and (not item or record.name == item)
-        and (not period or (record.item and record.period in within))
-        and (not wants_corrected or is_corrected)
-    )
-    return list(wanted), {
-        "villages": village_choices(snapshot) if len(snapshot.county.villages) > 1 else (),
-        "titles": {record.name: translate_term(record.item.title) for record in records if record.item},
-        "periods": sorted((listed for listed in periods if listed.kind != "day"), reverse=True),
-    }
+    wanted: dict[_Entry, None] = {}
+    for entry, record, is_corrected in entries:
+        if village and record.village not in folders:
+            continue
+        if item and record.name != item:
+            continue
+        if period and not (record.item and record.period in within):
+            continue
+        if is_corrected or not wants_corrected:
+            wanted[entry] = None
+    villages = village_choices(snapshot) if len(snapshot.county.villages) > 1 else ()
+    titles = {record.name: translate_term(record.item.title) for record in records if record.item}
+    offered_periods = sorted((listed for listed in periods if listed.kind != "day"), reverse=True)
+    return list(wanted), {"villages": villages, "titles": titles, "periods": offered_periods}

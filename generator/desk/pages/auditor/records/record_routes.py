@@ -30,7 +30,7 @@ records = Blueprint("records", __name__)
 _MOST_FOUND = 100
 
 
-# A villager's words are posted, so that they stand in no log of addresses.
+# The search is sent by POST, so that a villager's words do not appear in the web server's log.
 @records.route("/records", methods=["GET", "POST"])
 def show() -> str | AnyResponse:
     """Return the published tables, newest first; or the rows that a ``reference`` names or matches."""
@@ -124,7 +124,7 @@ def _page(context: AppContext, template: str, record: OpenedRecord, **facts: obj
 def _carried_from(context: AppContext, submission: Submission, record: OpenedRecord) -> list[str]:
     """Return the titles of the uploaded tables, if their balance was only carried into ``record``."""
     # Only the tables that the clerk uploaded have notes.
-    uploaded = context.office.notes_of(submission.name)
+    uploaded = context.office.details.notes_of(submission.name)
     if record.resource.path in uploaded:
         return []
     snapshot = context.snapshot()

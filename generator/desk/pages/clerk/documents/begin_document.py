@@ -39,9 +39,9 @@ def begin_document(
     upload = context.begin_upload(files, hints, {})
     if sheet:
         upload = context.uploads.save(replace(upload, sheets={(name, sheet): hints for name in upload.files}))
-    return (
-        context.uploads.save(filled_from_source(context, upload)) if hints.village and hints.item else upload
-    )
+    if hints.village and hints.item:
+        return context.uploads.save(filled_from_source(context, upload))
+    return upload
 
 
 def begin_from_text(

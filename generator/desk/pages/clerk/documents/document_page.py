@@ -46,27 +46,38 @@ def document_page(context: AppContext, imported: ImportedUpload) -> str:
     has_content = bool(fields or source)
     # Source lines that no field has used are listed separately on the page.
     findings = [
-        r for _file, r in imported.findings if has_content and not r.finding.code.startswith("document-line")
+        cell_finding
+        for _file, cell_finding in imported.findings
+        if has_content and not cell_finding.finding.code.startswith("document-line")
     ]
+    view = document_view(item, fields, findings, request.args.get("more", ""))
+    published = [] if fields else published_documents(item, hints.village, snapshot)
+    periods = period_choices(context, item, hints)
+    returned_for = _return_reason(context, imported, item)
+    pages = previewed_pages(context, [table.target.display_path for table in imported.tables])
+    named = {}
+    things = None
+    if village:
+        stem = "--".join(filter(None, (hints.period, hints.slug)))
+        named = choices_by_role(context, village, item, stem)
+        things = thing_choice(context, village, item, fields)
     return render_template(
         "document.html.j2",
         work=upload,
         item=item,
         village=village,
-        view=document_view(item, fields, findings, request.args.get("more", "")),
+        view=view,
         is_begun=has_content,
         has_errors=bool(imported.errors),
         has_names=imported.has_names,
         placed=imported.report.placed[0] if imported.report.placed else None,
-        published=[] if fields else published_documents(item, hints.village, snapshot),
-        periods=period_choices(context, item, hints),
+        published=published,
+        periods=periods,
         source=source,
-        returned_for=_return_reason(context, imported, item),
-        pages=previewed_pages(context, [table.target.display_path for table in imported.tables]),
-        named=choices_by_role(context, village, item, "--".join(filter(None, (hints.period, hints.slug))))
-        if village
-        else {},
-        things=thing_choice(context, village, item, fields) if village else None,
+        returned_for=returned_for,
+        pages=pages,
+        named=named,
+        things=things,
     )
 
 

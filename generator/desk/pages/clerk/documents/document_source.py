@@ -27,17 +27,16 @@ PASTED = ".txt"
 
 @dataclass(frozen=True, slots=True)
 class SourceView:
-    """The source text: each line with the titles of the fields that it filled, "" for none.
-
-    ``warnings`` name values that the text lacks and that were inferred, or say why a tally was not read.
-    ``line_dispositions`` has each line with its disposition in words; ``keeps_in`` is the title of the field
-    for unassigned lines.
-    """
+    """The source text of a document, as it is shown beside the form."""
 
     name: str
+    # Each line with the titles of the fields that it filled, "" for none.
     lines: tuple[tuple[str, str], ...]
+    # These name the values that the text lacks and that were inferred, or say why a tally was not read.
     warnings: tuple[str, ...]
+    # Each line with its disposition in words.
     line_dispositions: tuple[tuple[SourceLine, str], ...] = ()
+    # The title of the field that takes unassigned lines.
     keeps_in: str = ""
 
     @property
@@ -58,20 +57,22 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
     if not recognised.lines:
         return None
     titles = {name: schema.title for name, schema in item.parts.items()}
-    lines_with_fields = [
-        (line, _(", ").join(desk_term(titles.get(field) or field) for field in line.fields))
-        for line in recognised.lines
-    ]
+    lines = []
+    dispositions = []
+    for line in recognised.lines:
+        fields = _(", ").join(desk_term(titles.get(field) or field) for field in line.fields)
+        lines.append((line.text, fields))
+        dispositions.append((line, _disposition_words(line, fields)))
     name = next(iter(upload.files))
     warnings = list(recognised.notes)
     if any(line.disposition == OPEN for line in recognised.lines):
         warnings += (error.desk_message + _(". ") + error.desk_hint for error in recognised.tally_errors)
     return SourceView(
-        _("Pasted text") if name == PASTED else name,
-        tuple((line.text, fields) for line, fields in lines_with_fields),
-        tuple(warnings),
-        tuple((line, _disposition_words(line, fields)) for line, fields in lines_with_fields),
-        desk_term(text_field_of(item)),
+        name=_("Pasted text") if name == PASTED else name,
+        lines=tuple(lines),
+        warnings=tuple(warnings),
+        line_dispositions=tuple(dispositions),
+        keeps_in=desk_term(text_field_of(item)),
     )
 
 
@@ -89,7 +90,7 @@ def index_of(snapshot: CountySnapshot) -> CountyIndex:
 
 
 def is_text(name: str, content: bytes, snapshot: CountySnapshot | None = None, item: str = "") -> bool:
-    """Return whether an uploaded file is a text to read and no table; ``item`` is the clerk's choice."""
+    """Return whether an uploaded file is a text rather than a table; ``item`` is the clerk's choice."""
     return is_document_text(name, content, index_of(snapshot) if snapshot else CountyIndex({}, ()), item)
 
 
@@ -99,4 +100,5 @@ def identified(
     """Return a text's item and village, as given by the clerk or the text; raises SourceError."""
     item, village = identify_document(name, read_source(name, content, sheet), index_of(snapshot))
     chosen_item = hints.item if hints.item in {document.name for document in document_items(snapshot)} else ""
-    return TableHints(hints.village or (village.slug if village else ""), chosen_item or item)
+    stated_village = village.slug if village else ""
+    return TableHints(hints.village or stated_village, chosen_item or item)

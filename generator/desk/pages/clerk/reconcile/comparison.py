@@ -39,7 +39,10 @@ class SourcedFigure:
 
 @dataclass(frozen=True, slots=True)
 class ComparedLine:
-    """One line of the comparison; ``sign`` joins it to the line above, ``count`` tells its entries."""
+    """One line of the comparison: the clerk's figure (``hers``) beside the computed one (``ours``).
+
+    ``sign`` joins it to the line above, and ``count`` says how many entries it adds up.
+    """
 
     sign: str
     title: str
@@ -94,13 +97,12 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
             lines = [replace(line, hers=None, ours=line.ours or line.hers) for line in lines]
         if sums.given is not None:
             hers = SourcedFigure(sums.given.amount, _("your figure"))
-            title = (
-                _("On the payment order")
-                if sums.opening is None
-                else _("Cash")
-                if AccountKind.CASH in map(account_kind, sums.names)
-                else _("In the passbook")
-            )
+            if sums.opening is None:
+                title = _("On the payment order")
+            elif AccountKind.CASH in map(account_kind, sums.names):
+                title = _("Cash")
+            else:
+                title = _("In the passbook")
             lines.append(ComparedLine("", title, hers, SourcedFigure(sums.result, _("from the sheet"))))
         comparisons.append(
             AccountComparison(sums.stated_names, () if account.is_asked else tuple(lines), account)
@@ -143,7 +145,8 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         records = _records_of(table, names)
         if not records[0].cells[balance]:
             continue
-        income, expense = ([a for r in records if (a := _amount(r, side))] for side in sides)
+        income = [amount for record in records if (amount := _amount(record, sides[0]))]
+        expense = [amount for record in records if (amount := _amount(record, sides[1]))]
         first = records[0]
         opening = _amount(first, balance) - _amount(first, sides[0]) + _amount(first, sides[1])
         received = sum(income, _ZERO)
@@ -159,7 +162,8 @@ def _of_wrong_ledger(table: ImportedTable, skipped: _Skipped) -> Iterator[Accoun
         )
         *lines, closing = _Ledger(table, sums, skipped).lines(_("last period's closing"))
         stated = tuple(name for name in names if name not in draft.item.schema.unnamed_book)
-        # She may yet be asked for the passbook, and must not be able to copy our balance.
+        # Omit a closing balance that only we computed: the clerk may yet be asked for the passbook's, and
+        # must not copy ours.
         yield AccountComparison(stated, (*lines, closing) if closing.hers else tuple(lines), None)
 
 
@@ -184,7 +188,7 @@ class _Ledger:
         sheets = {(record.file, record.sheet) for record in self._records}
         if not sums.witnesses:
             # A figure on a sheet with several accounts may be another's.
-            others = (r for r in table.draft.records if _account_of(table, r) != sums.names)
+            others = (record for record in table.draft.records if _account_of(table, record) != sums.names)
             sheets -= {(record.file, record.sheet) for record in others}
         self._sheets = sheets
 

@@ -83,20 +83,17 @@ class AskedEntry:
 
 @dataclass(frozen=True, slots=True)
 class SheetQuestion:
-    """One question, the sheet and row (0: none) that it is about, and what its topic needs.
-
-    One that ``blocks`` keeps its table from being submitted. ``parts`` are the rows and amounts that a
-    suspected subtotal adds up.
-    """
+    """One question about a sheet, with what its topic needs."""
 
     topic: QuestionTopic
     tab: Tab
-    row: int = 0
-    blocks: bool = False
+    row: int = 0  # 0 if it is not about a row
+    blocks: bool = False  # whether it keeps its table from being submitted
     finding: CellFinding | None = None
     account: SumsView | None = None
     entry: AskedEntry | None = None
     link: LinkOffer | None = None
+    # The rows and amounts that a suspected subtotal adds up.
     parts: tuple[tuple[int, Decimal], ...] = ()
 
 
@@ -201,13 +198,11 @@ def _about_categories(
 ) -> Iterator[tuple[Hashable, SheetQuestion]]:
     """Ask for the category of all guessed ``income``, and of the ``largest`` entries if it is uncertain."""
     # An entry's link may decide its category, so the question about the link comes first.
-    awaiting = {
-        _place(offer.record)
-        for offer in table.links
-        if offer.is_accepted is None
-        and offer.record.left_to_link
-        and any(choice.role == "link" for choice in offer.choices)
-    }
+    awaiting = set()
+    for offer in table.links:
+        is_open = offer.is_accepted is None and offer.record.left_to_link
+        if is_open and any(choice.role == "link" for choice in offer.choices):
+            awaiting.add(_place(offer.record))
     asked = (largest | income) - (largest & awaiting)
     for record, summary, likely in unsure_categories(tab, table):
         if not likely and _is_possible_loan(table, record, summary):
@@ -243,7 +238,7 @@ def _about_links(
 
 
 def _about_words(tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
-    """Ask what each own word counts as that may be neither income nor expense."""
+    """Ask what each of the village's own categories counts as, if it may be neither income nor expense."""
     doubts = {
         (tab.file, tab.sheet, row_of(finding.cell)): finding
         for finding in tab.findings
@@ -324,7 +319,10 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
         for index, (row, amount) in enumerate(amounts):
             if amount == excess and row not in answered:
                 sums = accumulate(part for _row, part in reversed(amounts[:index]))
-                count = next((n for n, total in enumerate(sums, start=1) if n > 1 and total == amount), 0)
+                count = next(
+                    (length for length, total in enumerate(sums, start=1) if length > 1 and total == amount),
+                    0,
+                )
                 if count:
                     parts = tuple(amounts[index - count : index])
                     yield SheetQuestion(QuestionTopic.SUBTOTAL, tab, row, blocks=True, parts=parts)
@@ -332,7 +330,8 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
 
 def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
     item = table.draft.item
-    income, expense = (Decimal(record.cells.get(name) or 0) for name in ledger_sides(item.schema) or ("", ""))
+    sides = ledger_sides(item.schema) or ("", "")
+    income, expense = (Decimal(record.cells.get(name) or 0) for name in sides)
     if item.ledger:
         kind, amount = (record.cells[item.schema.name_of(role) or ""] for role in ("kind", "amount"))
         income, expense = (Decimal(amount or 0) * (kind == side) for side in item.schema.rows.statement[1:3])

@@ -72,19 +72,14 @@ class RowGroup:
 
 @dataclass(frozen=True, slots=True)
 class GridLayout:
-    """How the grid is drawn.
+    """How the grid is drawn."""
 
-    ``added`` are the letters of the columns that the sheet lacks; the ``folded`` ones need no attention.
-    ``spans`` say over how many columns a cell's text runs, 0 for a cell that it covers. The ``numeric``
-    columns hold amounts or quantities.
-    """
-
-    kinds: Mapping[int, Tint]
+    kinds: Mapping[int, Tint]  # by the number of the row
     groups: Sequence[RowGroup]
-    added: Collection[str]
-    folded: Collection[str]
-    spans: Mapping[str, int]
-    numeric: Collection[str]
+    added: Collection[str]  # the letters of the columns that the sheet lacks
+    folded: Collection[str]  # those of the added columns that need no attention
+    spans: Mapping[str, int]  # over how many columns a cell's text runs; 0 for a cell that is covered
+    numeric: Collection[str]  # the letters of the columns with amounts or quantities
 
 
 def row_answers(tables: Sequence[ImportedTable]) -> list[tuple[str, Tint]]:
@@ -141,10 +136,17 @@ def _tints(
     for file, entry in report.skipped:
         if (file, entry.sheet) == here:
             skipped.setdefault(entry.row, []).append(entry)
-    records = [record for table in tables for record in table.draft.records]
-    entries = {r.row + 1 for r in records if (r.file, r.sheet) == here and not r.is_opening}
-    openings = {r.row + 1 for r in records if (r.file, r.sheet) == here and r.is_opening}
-    claims = {c.row + 1: c.role for table in tables for c in table.draft.claims if (c.file, c.sheet) == here}
+    records = [
+        record for table in tables for record in table.draft.records if (record.file, record.sheet) == here
+    ]
+    entries = {record.row + 1 for record in records if not record.is_opening}
+    openings = {record.row + 1 for record in records if record.is_opening}
+    claims = {
+        claim.row + 1: claim.role
+        for table in tables
+        for claim in table.draft.claims
+        if (claim.file, claim.sheet) == here
+    }
     asked = {row_of(finding.cell) for finding in tab.findings if finding.finding.code in ROW_QUESTIONS}
     marks = {}
     for row in view.rows:
@@ -191,11 +193,13 @@ def _unsure_first(rows: Sequence[RowView], kinds: Mapping[int, Tint], marks: Gri
     unsure: list[RowView] = []
     rest: list[RowView] = []
     for row in rows:
-        is_top = not (unsure or rest) and (
-            row.number not in kinds or kinds[row.number] in (Tint.TITLE, Tint.HEADING)
-        )
-        is_unsure = any(marks.cells.get(cell.name) == "unsure" for cell in row.cells)
-        (unsure if is_unsure else top if is_top else rest).append(row)
+        is_head = row.number not in kinds or kinds[row.number] in (Tint.TITLE, Tint.HEADING)
+        if any(marks.cells.get(cell.name) == "unsure" for cell in row.cells):
+            unsure.append(row)
+        elif is_head and not unsure and not rest:
+            top.append(row)
+        else:
+            rest.append(row)
     return [
         RowGroup("", top),
         RowGroup(_("Entries that need a category: {count}").format(count=len(unsure)), unsure),

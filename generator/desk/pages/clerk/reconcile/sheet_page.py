@@ -58,21 +58,24 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
     tables = [table for table, _view, _accounts in shown]
     accounts = [account for _table, _view, accounts in shown for account in accounts]
     reason = return_reason(context, [table.target.display_path for table in tables])
-    # Once the clerk has edited the sheet, its findings lead her on.
+    # Point at the returned cell only until the clerk edits the sheet. After that, the findings guide her.
     returned = returned_cell(reason, tables, here) if reason and here and not upload.edits else ""
+    table_views = [(view, accounts) for _table, view, accounts in shown]
+    other_tables = [view for table, view in views if here not in table.sheets]
+    asked = finding_view(question.finding, tab) if question and question.finding else None
     return render_template(
         "sheet.html.j2",
         work=upload,
         tabs=tabs,
         tab=tab,
-        tables=[(view, accounts) for _table, view, accounts in shown],
-        other_tables=[view for table, view in views if here not in table.sheets],
+        tables=table_views,
+        other_tables=other_tables,
         accounts=accounts,
         is_proved=_are_proved(tables),
         questions=questions,
         number=number,
         question=question,
-        asked=finding_view(question.finding, tab) if question and question.finding else None,
+        asked=asked,
         findings=findings_of(imported, tab, _number("findings")),
         villages=village_choices(context.snapshot()),
         items=item_choices(imported.snapshot),
@@ -99,16 +102,17 @@ def _upload_values(
     """
     gaps = [gap for table in imported.tables for gap in opening_gaps(table, imported)]
     doubt = _doubt(imported, [difference for difference, _text in gaps])
-    reservation = doubt or (
-        "" if tables else _("This sheet was neither imported nor checked; you can go on with the others")
-    )
+    reservation = doubt
+    if not doubt and not tables:
+        reservation = _("This sheet was neither imported nor checked; you can go on with the others")
+    gap_notices = [OtherTableNotice(text) for _amount, text in gaps]
     return {
         "headline": _difference(imported, accounts) or headline(imported, reservation),
         "doubt": doubt,
         "errors": imported.errors,
         "ready": len(imported.tables),
         "is_all_proved": not reservation and _are_proved(imported.tables),
-        "notices": [*(OtherTableNotice(text) for _amount, text in gaps), *upload_notices(imported)],
+        "notices": [*gap_notices, *upload_notices(imported)],
         "has_receipts": bool(tables_with(imported)),
     }
 
@@ -117,23 +121,24 @@ def _answer_values(
     upload: Upload, tables: Sequence[ImportedTable], here: tuple[str, str] | None
 ) -> dict[str, object]:
     """Return the template variables for the clerk's answers; ``here`` is the open file and sheet."""
-    links = (offer for table in tables for offer in table.links if offer.is_accepted is not None)
+    decided = (offer for table in tables for offer in table.links if offer.is_accepted is not None)
+    links = [offer for offer in decided if (offer.record.file, offer.record.sheet) == here]
+    given_up = [
+        table.target.display_path
+        for table in tables
+        if table.target.display_path in upload.given_up and table.target.state != ImportState.SAME
+    ]
+    confirmed = [words for (topic, words), answer in upload.values.items() if (topic, answer) == CONFIRMATION]
     return {
         "answer_titles": answer_titles(tables),
         "answered": choices_made(upload, *here) if here else [],
-        "links": [offer for offer in links if (offer.record.file, offer.record.sheet) == here],
+        "links": links,
         "confirmation": CONFIRMATION,
         "dropping": DROPPING,
         "only_once": ONLY_ONCE,
         "showing": (*SHOWING, NAMES[0]),
-        "given_up": [
-            table.target.display_path
-            for table in tables
-            if table.target.display_path in upload.given_up and table.target.state != ImportState.SAME
-        ],
-        "confirmed": [
-            words for (topic, words), answer in upload.values.items() if (topic, answer) == CONFIRMATION
-        ],
+        "given_up": given_up,
+        "confirmed": confirmed,
     }
 
 
@@ -163,7 +168,9 @@ def _chosen(
     requested = (request.args.get("file", ""), request.args.get("sheet", ""))
     tab = next((tab for tab in tabs if (tab.file, tab.sheet) == requested), None)
     if tab is not None:
-        return tab, next((n for n, question in enumerate(questions) if question.tab is tab), len(questions))
+        return tab, next(
+            (index for index, question in enumerate(questions) if question.tab is tab), len(questions)
+        )
     if (number := _number("ask")) < len(questions):
         return questions[number].tab, number
     with_tables = {sheet for table in imported.report.placed for sheet in table.sheets}
@@ -188,9 +195,9 @@ def _doubt(imported: ImportedUpload, gaps: Sequence[Decimal]) -> str:
     lines = (
         line for table in proved for account in comparisons_of(table, imported) for line in account.lines
     )
-    differences = [(_("Last month's balance"), gap) for gap in gaps] or [
-        (line.title, line.difference) for line in lines if line.difference
-    ]
+    differences = [(_("Last month's balance"), gap) for gap in gaps]
+    if not differences:
+        differences = [(line.title, line.difference) for line in lines if line.difference]
     if not differences:
         return ""
     what, difference = differences[0]
@@ -210,8 +217,10 @@ def _grid_values(
     if tab is None or tab.grid is None:
         return {"view": None, "marks": None}
     picked = _number("pick") or _number("row")
-    # A long sheet with errors opens at an excerpt of all of them.
-    focus = picked or (question.row if question and (not question.blocks or _number("ask")) else 0)
+    focus = picked
+    # A blocking question is focused only on request, so that a long sheet opens at an excerpt of all errors.
+    if not picked and question and (not question.blocks or _number("ask")):
+        focus = question.row
     opened = request.args.get("cell", "" if picked else returned)
     viewport = Viewport(_number("rows"), _number("left"), opened, _number("row"), focus)
     edits = {key[2]: text for key, text in imported.upload.edits.items() if key[:2] == (tab.file, tab.sheet)}

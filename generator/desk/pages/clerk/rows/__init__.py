@@ -1,1 +1,1 @@
-"""The short forms for one row of a table, and for a village's telephone numbers."""
+"""The short forms for one row of a table, and for a village's phone numbers."""

@@ -80,7 +80,7 @@ def referred_row(
     slugs = [(village.slug, village) for village in villages]
     packages: dict[str, Package] = {}
     for name in re.findall(r"[\w./#?=&%-]+", text, re.ASCII):
-        # The site may lie in a folder of its host.
+        # The site may be in a folder of its host, so try the name from each of its folders on.
         folders = name.split("/")
         for start in range(len(folders)):
             named, words = longest_named(words_of("/".join(folders[start:])), slugs)
@@ -98,22 +98,17 @@ def referred_row(
 
 def _title(resource: Resource) -> str:
     lead = resource.table.texts.get(resource.item.schema.name_of("lead") or "", ())
-    return (
-        join_texts(" ", (resource.period.title, str(lead[0])))
-        if resource.item.is_document and lead
-        else resource.title
-    )
+    if resource.item.is_document and lead:
+        return join_texts(" ", (resource.period.title, str(lead[0])))
+    return resource.title
 
 
 def _rows(resource: Resource) -> Iterator[Choice]:
     table, item = resource.table, resource.item
     if item.is_document or item.is_private or resource.is_held_back:
         return
-    columns = [
-        table.texts[name]
-        for role in IDENTIFYING_ROLES
-        if (name := item.schema.name_of(role)) in table.texts and name
-    ]
+    names = map(item.schema.name_of, IDENTIFYING_ROLES)
+    columns = [table.texts[name] for name in names if name and name in table.texts]
     numbers = row_keys(table, item.schema)
     for index, key in enumerate(row_references(table)):
         number = _("No. {row}").format(row=spoken_row(numbers[index]))

@@ -1,4 +1,4 @@
-"""Routes for the telephone numbers at which villagers can ask; a change needs approval like any other."""
+"""Routes for the phone numbers at which villagers can ask; a change needs approval like any other."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ _LONGEST_TEXT = 40
 
 
 def contacts_file(village: Village, config: CountyConfig) -> Path:
-    """Return the file with a village's telephone numbers; the office of a township or county has none."""
+    """Return the file with a village's phone numbers; the office of a township or county has none."""
     return config.settings.content / village.folder / FILE
 
 
@@ -58,7 +58,7 @@ def _village_and_file(context: AppContext, slug: str) -> tuple[Village, bytes]:
         raise NotFound
     for submission in TablesSoFar(context.office, snapshot.config).waiting:
         if submission.paths == (snapshot.config.display_path(path),):
-            return village, context.office.tables_of(submission.name)[0][2]
+            return village, context.office.details.tables_of(submission.name)[0][2]
     return village, path.read_bytes()
 
 
@@ -77,7 +77,7 @@ def show(village: str) -> str:
         earlier = submission_named(context, again)
         if earlier.state is SubmissionStatus.RETURNED:
             reason = earlier.answer
-        versions = context.office.tables_of(earlier.name)
+        versions = context.office.details.tables_of(earlier.name)
         shown = next(
             (ours for path, _now, ours in versions if path.endswith(f"/{place.folder}/{FILE}")), shown
         )
@@ -176,9 +176,8 @@ def _submit(context: AppContext, village: Village, content: bytes, offices: Sequ
         "Somebody has just changed this village's numbers. They are now: {numbers}. Check them; "
         "to replace them with those below, submit again."
     )
-    numbers = _(", ").join(f"{entry.title} {entry.phone}" for entry in contacts_in(content) or ()) or _(
-        "None"
-    )
+    present = contacts_in(content) or ()
+    numbers = _(", ").join(f"{entry.title} {entry.phone}" for entry in present) or _("None")
     if request.form.get("seen") != _digest(content):
         raise BadFormError(changed_meanwhile.format(numbers=numbers))
     if tuple(offices) == contacts_in(content):

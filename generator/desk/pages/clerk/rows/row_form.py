@@ -56,23 +56,35 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
     ]
     shown = {view.name for section in sections for view in section}
     asked = item.schema.name_of("asked")
+    title = row_title(item, before) if before else ""
+    periods = periods_for(context, tables, draft)
+    asked_choices = None
+    if asked:
+        asked_choices = asked_view(context.shown_package(draft.village), cells.get(asked, ""))
+    messages = [finding for name, findings in by_column.items() if name not in shown for finding in findings]
+    if imported:
+        work = imported.upload
+        returned_for = taken_up_reason(context, work.key)
+    else:
+        work = None
+        returned_for = ""
+        # Sending the form accepts the cells in ``before``. A page without findings has not reported that
+        # somebody changed them, so it keeps the cells that the clerk last saw.
+        before = {**before, **draft.shown}
     return render_template(
         "row.html.j2",
         draft=draft,
-        work=imported.upload if imported else None,
-        title=row_title(item, before) if before else "",
-        # Sending the form accepts these cells: only a page with the findings has told of a change.
-        before=before if imported else {**before, **draft.shown},
+        work=work,
+        title=title,
+        before=before,
         sections=sections,
-        periods=periods_for(context, tables, draft),
-        asked=asked_view(context.shown_package(draft.village), cells.get(asked, "")) if asked else None,
+        periods=periods,
+        asked=asked_choices,
         things=thing_choice(context, draft.village, item, cells),
-        messages=[
-            cell_finding for name, founds in by_column.items() if name not in shown for cell_finding in founds
-        ],
+        messages=messages,
         finding_text=finding_text,
         imported=imported,
-        returned_for=taken_up_reason(context, imported.upload.key) if imported else "",
+        returned_for=returned_for,
         joins_waiting=bool(so_far.waiting) and so_far.is_open,
     )
 
@@ -88,16 +100,27 @@ def _sections(draft: RowDraft) -> tuple[list[Field], list[Field], list[Field]]:
     item, rule = draft.item, draft.item.things
     moving = {*status_columns(item), item.schema.name_of("answered")}
     if rule:
-        amounts = (c for c in item.schema.fields if c.unit == "元" and not c.is_required and not c.role)
+        amounts = (
+            column
+            for column in item.schema.fields
+            if column.unit == "元" and not column.is_required and not column.role
+        )
         moving |= {rule.done, rule.of, *rule.steps, *(column.name for column in amounts)}
+    # The key of an existing row cannot be changed.
+    fixed = item.schema.primary_key if draft.key else ()
     columns = [
-        column
-        for column in item.schema.filled_in
-        if column.role != "asked" and not (draft.key and column.name in item.schema.primary_key)
+        column for column in item.schema.filled_in if column.role != "asked" and column.name not in fixed
     ]
-    needed = [c for c in columns if c.is_required and not _is_worked_out(item, c) and c.name not in moving]
-    # How it stands comes before the days and the amounts.
-    progress = sorted((c for c in columns if c.name in moving), key=lambda c: "enum" not in c.constraints)
+    needed = [
+        column
+        for column in columns
+        if column.is_required and not _is_worked_out(item, column) and column.name not in moving
+    ]
+    # The status, which has a list of choices, comes before the dates and the amounts.
+    progress = sorted(
+        (column for column in columns if column.name in moving),
+        key=lambda column: "enum" not in column.constraints,
+    )
     if draft.key and progress:
         needed = []
     return needed, progress, [column for column in columns if column not in (*needed, *progress)]
@@ -157,7 +180,7 @@ def current_period(item: DisclosureItem, day: date) -> Period:
 
 
 def _dating_column(item: DisclosureItem) -> str | None:
-    """Return the column whose date must lie in the table's period."""
+    """Return the column whose date must be in the table's period."""
     return next((name for rule in item.rules(InPeriod) for name in rule.dates), None)
 
 
@@ -168,10 +191,11 @@ def typed_row(context: AppContext, draft: RowDraft, form: Mapping[str, str]) -> 
     today = context.day(snapshot)
     columns = item.schema.filled_in
     shown = {column.name: text_field(form, f"was.{column.name}", CELL_LIMIT) for column in columns}
+    fixed = item.schema.primary_key if draft.key else ()
     typed = {
         column.name: text_field(form, f"field.{column.name}", CELL_LIMIT)
         for column in columns
-        if f"field.{column.name}" in form and not (draft.key and column.name in item.schema.primary_key)
+        if f"field.{column.name}" in form and column.name not in fixed
     }
     if (asked := item.schema.name_of("asked")) and "asked_page" in form:
         # Only newly typed text is searched for a reference, so that the clerk can remove the link again.
@@ -215,7 +239,9 @@ def _cell(column: Field, text: str, today: date) -> str:
     if column.is_numeric:
         amount = read_amount(normalise_label(text).removesuffix(column.unit) if column.unit else text)
         is_clear = amount is not None and (column.unit == "元" or not amount.has_unit) and " " not in text
-        return (written(amount.number, column) if amount and is_clear else None) or text
+        if amount and is_clear:
+            return written(amount.number, column) or text
+        return text
     if column.type == "date":
         with suppress(ValueError):
             # Without a year, a day that is still to come may be last year's.

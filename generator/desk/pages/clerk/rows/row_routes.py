@@ -36,15 +36,20 @@ def show() -> str:
     snapshot = current_context().snapshot()
     name = text_field(request.args, "village", 60)
     villages = snapshot.county.villages
-    village = snapshot.county.village_named(name) if name else villages[0] if len(villages) == 1 else None
+    village = None
+    if name:
+        village = snapshot.county.village_named(name)
+    elif len(villages) == 1:
+        village = villages[0]
     items = _items_of(village, snapshot) if village else []
     usual = [item for item in items if item.things or item.schema.name_of("asked")]
+    others = [item for item in items if item not in usual]
     return render_template(
         "rows.html.j2",
         villages=village_choices(snapshot) if len(villages) > 1 else [],
         village=village,
         usual=usual,
-        groups=snapshot.config.item_groups(item for item in items if item not in usual),
+        groups=snapshot.config.item_groups(others),
         has_contacts=village is not None and contacts_file(village, snapshot.config).is_file(),
     )
 
@@ -83,7 +88,8 @@ def choose(village: str, item: str) -> str:
         )
         for draft, row in listed
     ]
-    return render_template("rows_of.html.j2", empty=empty, entries=sorted(entries, key=lambda e: not e[3]))
+    unanswered_first = sorted(entries, key=lambda entry: not entry[3])
+    return render_template("rows_of.html.j2", empty=empty, entries=unanswered_first)
 
 
 def _status(item: DisclosureItem, row: Mapping[str, str]) -> str:
@@ -169,7 +175,6 @@ def save(key: str) -> AnyResponse:
 def _onward(context: AppContext, key: str, *, has_seen: bool) -> AnyResponse:
     """Redirect to the preview; or to the form, for an error or for reminders that the clerk has not seen."""
     imported = context.read(context.uploads.load(key))
-    is_ready = imported.tables and (
-        has_seen or not any(cell_finding.cell for _file, cell_finding in imported.findings)
-    )
+    has_reminders = any(cell_finding.cell for _file, cell_finding in imported.findings)
+    is_ready = imported.tables and (has_seen or not has_reminders)
     return redirect(url_for("submit.show" if is_ready else "sheet.show", key=key))

@@ -49,7 +49,7 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
     if not submission.commit and (form := form_of(context, submission.name)):
         uploads = [context.uploads.save(replace(upload, form={**upload.form, **form})) for upload in uploads]
     if submission.is_sent_back:
-        # The drafts stand for it now, on every board.
+        # The new drafts replace the returned submission on everybody's board.
         name = submission_slug(submission.name)
         context.dismiss(name, submission)
         taken = FollowUp(context.role_in({}), {upload.key: "" for upload in uploads})
@@ -66,7 +66,7 @@ def take_up_form(context: AppContext, submission: Submission) -> Response | None
 
 
 def put_back(context: AppContext, key: str) -> None:
-    """Let a returned submission stand again for its other authors, as a draft of it is discarded."""
+    """Show a returned submission on its other authors' boards again, when a draft of it is discarded."""
     follow_ups = context.follow_ups()
     for name in (
         submission_slug(submission.name) for submission in context.submissions() if submission.is_sent_back
@@ -79,21 +79,21 @@ def missing_rows(context: AppContext, submission: Submission) -> Iterator[RowDra
     """Yield the typed rows of a submission that are neither on record nor waiting."""
     snapshot = context.snapshot()
     tables = TablesSoFar(context.office, snapshot.config)
-    bases = context.office.bases_of(submission.name)
+    bases = context.office.details.bases_of(submission.name)
     if submission.state is SubmissionStatus.UNDONE and not submission.commit:
-        # What was merged into it waits again by itself.
-        for earlier in context.office.included_in(submission.name):
-            bases |= {path: content for path, _now, content in context.office.tables_of(earlier.name)}
-    for path, _now, content in context.office.tables_of(submission.name):
+        # The submissions that were merged into it are waiting again, so their rows are not missing.
+        for earlier in context.office.details.included_in(submission.name):
+            bases |= {path: content for path, _now, content in context.office.details.tables_of(earlier.name)}
+    for path, _now, content in context.office.details.tables_of(submission.name):
         location = parse_table_path(path, snapshot)
         if location is None:
             continue
         item = location.item
         table = RowDraft(location.village, location.item, location.period, location.slug)
-        before, now = (
-            {key_of(item.schema, row): row for row in rows or ()}
-            for rows in (rows_in(bases[path], item, path, location.mappings), tables.of(table).rows(item))
-        )
+        base_rows = rows_in(bases[path], item, path, location.mappings) or ()
+        current_rows = tables.of(table).rows(item) or ()
+        before = {key_of(item.schema, row): row for row in base_rows}
+        now = {key_of(item.schema, row): row for row in current_rows}
         for row in rows_in(content, item, path, location.mappings) or ():
             key = key_of(item.schema, row)
             cells = {name: cell for name, cell in row.items() if cell != before.get(key, {}).get(name, "")}

@@ -43,9 +43,9 @@ AT_ONCE = 4
 def requested_table(imported: ImportedUpload, display_path: str) -> ImportedTable:
     """Return the upload's table at the path ``display_path``, or its first table for ""."""
     tables = tables_with(imported)
-    matching = [table for table in tables if table.target.display_path == display_path] or (
-        tables if not display_path else []
-    )
+    matching = tables
+    if display_path:
+        matching = [table for table in tables if table.target.display_path == display_path]
     if not matching:
         raise BadFormError(
             _(
@@ -154,7 +154,7 @@ def receipt_change(
 ) -> ReceiptChange:
     """Return that ``outcome`` has attached a receipt to a row, or taken it away."""
     draft = table.draft
-    # The table that a typed row goes into may grow meanwhile, and there only the key lasts.
+    # A typed row is identified by its key alone, because the table that it goes into may grow meanwhile.
     records = () if is_row(imported.upload) else draft.records
     origins = (
         origin_of(record, draft, table.file)

@@ -74,7 +74,7 @@ def form_of(context: AppContext, name: str) -> dict[str, str]:
     schema = context.snapshot().config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
     form = dict[str, str]()
-    for line in context.office.registers_of(name).values():
+    for line in context.office.details.registers_of(name).values():
         cells = dict(zip(columns, csv_cells(line), strict=False))
         fields = (*_FORM_FIELDS.items(), ("说明", "reason"))
         form = {key: cells[column] for column, key in fields if key != "role" and cells.get(column)} | form
@@ -116,28 +116,34 @@ def _is_mapping_file(path: Path, folder: str, imported: ImportedUpload) -> bool:
 def build_submission(imported: ImportedUpload, form: Mapping[str, str]) -> NewSubmission:
     """Return one submission of all tables of an upload."""
     uploaded = {id(table) for table in imported.tables}
-    tables = tuple(
-        SubmittedTable(
-            village=imported_table.draft.village,
-            item=imported_table.draft.item.name,
-            stem=imported_table.draft.stem,
-            path=imported_table.target.path,
-            content=imported_table.file_content(),
-            seen=imported.upload.seen.get(imported_table.target.display_path, ""),
-            register=register_of(imported_table, form),
-            notes=(*notes_on(imported_table, imported), *reminder_notes(imported_table, imported))
-            if id(imported_table) in uploaded
-            else (),
-            includes=imported_table.includes,
-            parties=imported_table.parties.content if imported_table.parties else None,
+    tables = []
+    for table in (*imported.tables, *imported.following):
+        register = register_of(table, form)
+        notes = []
+        if id(table) in uploaded:
+            notes = [*notes_on(table, imported), *reminder_notes(table, imported)]
+        tables.append(
+            SubmittedTable(
+                village=table.draft.village,
+                item=table.draft.item.name,
+                stem=table.draft.stem,
+                path=table.target.path,
+                content=table.file_content(),
+                seen=imported.upload.seen.get(table.target.display_path, ""),
+                register=register,
+                notes=tuple(notes),
+                includes=table.includes,
+                parties=table.parties.content if table.parties else None,
+            )
         )
-        for imported_table in (*imported.tables, *imported.following)
-    )
     updates = [] if any(map(needs_reason, imported.tables)) else [table.update for table in imported.tables]
     update = next(filter(None, updates), "")
     reason = in_county_language(imported.snapshot.config.root, update) or form.get("reason", "")
     return NewSubmission(
-        tables, form.get("role", ""), reason, beside=imported.report.confirmed | _invoice_files(imported)
+        tuple(tables),
+        form.get("role", ""),
+        reason,
+        beside=imported.report.confirmed | _invoice_files(imported),
     )
 
 
@@ -147,7 +153,9 @@ def _invoice_files(imported: ImportedUpload) -> dict[Path, bytes]:
     files: dict[Path, bytes] = {}
     for table in imported.tables:
         draft = table.draft
-        new = {d: invoices for d, invoices in read.items() if d.encode() in table.target.content}
+        new = {
+            digest: invoices for digest, invoices in read.items() if digest.encode() in table.target.content
+        }
         files |= with_invoices_noted(
             imported.snapshot.config, draft.village.folder, draft.item.name, draft.stem, new
         )

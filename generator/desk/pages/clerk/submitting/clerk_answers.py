@@ -118,11 +118,13 @@ def _link_answers(table: ImportedTable) -> Iterator[str]:
 def document_answers(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     """Yield notes on the paragraphs of a document's source that the clerk left out or changed."""
     if upload.left_out:
-        places = _joined_locations(_("paragraph {number}").format(number=n) for n in sorted(upload.left_out))
+        places = _joined_locations(
+            _("paragraph {number}").format(number=number) for number in sorted(upload.left_out)
+        )
         text = _("The preparer left out paragraphs of the original ({count}): {places}")
         yield LEFT_OUT, text.format(count=len(upload.left_out), places=places)
     if retyped := sorted(table.retyped.difference(upload.left_out)):
-        places = _joined_locations(_("paragraph {number}").format(number=n) for n in retyped)
+        places = _joined_locations(_("paragraph {number}").format(number=number) for number in retyped)
         yield DECIDED, _("Differs from the original: {places}").format(places=places)
 
 
@@ -142,7 +144,9 @@ def _custom_word_notes(table: ImportedTable) -> Iterator[tuple[str, str]]:
     """Yield a note for each custom word of the village that the clerk mapped to a standard one."""
     for line in table.words:
         numbers = (
-            n for n, record in enumerate(table.draft.records, 1) if record.cells[line.column] == line.word
+            number
+            for number, record in enumerate(table.draft.records, 1)
+            if record.cells[line.column] == line.word
         )
         places = _joined_rows(numbers)
         text = _(

@@ -63,22 +63,21 @@ def _notes(
         word for field in draft.item.schema.open_fields.values() for word in (*field.words, field.default)
     ]
     records = () if draft.item.is_document else draft.records
-    indexes = {
-        (record.file or table.file, record.sheet or draft.sheet, str(record.row + 1)): index
-        for index, record in enumerate(records)
-    }
+    indexes = {}
+    for position, record in enumerate(records):
+        indexes[record.file or table.file, record.sheet or draft.sheet, str(record.row + 1)] = position
     grouped: dict[tuple[str, str, str], list[int]] = {}
     for file, cell_finding in seen:
         index = indexes.get((file, cell_finding.sheet, re.sub("^[A-Z]+", "", cell_finding.cell)))
         is_of_row = index is not None and not cell_finding.is_read_back
         cells = records[index].cells if index is not None and is_of_row else {}
-        # A proposed category is in no cell, so the note has to spell it out.
+        # A proposed category does not appear in any cell of the row, so the note has to spell it out.
         proposals = [word for word in standard_words if word not in cells.values()]
         text = without_contents(cell_finding.finding, (*columns, *PARTY_HEADER, *proposals), cells, names)
-        if not (is_of_row or cell_finding.is_read_back) and (
-            place := _place(cell_finding, columns, bool(records))
-        ):
-            text = _("{row}: {request}").format(row=place, request=text)
+        if not is_of_row and not cell_finding.is_read_back:
+            place = _place(cell_finding, columns, bool(records))
+            if place:
+                text = _("{row}: {request}").format(row=place, request=text)
         rows = grouped.setdefault(
             (BY_RULE if cell_finding.is_read_back else REMINDED, cell_finding.finding.code, text), []
         )
@@ -91,7 +90,7 @@ def _notes(
 
 
 def _seen(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str, CellFinding]]:
-    """Yield what the clerk was shown about a table and its files, but for the sheets of other tables."""
+    """Yield the warnings that the clerk saw about a table and its files, without those of other tables."""
     report = imported.report
     table_findings = set(table.findings)
     loose = set(report.findings)
@@ -128,7 +127,8 @@ def without_contents(
         value = str(finding.facts.get(placeholder[1], ""))
         parts = value.split(_AND)
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
-        if value and (is_position or all(part in columns for part in parts)):
+        is_columns = all(part in columns for part in parts)
+        if value and (is_position or is_columns):
             return _(", ").join(map(desk_term, parts))
         column = next((name for name in columns if value and cells.get(name) == value), None)
         return _OMITTED if column is None else f"{{{names.column(column)}}}"

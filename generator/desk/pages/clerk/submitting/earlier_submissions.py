@@ -38,7 +38,9 @@ def returning_titles(context: AppContext, paths: Collection[str]) -> list[str]:
         is_reverted = submission.state is SubmissionStatus.UNDONE and submission.commit
         if not is_reverted or set(paths).isdisjoint(submission.paths):
             continue
-        gone = {path for path, now, ours in context.office.tables_of(submission.name) if ours and not now}
+        gone = {
+            path for path, now, ours in context.office.details.tables_of(submission.name) if ours and not now
+        }
         for path, title in zip(submission.paths, submission.titles, strict=True):
             if path in paths and path in gone:
                 titles[path] = title
@@ -107,16 +109,21 @@ def taken_up_reason(context: AppContext, key: str) -> str:
 
 
 def _own_rows(context: AppContext, submission: Submission, location: TablePath) -> set[tuple[str, ...]]:
-    """Return the keys of the rows that it adds or changes; of one that took the next number, all cells."""
+    """Return the keys of the rows that a submission adds or changes.
+
+    A new row that merely took the next number is identified by all its cells instead.
+    """
     path, item = location.display_path, location.item
-    base = rows_in(context.office.bases_of(submission.name).get(path), item, path, location.mappings)
+    base = rows_in(context.office.details.bases_of(submission.name).get(path), item, path, location.mappings)
     before = {key_of(item.schema, row): row for row in base or ()}
-    return {
-        key if key in before or not numbered_column(item) else tuple(row.values())
-        for row in rows_in(content_of(context, submission, record_key(path)), item, path, location.mappings)
-        or ()
-        if row != before.get(key := key_of(item.schema, row))
-    }
+    content = content_of(context, submission, record_key(path))
+    is_numbered = bool(numbered_column(item))
+    identities = set()
+    for row in rows_in(content, item, path, location.mappings) or ():
+        key = key_of(item.schema, row)
+        if row != before.get(key):
+            identities.add(tuple(row.values()) if is_numbered and key not in before else key)
+    return identities
 
 
 def period_of(path: str) -> str:
@@ -128,7 +135,7 @@ def period_of(path: str) -> str:
 def rival_notices(
     context: AppContext, paths: Collection[str], nil_paths: Collection[str] = ()
 ) -> Iterator[str]:
-    """Yield where 本期无 and a named table of the same period meet, of which the other waits too."""
+    """Yield a notice for each waiting submission that contradicts ours: one has a table, the other 本期无."""
     text = _(
         "“{title}” from {role} waits for review too. "
         "For the same period, one says “nothing to report” and one has content. Ask which is right."

@@ -33,6 +33,7 @@ from generator.render.parts.roles import role_text
 
 _LISTED_CHANGES = 5
 
+# The findings that are repeated on the submission form.
 _SAID_AGAIN = (
     "sheet-bank-statement",
     "sheet-receipts-moved",
@@ -152,7 +153,7 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     """
     notices = [OtherTableNotice(text) for text in earlier_notices(context, submission.paths)]
     notices += map(OtherTableNotice, rival_notices(context, submission.paths, submission.nil_paths))
-    for overwritten_table in context.office.overwritten_by(submission.name):
+    for overwritten_table in context.office.details.overwritten_by(submission.name):
         changes = _("; ").join(overwritten_table.changes[:_LISTED_CHANGES]) + (
             "…" if overwritten_table.changes[_LISTED_CHANGES:] else ""
         )
@@ -192,7 +193,7 @@ def _later_notices(
     if not any(rests_on(resource, change.tables) for resource in before.resources):
         return []
     # Only the tables that the clerk uploaded have notes. The others had a balance carried into them.
-    uploaded = set(context.office.notes_of(submission.name) or submission.paths)
+    uploaded = set(context.office.details.notes_of(submission.name) or submission.paths)
     after = with_staged(before, change.tables, change.lines)
     return [OtherTableNotice(later.notice) for later in later_changes(before, after, uploaded)]
 
@@ -224,7 +225,7 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
 
 
 def _awaited(context: AppContext, submission: Submission) -> Iterator[Submission]:
-    """Yield what has fallen through since ``submission`` came, and what is sent back and not given up."""
+    """Yield the unapproved submissions since ``submission``, and those sent back and not dismissed."""
     follow_ups = context.follow_ups()
     for latest in {latest.paths: latest for latest in reversed(context.submissions())}.values():
         is_owed = latest.is_sent_back and not follow_ups.get(

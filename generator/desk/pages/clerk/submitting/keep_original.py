@@ -1,7 +1,7 @@
 """Takes from an upload the part that one village's submission was made from, and stores it.
 
 A township's workbook may hold other villages' sheets, rows and hidden sheets: those are never copied into
-what the village is shown. Nor are identity, account and telephone numbers.
+what the village is shown. Nor are identity, account and phone numbers.
 """
 
 from __future__ import annotations
@@ -42,7 +42,9 @@ class _Source:
 
     def shown(self, text: str, *, is_personal: bool = False) -> str:
         """Return a text, or a placeholder if it is personal."""
-        return HIDDEN if text and (is_personal or self.is_personal(text)) else text
+        if text and (is_personal or self.is_personal(text)):
+            return HIDDEN
+        return text
 
 
 def keep_original(
@@ -63,15 +65,19 @@ def keep_original(
     contents = context.uploads.contents(upload)
     files = [file for file in contents if _is_all_shown(source, file[0], sheets)]
     village_tables = [table for table in imported.report.placed if table.draft.village == village]
-    # Of a payee who is erased by hand the desk would never learn.
+    # Outside git, the desk would never learn that a payee was erased by hand, so no such original is kept for
+    # audit.
     is_erasable = context.office.is_all_in_git() or not any(table.parties for table in village_tables)
+    village_paths = tuple(table.target.display_path for table in village_tables)
+    posted_to = max(register_of(table, upload.form).get("张贴止", "") for table in tables)
+    has_list = any(table.draft.item.is_private for table in village_tables)
     original = Original(
-        submission,
-        upload.begun,
-        tuple(table.target.display_path for table in village_tables),
-        max(register_of(table, upload.form).get("张贴止", "") for table in tables),
-        tuple(name for name, _content in files),
-        is_for_audit=is_erasable and not any(table.draft.item.is_private for table in village_tables),
+        submission=submission,
+        begun=upload.begun,
+        paths=village_paths,
+        posted_to=posted_to,
+        files=tuple(name for name, _content in files),
+        is_for_audit=is_erasable and not has_list,
         stored=context.clock(),
     )
     # A copy of the draft would include the bank's unredacted export.
@@ -94,7 +100,7 @@ def keep_original(
 
 def _others(imported: ImportedUpload, village: Village) -> re.Pattern[str]:
     """Return the pattern of the other villages' names, also without 村 or 社区."""
-    # A sheet's title names the offices above its village.
+    # Offices are left out, because a sheet's title may name the township and the county of its own village.
     others = (
         other for other in imported.snapshot.county.villages if other.kind not in ("township", "county")
     )
@@ -108,16 +114,12 @@ def _text(context: AppContext, source: _Source, table: ImportedTable) -> Origina
     lines = read_document_source(
         context.uploads, source.imported.upload, table.draft.item, table.draft.village
     ).lines
-    rows = tuple(
-        OriginalRow(
-            line.number,
-            (OriginalCell(source.shown(line.text)),),
-            _("left out") if line.disposition == LEFT_OUT else "",
-        )
-        for line in lines
-        if line.disposition == TAKEN or not source.other_villages.search(line.text)
-    )
-    return OriginalSheet(_("Original"), rows, len(rows) < len(lines))
+    rows = []
+    for line in lines:
+        if line.disposition == TAKEN or not source.other_villages.search(line.text):
+            remark = _("left out") if line.disposition == LEFT_OUT else ""
+            rows.append(OriginalRow(line.number, (OriginalCell(source.shown(line.text)),), remark))
+    return OriginalSheet(_("Original"), tuple(rows), len(rows) < len(lines))
 
 
 def _sheets(
@@ -130,7 +132,11 @@ def _sheets(
         for record in draft.records:
             rows = fields.setdefault((record.file or table.file, record.sheet or draft.sheet), {})
             rows.setdefault(record.row, {}).update(
-                {at: name for name, at in draft.columns[record.block].items() if at not in record.added}
+                {
+                    column: name
+                    for name, column in draft.columns[record.block].items()
+                    if column not in record.added
+                }
             )
     for file, workbook in source.imported.report.workbooks.items():
         for grid in workbook.grids:
@@ -172,21 +178,29 @@ def _sheet(source: _Source, file: str, grid: Grid, fields: _Fields) -> OriginalS
 
 def _personal_columns(source: _Source, file: str, grid: Grid) -> set[int]:
     """Return the indexes of the columns that the importer reported as personal data."""
-    return {
-        position[1]
-        for name, cell_finding in source.imported.report.all_findings()
-        if (name, cell_finding.sheet, cell_finding.finding.code) == (file, grid.name, "sheet-personal-column")
-        and (position := parse_cell_name(f"{cell_finding.cell}1"))
-    }
+    columns = set()
+    for name, cell_finding in source.imported.report.all_findings():
+        is_here = (name, cell_finding.sheet) == (file, grid.name)
+        if is_here and cell_finding.finding.code == "sheet-personal-column":
+            position = parse_cell_name(f"{cell_finding.cell}1")
+            if position:
+                columns.add(position[1])
+    return columns
 
 
 def _without_empty(
     table: Mapping[int, Sequence[OriginalCell]], width: int
 ) -> dict[int, tuple[OriginalCell, ...]]:
     """Return ``table`` without the rows and columns in which no cell has a text or an edit."""
-    rows = {row: cells for row, cells in table.items() if any(cell.text or cell.edit for cell in cells)}
-    filled = [at for at in range(width) if any(cells[at].text or cells[at].edit for cells in rows.values())]
-    return {row: tuple(cells[at] for at in filled) for row, cells in rows.items()}
+    rows = {}
+    for row, cells in table.items():
+        if any(cell.text or cell.edit for cell in cells):
+            rows[row] = cells
+    filled = []
+    for column in range(width):
+        if any(cells[column].text or cells[column].edit for cells in rows.values()):
+            filled.append(column)
+    return {row: tuple(cells[column] for column in filled) for row, cells in rows.items()}
 
 
 def _added_columns(source: _Source, file: str, grid: Grid) -> Iterator[int]:
@@ -203,19 +217,17 @@ def _is_shared(source: _Source, file: str, grid: Grid, fields: _Fields) -> bool:
     key = (file, grid.name)
     drafts = [table.draft for table in report.placed if key in table.sheets]
     drafts += [empty.draft for empty in report.nothing if (empty.file, empty.draft.sheet) == key]
-    return (
-        any(draft.village != source.village for draft in drafts)
-        # A table that could not be read may be anybody's.
-        or any(
-            (name, cell_finding.sheet) == key and cell_finding.finding.is_error
-            for name, cell_finding in report.findings
-        )
-        or any(
-            source.other_villages.search(cell.text)
-            for row, cells in enumerate(grid.rows)
-            for column, cell in enumerate(cells)
-            if cell.text and column not in fields.get(row, ())
-        )
+    if any(draft.village != source.village for draft in drafts):
+        return True
+    # A table that could not be read may belong to any village.
+    for name, cell_finding in report.findings:
+        if (name, cell_finding.sheet) == key and cell_finding.finding.is_error:
+            return True
+    return any(
+        source.other_villages.search(cell.text)
+        for row, cells in enumerate(grid.rows)
+        for column, cell in enumerate(cells)
+        if cell.text and column not in fields.get(row, ())
     )
 
 
@@ -225,9 +237,10 @@ def _is_all_shown(source: _Source, file: str, sheets: Mapping[tuple[str, str], O
     if workbook is None or workbook.has_macros or workbook.has_pictures:
         return False
     grids = [grid for grid in workbook.grids if any(cell.text for row in grid.rows for cell in row)]
-    return bool(grids) and all(
-        (sheet := sheets.get((file, grid.name))) is not None
-        and not (sheet.is_excerpt or grid.hidden_rows or grid.hidden_columns or grid.noted_rows)
-        and not any(cell.text == HIDDEN for row in sheet.rows for cell in row.cells)
-        for grid in grids
-    )
+    for grid in grids:
+        sheet = sheets.get((file, grid.name))
+        if sheet is None or sheet.is_excerpt or grid.hidden_rows or grid.hidden_columns or grid.noted_rows:
+            return False
+        if any(cell.text == HIDDEN for row in sheet.rows for cell in row.cells):
+            return False
+    return bool(grids)

@@ -46,11 +46,11 @@ def previewed_pages(context: AppContext, paths: Sequence[str]) -> list[tuple[str
 def changes_of_submission(context: AppContext, submission: Submission) -> tuple[DraftChange, ...]:
     """Return the tables and register lines to preview for a submission."""
     snapshot = context.snapshot()
-    registers = context.office.registers_of(submission.name)
+    registers = context.office.details.registers_of(submission.name)
     schema = snapshot.config.catalogue.register.schema
     columns = [column.name for column in schema.columns_of(())]
     grouped: dict[str, tuple[Village, list[StagedTable], list[Publication]]] = {}
-    for display_path, _before, after in context.office.tables_of(submission.name):
+    for display_path, _before, after in context.office.details.tables_of(submission.name):
         if village := village_of(display_path, snapshot):
             return (contacts_preview(village, after),)
         location = parse_table_path(display_path, snapshot)
@@ -58,7 +58,9 @@ def changes_of_submission(context: AppContext, submission: Submission) -> tuple[
             continue
         _village, tables, lines = grouped.setdefault(location.village.slug, (location.village, [], []))
         if after:
-            words = () if tables else context.office.words_of(submission.name, location.village.folder)
+            words = (
+                () if tables else context.office.details.words_of(submission.name, location.village.folder)
+            )
             location = _with_submitted_mappings(context, submission, location)
             tables.append(replace(location.staged(after), words=words))
         if display_path in registers:
@@ -75,6 +77,6 @@ def _with_submitted_mappings(context: AppContext, submission: Submission, locati
     """Return a ledger's location with the currency and the optional cells that are submitted with it."""
     if not location.item.is_ledger:
         return location
-    content = context.office.mappings_of(submission.name, location.village.folder)
+    content = context.office.details.mappings_of(submission.name, location.village.folder)
     subject = with_mapping_file(parse_record_path(location.display_path, context.snapshot().config), content)
     return replace(location, item=mapped_item(location.item, mappings_of(subject)))

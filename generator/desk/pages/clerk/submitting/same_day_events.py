@@ -28,7 +28,7 @@ from generator.read.folders.stored_files import record_key
 
 def content_of(context: AppContext, submission: Submission, ending: str) -> bytes:
     """Return the submitted file whose path, less its suffix, has this ending; b"" if it is gone."""
-    tables = context.office.tables_of(submission.name)
+    tables = context.office.details.tables_of(submission.name)
     return next((ours for path, _now, ours in tables if record_key(path).endswith(ending)), b"")
 
 
@@ -41,7 +41,9 @@ def is_same_event(item: DisclosureItem, first: bytes, second: bytes) -> bool:
 
 def is_draft_of(item: DisclosureItem, fields: Mapping[str, str] | None, content: bytes) -> bool:
     """Return whether a document's fields have the heading of the file ``content``."""
-    return bool(fields and content and item.is_document) and has_same_heading(item, fields or {}, content)
+    if not fields or not content or not item.is_document:
+        return False
+    return has_same_heading(item, fields, content)
 
 
 def event_paths(context: AppContext, submission: Submission) -> list[str]:
@@ -54,14 +56,15 @@ def movable_tables(imported: ImportedUpload, paths: Collection[str]) -> list[Imp
     """Return the new events at ``paths`` that can take the next number instead."""
     upload = imported.upload
     with_receipts = {change.display_path for change in upload.receipts}
-    return [
-        table
-        for table in imported.report.placed
-        if (path := table.target.display_path) in paths
-        and is_event(table.draft.item)
-        and not (is_row(upload) or upload.seen.get(path) or path in with_receipts)
-        and table.draft.slug not in table.draft.item.schemes
-    ]
+    movable = []
+    for table in imported.report.placed:
+        path = table.target.display_path
+        if path not in paths or not is_event(table.draft.item):
+            continue
+        is_tied_to_path = is_row(upload) or upload.seen.get(path) or path in with_receipts
+        if not is_tied_to_path and table.draft.slug not in table.draft.item.schemes:
+            movable.append(table)
+    return movable
 
 
 def moved_aside(context: AppContext, imported: ImportedUpload, paths: Collection[str]) -> Upload:
@@ -87,13 +90,14 @@ def moved_aside(context: AppContext, imported: ImportedUpload, paths: Collection
 
 
 def taken_up_as_new(context: AppContext, submission: Submission, upload: Upload) -> Upload:
-    """Return the draft of a closed submission, whose new events correct nothing that took their path since.
+    """Return the draft of a closed submission, with its new events marked as new.
 
-    A document moves aside by itself if the other has another heading; of a table the clerk is asked.
+    Another event may have taken the same path since, and must not be overwritten as if it were being
+    corrected. A document with a different heading gets the next number; for a table, the clerk is asked.
     """
     if submission.is_open or submission.state is SubmissionStatus.LANDED:
         return upload
-    bases = context.office.bases_of(submission.name)
+    bases = context.office.details.bases_of(submission.name)
     new = [path for path in event_paths(context, submission) if not bases.get(path)]
     if not new:
         return upload

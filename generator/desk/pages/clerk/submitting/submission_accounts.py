@@ -30,7 +30,7 @@ def accounts_line(context: AppContext, submission: Submission) -> str:
     """Return the logins behind a submission; "" for all but auditors, and where none was recorded."""
     if context.account is None or context.account.role is not AccountRole.AUDITOR:
         return ""
-    sources = context.office.sources_of(submission.name)
+    sources = context.office.details.sources_of(submission.name)
     accounts = context.require_county_desk().accounts.of_submissions(sources)
     authors = dict.fromkeys(
         account.name for account in accounts if account.role is not AccountRole.SUPERVISOR

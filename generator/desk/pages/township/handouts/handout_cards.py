@@ -46,9 +46,9 @@ def _banner(board: MonthBoard, handouts: Sequence[Handout]) -> Banner | None:
         public,
     ).format(count=public)
     text = ""
-    if corrections := sum(
-        handout.is_correction and handout.record.last_day < board.month.start for handout in handouts
-    ):
+    earlier = (handout for handout in handouts if handout.record.last_day < board.month.start)
+    corrections = sum(handout.is_correction for handout in earlier)
+    if corrections:
         text += ngettext(
             "There is also {count} correction.", "There are also {count} corrections.", corrections
         ).format(count=corrections)

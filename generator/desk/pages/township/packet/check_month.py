@@ -64,10 +64,9 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
         figures = Figures(last_closing)
     elif flows:
         balance = books.once(village_balances)[month]
+        openings = [account_balance.opening for account_balance in balance.listed]
         figures = Figures(
-            known_sum(
-                [*(account_balance.opening for account_balance in balance.listed), yuan_in(balance.carried)]
-            ),
+            known_sum([*openings, yuan_in(balance.carried)]),
             known_sum(flow.income for flow in flows),
             known_sum(flow.expense for flow in flows),
             balance.total,

@@ -99,8 +99,8 @@ def is_submitted(context: AppContext, source: VillageMonth) -> bool:
         return False
     name = source.submission.name
     table = source.draft.table
-    contents = {path: content for path, _now, content in context.office.tables_of(name)}
-    parties = context.office.parties_of(name).get(source.draft.path)
+    contents = {path: content for path, _now, content in context.office.details.tables_of(name)}
+    parties = context.office.details.parties_of(name).get(source.draft.path)
     has_parties = table.parties is None or (parties is not None and parties.ours == table.parties.content)
     return contents.get(source.draft.path) == table.file_content() and has_parties
 

@@ -93,9 +93,10 @@ def _drop_messages(context: AppContext, taken: Drop) -> Iterator[str]:
     yield from taken.refusals
     store = context.require_county_desk().packets
     for statement in taken.statements:
-        if statement.export and statement.export not in (
-            waiting_statement.export for waiting_statement in store.statements(statement.village)
-        ):
+        if not statement.export:
+            continue
+        waiting_exports = [waiting.export for waiting in store.statements(statement.village)]
+        if statement.export not in waiting_exports:
             text = _(
                 "“{file}” is the statement for {month}. "
                 "That month is already approved, so the statement has been filed."
@@ -227,7 +228,7 @@ def answer_statement(number: int) -> Response:
         village = context.snapshot().county.village_named(request.form.get("village", ""))
         if village is None:
             raise BadFormError(_("There is no such village; please choose from the list."))
-        # Her answer replaces the holder's name. The figures must still fit the village's ledger.
+        # The accountant's answer replaces the holder's name. The figures must still fit the village's ledger.
         statement = replace(statement, village=village.folder, export=replace(statement.export, holder=""))
     if act == "book":
         statement = replace(statement, book=text_field(request.form, "book"))

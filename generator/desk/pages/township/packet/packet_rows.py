@@ -109,7 +109,7 @@ def _with_draft(context: AppContext, row: PacketRow, draft: DraftLedger, check: 
     sums = SheetSums(draft)
     figures = check.figures if draft.table.is_sound else sums.figures()
     if unproved_accounts(draft, check):
-        # She is about to be asked for the passbook's balance, and must not be able to copy ours.
+        # The accountant is about to be asked for the passbook's balance, and must not be able to copy ours.
         figures = Figures(figures.opening)
     topics = [question.topic for question in sheet_questions(context, draft)]
     return replace(

@@ -86,8 +86,9 @@ class SheetSums:
     def _states_opening(self, openings: Sequence[ComparedLine]) -> bool:
         """Return whether the opening follows from the sheet, and was not just copied from last month."""
         tallies = self._table.verdict.tallies
-        has_balances = bool(tallies) and all(Witness.BALANCE in sums.witnesses for sums in tallies)
-        return has_balances or (bool(openings) and all(line.hers for line in openings))
+        if tallies and all(Witness.BALANCE in sums.witnesses for sums in tallies):
+            return True
+        return bool(openings) and all(line.hers for line in openings)
 
 
 def bank_mark(source: VillageMonth, bank: BankCheck) -> RowMark:

@@ -155,12 +155,15 @@ def _with_answers(joined: Upload, source: ImportedUpload, names: dict[str, str])
         file, sheet, cell = place
         return names.get(file, file), sheet, cell
 
+    edits = {moved(place): text for place, text in upload.edits.items()}
+    rows = {moved(place): word for place, word in upload.rows.items()}
+    links = {moved(place): answer for place, answer in upload.links.items()}
     return replace(
         joined,
         sheets={**joined.sheets, **sheets},
-        edits={**joined.edits, **{moved(place): text for place, text in upload.edits.items()}},
-        rows={**joined.rows, **{moved(place): word for place, word in upload.rows.items()}},
-        links={**joined.links, **{moved(place): answer for place, answer in upload.links.items()}},
+        edits={**joined.edits, **edits},
+        rows={**joined.rows, **rows},
+        links={**joined.links, **links},
         accepted=(*joined.accepted, *upload.accepted),
         columns={**joined.columns, **upload.columns},
         values={**joined.values, **upload.values},

@@ -93,9 +93,8 @@ class VillageMonth:
     def digest(self) -> str:
         """Return a digest of what would be submitted, so that nobody submits a version she has not seen."""
         contents = [draft.table.target.content for draft in self.drafts]
-        return hashlib.sha256(repr((self.village.folder, self.month.text, contents)).encode()).hexdigest()[
-            :16
-        ]
+        inputs = repr((self.village.folder, self.month.text, contents))
+        return hashlib.sha256(inputs.encode()).hexdigest()[:16]
 
     def change(self, context: AppContext) -> DraftChange:
         """Return the month's unpublished ledger or 本期无, with the earlier months that wait for review."""
@@ -148,16 +147,18 @@ def village_months(context: AppContext, villages: Sequence[Village], month: Peri
         village_drafts = [draft for draft in drafts if draft.table.draft.village == village]
         records = context.statuses.of(village, snapshot, context.day(snapshot)).values()
         filed = (record.period for record in records if record.item.name == LEDGER and record.name)
+        is_on_record = any(period.start <= month.start <= period.end for period in filed)
+        of_month = [draft for draft in village_drafts if draft.table.draft.period == month]
+        of_other_months = [draft for draft in village_drafts if draft.table.draft.period != month]
+        by_month = {place.period: submission for place, submission in submitted if place.village == village}
         yield VillageMonth(
             village,
             month,
-            drafts=[draft for draft in village_drafts if draft.table.draft.period == month],
-            other_drafts=[draft for draft in village_drafts if draft.table.draft.period != month],
+            drafts=of_month,
+            other_drafts=of_other_months,
             statements=store.statements(village.folder) if village.folder in with_statements else [],
-            submitted={
-                place.period: submission for place, submission in submitted if place.village == village
-            },
-            is_on_record=any(period.start <= month.start <= period.end for period in filed),
+            submitted=by_month,
+            is_on_record=is_on_record,
             is_marked_nil=village.folder in marked_nil,
             is_before_start=month.end < snapshot.config.settings.disclosure_start,
         )
