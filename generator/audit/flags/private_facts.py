@@ -13,7 +13,6 @@ from generator.check.books.parties import party_files
 from generator.check.books.village_books import Books
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, FlaggedRow, short_digest
-from generator.core.values.resource import Resource
 
 
 def with_private_facts(flag: Flag, red_flag: RedFlag, books: Books) -> Flag:
@@ -53,10 +52,7 @@ def _facts(row: FlaggedRow, red_flag: RedFlag, books: Books) -> Iterator[str]:
                 *invoice.doubts,
             )
     if ROSTER in red_flag.also_reads:
-        named = officers_named(books, "，".join((*_texts(resource, index), *parties)), None)
+        texts = [cells[index] for cells in resource.table.values.values() if isinstance(cells[index], str)]
+        named = officers_named(books, "，".join((*texts, *parties)), None)
         # Leave out the names themselves: a list's row already has them in its salted digest.
         yield from sorted({f"{officer.body} {officer.post}" for officer in named})
-
-
-def _texts(resource: Resource, index: int) -> Iterator[str]:
-    return (cells[index] for cells in resource.table.values.values() if isinstance(cells[index], str))

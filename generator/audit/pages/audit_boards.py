@@ -82,10 +82,11 @@ def items_board(
 def _village_row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str, object]:
     details = summary.details
     counts = details.counts
+    balance = aligned_headline(total_of(details.books, "closing")) if balance_of(details.books) else ""
     return {
         "name": place_name(summary),
         "slug": summary.slug,
-        "balance": _balance(details.books),
+        "balance": balance,
         "is_partial": any(entry.is_partial for entry in details.books),
         "until": _until(details.books),
         "township": names.get(summary.township, ""),
@@ -100,10 +101,6 @@ def _village_row(summary: VillageSummary, names: Mapping[str, str]) -> dict[str,
         "held": details.held,
         "corrected": details.corrected,
     }
-
-
-def _balance(books: Sequence[NewestBooks]) -> str:
-    return aligned_headline(total_of(books, "closing")) if balance_of(books) else ""
 
 
 def _until(books: Sequence[NewestBooks]) -> str:

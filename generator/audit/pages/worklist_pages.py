@@ -139,8 +139,11 @@ class WorklistPages:
         is_front = not first.state and page == 1
         tabs = []
         for state, tab_title in titles.items():
-            has_page = not state or counts[state] > 0
-            tabs.append((self._link(tab_title, first._replace(state=state), first, has_page), counts[state]))
+            target = first._replace(state=state)
+            is_current = target == first
+            has_page = is_current or not state or counts[state] > 0
+            url = addresses.listing(target) if has_page else ""
+            tabs.append((PageLink(tab_title, url, is_current), counts[state]))
         start = (page - 1) * _FLAGS_PER_PAGE
         on_page = selected[start : start + _FLAGS_PER_PAGE]
         left_out = 0
@@ -207,9 +210,6 @@ class WorklistPages:
         else:
             heading = _("{place}: no questions are currently listed")
         return heading.format(place=place, count=count)
-
-    def _link(self, title: str, target: Selection, here: Selection, exists: bool = True) -> PageLink:
-        return PageLink(title, self._to.listing(target) if exists or target == here else "", target == here)
 
     def _township_choices(self, here: Selection) -> list[PageLink]:
         kept = here if self._to.combines else Selection()

@@ -59,15 +59,15 @@ def with_audit_texts(
         return details
     with use_language(english):
         obligations = obligation_details(village_data.checked_village, details.corrected)
+        late = [
+            record._replace(item=translate_term(record.item), basis=str(translate_again(record.basis)))
+            for record in obligations.late
+        ]
         return details._replace(
-            english_late=[_with_translated_terms(record) for record in obligations.late],
+            english_late=late,
             english_newest=obligations.newest,
             english_flagged=audit_step.corrections(village_data),
         )
-
-
-def _with_translated_terms(record: LateRecord) -> LateRecord:
-    return record._replace(item=translate_term(record.item), basis=str(translate_again(record.basis)))
 
 
 def _last_update(village_data: VillageData) -> str:

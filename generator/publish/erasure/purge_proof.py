@@ -9,7 +9,7 @@ import csv
 import html
 import io
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -24,7 +24,7 @@ from generator.core.system.parallel_map import parallel_map
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.item import FORMATS
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.publication_log import LogEntry, read_log
+from generator.core.values.publication_log import read_log
 from generator.core.values.shown_records import REPLACED_VERSIONS
 from generator.core.values.village import Village
 from generator.privacy.extractors.yaml_text import read_yaml_text
@@ -96,7 +96,7 @@ def confirm_purge(
     reasons = (erasure.record.reason for erasure in read_erasures(root))
     is_in_reason = any(patterns.removed_from_text(reason) != reason for reason in reasons)
     entries = read_log((root / LOG).read_bytes())[0] if (root / LOG).is_file() else []
-    is_address = _is_logged_path(entries, patterns)
+    is_address = any(patterns.occur_in_text("/".join(entry.changes)) for entry in entries)
     if is_address:
         message = _(
             "Not fully purged: it is part of a page's former address. The publication log and the "
@@ -104,7 +104,8 @@ def confirm_purge(
             "Repeating the purge will not remove it"
         )
         console.warn(message.format(file=REPLACED_VERSIONS))
-    is_author = _is_logged_author(entries, patterns)
+    authors = {author for entry in entries for names in entry.by.values() for author in names.split(",")}
+    is_author = any(patterns.are_shown_in(author.partition(":")[2]) for author in authors)
     if is_author:
         console.warn(
             _(
@@ -141,15 +142,6 @@ def confirm_purge(
             _("The pages could not be built, so they were not checked: {problem}").format(problem=unread)
         )
     return not (after.places or broken or after.unseen or unread or is_address or is_author)
-
-
-def _is_logged_path(entries: Sequence[LogEntry], patterns: ValuePatterns) -> bool:
-    return any(patterns.occur_in_text("/".join(entry.changes)) for entry in entries)
-
-
-def _is_logged_author(entries: Sequence[LogEntry], patterns: ValuePatterns) -> bool:
-    authors = {author for entry in entries for names in entry.by.values() for author in names.split(",")}
-    return any(patterns.are_shown_in(author.partition(":")[2]) for author in authors)
 
 
 def cells_with_value(path: Path, display_path: str, patterns: ValuePatterns) -> Iterator[str]:

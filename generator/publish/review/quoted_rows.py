@@ -91,7 +91,8 @@ class QuotedRows:
         removed = set(map(id, self._edits.removed))
         for row in largest_of(self._edits, self._table.difference, self._table.schema)[:most]:
             if isinstance(row, RowChange):
-                yield self._changed_row(row)
+                cells = [self._changed_cell(cell) for cell in self._changed_cells(row)]
+                yield self._sentence(row.after, cells)
             else:
                 wording = _("Deleted {row}") if id(row) in removed else _("Added {row}")
                 yield wording.format(row=self._whole_row(row))
@@ -146,9 +147,6 @@ class QuotedRows:
         if self._is_head and not cells:
             return self._heading(row.cells[0])
         return self._sentence(row, cells)
-
-    def _changed_row(self, row: RowChange) -> str:
-        return self._sentence(row.after, list(map(self._changed_cell, self._changed_cells(row))))
 
     def _changed_cell(self, cell: CellChange) -> str:
         if cell.column == LIST_DIGEST:

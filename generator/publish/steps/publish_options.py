@@ -11,7 +11,7 @@ from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.proved_authors import known_pushes
-from generator.core.git.ssh_signatures import Signer, find_signer
+from generator.core.git.ssh_signatures import find_signer
 from generator.core.language import _
 from generator.core.system.console import Console
 from generator.core.values.clock import Clock
@@ -46,6 +46,7 @@ def publish_options(
     allowlist = load_allowances(config.root)
     phones = office_phones(config, county)
     today = clock.today()
+    must_sign = signs or key is not None
     return PublishOptions(
         scan=_Scanner(
             tuple(phones), allowlist, today, page_allowances(allowlist, config, county.villages, today)
@@ -53,7 +54,7 @@ def publish_options(
         day=day_of_lists(config.settings, today),
         rules_digest=ruleset_hash(phones, allowlist, today),
         stricter_digest=stricter_digest(BuildPaths.below(config.root).phones, phones, allowlist, today),
-        signer=_signer(config.root, key, signs),
+        signer=find_signer(config.root, key, config.root / ALLOWED, NAMESPACE) if must_sign else None,
         tsa_url=tsa_url,
         keep=keep,
         is_whole=is_whole,
@@ -62,10 +63,6 @@ def publish_options(
         county=county,
         pushes=known_pushes(config.root, os.environ),
     )
-
-
-def _signer(root: Path, key: Path | None, signs: bool) -> Signer | None:
-    return find_signer(root, key, root / ALLOWED, NAMESPACE) if signs or key is not None else None
 
 
 @dataclass(frozen=True, slots=True)

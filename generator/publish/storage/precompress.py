@@ -49,7 +49,8 @@ def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
         if status is None or not is_worth_compressing(path, status.st_size):
             continue
         older = f"{former}/{path}" if former is not None else ""
-        is_same = bool(older) and _is_same_file(status, _stat_of(older))
+        older_status = _stat_of(older) if older else None
+        is_same = older_status is not None and os.path.samestat(status, older_status)
         missing = [ending for ending in endings if not (is_same and _link(older, source, ending))]
         if not missing:
             continue
@@ -111,10 +112,6 @@ def _stat_of(path: str) -> os.stat_result | None:
     except OSError:
         return None
     return status if stat.S_ISREG(status.st_mode) else None
-
-
-def _is_same_file(source: os.stat_result, other: os.stat_result | None) -> bool:
-    return other is not None and os.path.samestat(source, other)
 
 
 def _link(older: str, source: str, ending: str) -> bool:

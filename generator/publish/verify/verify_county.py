@@ -132,7 +132,11 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
     if options.head:
         findings += verify_head(entries, options.head)
     signature_findings = list(_check_signatures(root, entries, read, notes, skipped))
-    findings += signature_findings if site else _allow_first_signature(root, signature_findings)
+    for finding in signature_findings:
+        # If signatures have only just become required, "log-unsigned" would block the first signed entry.
+        is_excused = not site and finding.code == "log-unsigned" and predates_signing(root)
+        if not is_excused:
+            findings.append(finding)
     if options.tsa_certificate is not None:
         findings += verify_timestamps(entries, read, options.tsa_certificate, notes.append)
     of_clone = list(verify_local_log(root, log)) if site and log is not None else []
@@ -218,14 +222,6 @@ def _log_note(entries: list[LogEntry], options: VerifyOptions) -> str:
     else:
         note = ngettext("The log has {count} entry", "The log has {count} entries", len(entries))
     return note.format(count=len(entries), head=entries[-1].digest if entries else "-")
-
-
-def _allow_first_signature(root: Path, findings: list[Finding]) -> list[Finding]:
-    """Return ``findings`` without "log-unsigned" if signatures have only just become required.
-
-    That finding would otherwise block the first signed publication.
-    """
-    return [finding for finding in findings if finding.code != "log-unsigned" or not predates_signing(root)]
 
 
 def _check_signatures(

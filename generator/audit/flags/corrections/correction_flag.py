@@ -142,9 +142,11 @@ class CorrectionFlag(RedFlag):
             *(line + _(". ") for line in meaning_lines(correction.meanings)),
             self.said_beside(case),
         )
+        # Digest the edits, because they can still be replaced until the correction is published.
+        digest = correction.file_digest or edits_digest(correction.changes)
         # Leave the rows out of the digest: a later change is a new correction, and must not reopen this flag.
         first, *others = (row._replace(digest="") for row in shown)
-        rows = (first._replace(digest=_digest(case)), *others)
+        rows = (first._replace(digest=digest), *others)
         ranked = self.amount_of(case) or None
         folded = tuple(dict.fromkeys(filter(None, details)))
         return Flag(
@@ -189,8 +191,3 @@ def _moved(correction: Correction) -> str:
     if is_list_rewritten(correction) or has_uncounted(correction):
         return _("at least ¥{amount} involved").format(amount=money(amount))
     return _("¥{amount} involved").format(amount=money(amount))
-
-
-def _digest(case: CorrectionCase) -> str:
-    """Return a digest of the edits, because they can still be replaced until the correction is published."""
-    return case.correction.file_digest or edits_digest(case.correction.changes)

@@ -10,18 +10,42 @@ from itertools import chain
 from operator import attrgetter
 
 from generator.audit.flags.officers.extra_months import months_in
-from generator.audit.flags.officers.posts import BODIES, bodies_paid, kinds_of_pay
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.officers import ELECTION, ROSTER, SUPERVISORS, Officer, officers_of
+from generator.check.books.officers import ELECTION, ROSTER, SUPERVISION, SUPERVISORS, Officer, officers_of
 from generator.check.books.village_books import Books
 from generator.core.language import N_, ngettext
 from generator.core.values.flag import Flag
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
+from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.rows import Row
 
 # A handover that begins this shortly before a period may extend into it.
 _HANDOVER = timedelta(14)
+
+# Do not reorder: the index of a body is part of the ids of stored flags.
+_BODIES = (("党组织", "村民委员会", "居民委员会"), ("村民小组", "居民小组"), (SUPERVISION,))
+# The words in a post of the pay table that show which body it belongs to.
+_SEATS = ("主任", "委员")
+_COMMITTEES = ("村干部", "村组干部", "社区干部", "两委", "书记", "支委", "支书", "村长", "正职", "副职")
+_LEADERS = ("组长", "组干部")
+_SUPERVISORS = ("监督", "监委")
+_NOT_LISTED = (
+    "聘",
+    "后备",
+    "离任",
+    "卸任",
+    "离职",
+    "退休",
+    "原",
+    "老",
+    "驻村",
+    "第一书记",
+    "妇",
+    "团支",
+    "误工",
+)
+_KINDS_OF_PAY = ("绩效", "奖", "考核", "通讯", "交通", "保险", "差", "补发", "调")
 
 
 class MoreOfficersPaid(RedFlag):
@@ -49,7 +73,7 @@ class MoreOfficersPaid(RedFlag):
         by_body: dict[str, list[tuple[list[Row], int, Decimal]]] = defaultdict(list)
         for (period, kinds, _pay), rows in _payrolls(books).items():
             bodies = [
-                [officer for officer in officers_of(books) if officer.body in BODIES[kind]] for kind in kinds
+                [officer for officer in officers_of(books) if officer.body in _BODIES[kind]] for kind in kinds
             ]
             counts = [_in_office(body, period) for body in bodies]
             latest_first = sorted(chain(*bodies), key=attrgetter("start"), reverse=True)
@@ -77,8 +101,10 @@ def _payrolls(books: Books) -> dict[tuple[Period, tuple[int, ...], object], list
     """Return the rows that pay different persons, by period, kinds of officers and kind of pay."""
     by_period: dict[tuple[Period, tuple[int, ...], object], list[Row]] = defaultdict(list)
     for row in sorted(books.rows("cadre_pay"), key=lambda row: (row.resource.period, -_heads(row))):
-        if _heads(row) and row.number("发放金额") and (kinds := bodies_paid(row.text("岗位"))):
-            pay = (row.text("主体"), *kinds_of_pay(row.text("岗位"))) if row.text("计算单位") == "月" else row
+        if _heads(row) and row.number("发放金额") and (kinds := _bodies_paid(row.text("岗位"))):
+            # A bonus or an allowance goes to the same persons as their basic pay, so it is counted apart.
+            extras = [word for word in _KINDS_OF_PAY if word in row.text("岗位")]
+            pay = (row.text("主体"), *extras) if row.text("计算单位") == "月" else row
             by_period[row.resource.period, kinds, pay].append(row)
     return by_period
 
@@ -109,3 +135,15 @@ def _excess(rows: Sequence[Row], serving: int, begun: int) -> Decimal:
     months = {row: _heads(row) * min(row.number("数量") or span, span) for row in rows}
     lowest = min((row.number("发放金额") or ZERO) / months[row] for row in rows)
     return round(max(ZERO, sum(months.values(), ZERO) - serving * span - begun) * lowest, 2)
+
+
+def _bodies_paid(post: str) -> tuple[int, ...]:
+    """Return the indexes in _BODIES of those who hold ``post``; none if no roster lists them."""
+    text = plain(post)
+    if any(word in text.partition("兼")[0] for word in _NOT_LISTED):
+        return ()
+    seats, committees, leaders, supervisors = (
+        any(word in text for word in words) for words in (_SEATS, _COMMITTEES, _LEADERS, _SUPERVISORS)
+    )
+    paid_bodies = committees or (seats and not supervisors), leaders, supervisors
+    return tuple(index for index, is_paid in enumerate(paid_bodies) if is_paid)
