@@ -146,7 +146,8 @@ def test_a_target_that_takes_no_more_keeps_the_earlier_backup(server, monkeypatc
         patch.setenv("PATH", f"{limited.parent}:{os.environ['PATH']}")
         done = cunwu("backup", server.store)
 
-    assert done.returncode == 3 and "磁盘满了" in done.stderr, done.stderr
+    assert done.returncode == 3, done.stderr
+    assert "磁盘满了" in done.stderr, done.stderr
     assert len(server.stored()) == 1
     assert cunwu("backup", server.store).returncode == 0
 

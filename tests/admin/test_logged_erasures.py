@@ -146,7 +146,8 @@ def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(s
     assert server.restore().returncode == 3
     done = server.restore("--log", server.kept)
 
-    assert done.returncode == 0 and "备份里还有后来清除的内容" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "备份里还有后来清除的内容" in done.stdout, done.stdout + done.stderr
     assert server.is_continued()
     assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
     carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
@@ -160,21 +161,24 @@ def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(s
 def test_a_restore_waits_for_the_purged_lists_that_an_auditor_s_log_names(server):
     lists = server.folder / "county-private"
     purged = purge(server, lists, "--key", server.key, "--push")
-    assert purged.returncode == 0 and "公开日志记下了这次清除" in purged.stdout, purged.stdout + purged.stderr
+    assert purged.returncode == 0, purged.stdout + purged.stderr
+    assert "公开日志记下了这次清除" in purged.stdout, purged.stdout + purged.stderr
     (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")
     assert ([*line.by.values()], line.reason) == (["key:admin"], "县管理员：误写姓名")
     assert holders(server.folder / "srv", LISTED[0]) == []
     server.destroy()
 
     halted = server.restore("--log", server.kept)
-    assert halted.returncode == 3 and "git push --force" in halted.stderr, halted.stderr
+    assert halted.returncode == 3, halted.stderr
+    assert "git push --force" in halted.stderr, halted.stderr
     assert not (server.www / "current").exists()
     Repo(lists).git("push", "--force", "origin", "main")
     # The log says only that the list was held back after the backup, not that the purge was the reason.
     assert "--lists-synced" in server.restore("--log", server.kept).stderr
     done = server.restore("--log", server.kept, "--lists-synced")
 
-    assert done.returncode == 1 and "[seal-stale]" in done.stdout, done.stdout + done.stderr
+    assert done.returncode == 1, done.stdout + done.stderr
+    assert "[seal-stale]" in done.stdout, done.stdout + done.stderr
     assert (server.www / "current" / LOG).read_bytes().startswith(server.kept.read_bytes())
     assert holders(server.folder / "srv", LISTED[0]) == []
     carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"

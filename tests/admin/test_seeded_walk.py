@@ -102,7 +102,8 @@ class Walk:
         self.spent = _amounts(self.pages)
         # A walk that cannot read the pages would find every step harmless.
         assert all(re.search(r"\.00 .*9月20日", " ".join(text)) for text in self.pages.values()), self.pages
-        assert len(self.pages) == 3 and all("元" in text[0] for text in self.pages.values()), self.pages
+        assert len(self.pages) == 3, self.pages
+        assert all("元" in text[0] for text in self.pages.values()), self.pages
         assert [_paid(self.years[slug]) for slug in VILLAGES] == [1000, 1000], self.years
         self.forbidden: list[str] = []
         # The villages whose pages a rollback changed, while nothing of theirs has been pushed since.
@@ -134,7 +135,8 @@ class Walk:
 
     def night(self) -> None:
         done = self.server.night()
-        assert "没有发布，" not in done.stdout and "核对没有通过" not in done.stdout, done.stdout
+        assert "没有发布，" not in done.stdout, done.stdout
+        assert "核对没有通过" not in done.stdout, done.stdout
         is_lacking = "请交它们的人" in done.stdout
         assert bool(done.returncode) == ("请改好再推送" in done.stdout or is_lacking), done.stdout
         assert self.editor.faults or self.held or is_lacking or not done.returncode, done.stdout

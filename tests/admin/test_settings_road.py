@@ -177,7 +177,9 @@ def test_a_setting_goes_through_push_build_publish_and_verify(
     said = server.push()
     night = server.deliver(is_night=True)
 
-    assert "没有发布" not in said and "以前的样子" not in said and "撤下" not in said, said
+    assert "没有发布" not in said, said
+    assert "以前的样子" not in said, said
+    assert "撤下" not in said, said
     assert night.returncode == 0, night.stderr
     assert words in server.page(path)
     server.verify()

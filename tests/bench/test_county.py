@@ -103,7 +103,7 @@ def test_the_villages_of_the_varied_county_differ_in_their_items(tmp_path: Path)
     assert language_folders(county) == ["", "en"]
 
 
-@pytest.mark.parametrize("is_english", (False, True))
+@pytest.mark.parametrize("is_english", [False, True])
 def test_frictionless_accepts_the_table_of_every_further_item(tmp_path: Path, is_english: bool) -> None:
     tables = []
     for item in FURTHER_ITEMS:

@@ -77,7 +77,8 @@ class Pipeline(HookedServer):
     def green_site(self) -> str:
         """Run the pipeline, which must be green, and return the text of the bucket."""
         done = self.push_and_run()
-        assert done.returncode == 0 and "和这次发布的一样" in done.stdout, done.stdout + done.stderr
+        assert done.returncode == 0, done.stdout + done.stderr
+        assert "和这次发布的一样" in done.stdout, done.stdout + done.stderr
         return self.site_text()
 
     def site_text(self) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -21,7 +20,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
-def erased(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def erased(tmp_path_factory: pytest.TempPathFactory) -> Server:
     server = open_server(tmp_path_factory.mktemp("erased"))
     server.deliver("--set-upstream")
     server.clone.git("pull", "--quiet")
@@ -36,7 +35,7 @@ def erased(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
     done = server.erase()
     assert done.returncode == 0, done.stdout + done.stderr
     assert NAME not in done.stdout + done.stderr
-    yield server
+    return server
 
 
 def test_the_name_is_nowhere_on_the_server_nor_in_the_keeper_s_clone(erased: Server):
@@ -57,7 +56,8 @@ def test_the_log_has_a_line_for_the_erasure_and_verifies(erased: Server):
 
     assert [entry.kind for entry in entries] == ["publication", "publication", "purge", "publication"]
     assert (list(entries[2].by.values()), entries[2].reason) == (["key:admin"], "县管理员：误写姓名")
-    assert verified.returncode == 0 and "清除了个人信息（admin）" in verified.stdout, verified.stdout
+    assert verified.returncode == 0, verified.stdout
+    assert "清除了个人信息（admin）" in verified.stdout, verified.stdout
 
 
 def test_the_corrections_tell_of_the_erasure_and_keep_what_else_was_corrected(erased: Server):
@@ -100,7 +100,8 @@ def test_a_stale_clone_cannot_merge_the_name_back(erased: Server):
 
     for refspec in ("main", "main:refs/heads/other"):
         done = stale.attempt("push", "origin", refspec)
-        assert done.returncode != 0 and "push-erased" in done.stderr, done.stderr
+        assert done.returncode != 0, done.stderr
+        assert "push-erased" in done.stderr, done.stderr
     assert holders(erased.folder / "srv") == []
 
 

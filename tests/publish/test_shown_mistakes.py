@@ -54,7 +54,8 @@ def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(
 
     for stem, (_text, amount) in MISTAKEN.items():
         page = county.served(f"finance/{stem}/index.html")
-        assert amount in page and "公开以后才查出" in page, stem
+        assert amount in page, stem
+        assert "公开以后才查出" in page, stem
     assert (county.told(), errors(county)) == ([], [])
     county.edit(f"{VILLAGE}/finance/2026-06.csv", "21000", "22000")
     assert [one["code"] for one in errors(county)] == ["unit-doubt"]

@@ -40,7 +40,8 @@ def test_every_page_counts_an_idle_deposit_and_says_when_it_was_reported(county:
         text = text_of(site, url)
         assert "104,600" in text, url
         assert "结余按2026年7月公开的100,000元计入" in text, url
-        assert "的账，未计入" not in text and "期初少了" not in text, url
+        assert "的账，未计入" not in text, url
+        assert "期初少了" not in text, url
     assert [books.closing for books in newest_books(county.book())] == ["104600.00"]
 
 

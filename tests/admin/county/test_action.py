@@ -70,7 +70,7 @@ def test_a_requirement_without_hashes_is_refused_before_anything_is_installed(
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("makes_venv", (False, True))
+@pytest.mark.parametrize("makes_venv", [False, True])
 def test_the_action_installs_only_what_its_hash_names(tmp_path: Path, makes_venv: bool):
     if not makes_venv:
         venv_with_our_pip(tmp_path / "temp/cunwu")

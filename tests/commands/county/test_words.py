@@ -142,7 +142,8 @@ def test_every_help_is_english_but_for_quoted_words():
     for path, _command in [("cunwu", None), *commands_of(verbs)]:
         said = cunwu("--lang=en", *path.split()[1:], "--help").stdout
 
-        assert said.startswith("Usage: ") and chinese_in(re.sub("“[^”]*”", "", said)) == [], path
+        assert said.startswith("Usage: "), path
+        assert chinese_in(re.sub("“[^”]*”", "", said)) == [], path
     assert "For English, add --lang en" in cunwu("--help").stdout
 
 

@@ -61,7 +61,8 @@ def test_no_page_gives_a_balance_for_the_end_of_an_unfinished_month(tmp_path: Pa
     county.run("build", "--workers", "1", "--as-of", "2026-09-20")
 
     for address in ("", "finance", "finance/2026-08", "year"):
-        assert "8月5日" in county.page(address) and "8月31日" not in county.page(address), address
+        assert "8月5日" in county.page(address), address
+        assert "8月31日" not in county.page(address), address
 
 
 def test_a_balance_that_is_computed_from_an_unfinished_month_says_so(tmp_path: Path):

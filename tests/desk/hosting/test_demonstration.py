@@ -37,7 +37,7 @@ def addresses(said: Path) -> tuple[str, str]:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("size", ("one village", "whole"))
+@pytest.mark.parametrize("size", ["one village", "whole"])
 def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(tmp_path: Path, size: str):
     home, said = tmp_path / "demo", tmp_path / "said"
     command = started(home)

@@ -98,7 +98,8 @@ def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
     for code in WORDING:
         note = without_contents(Finding(code, Place(""), "", "", "warning", {}), (), {}, names_in(""))
         (reminder,) = reminders_in([(REMINDED, f"{code} [] {note}")], None)
-        assert reminder.text and "…" not in reminder.text, code
+        assert reminder.text, code
+        assert "…" not in reminder.text, code
 
 
 @pytest.mark.soak

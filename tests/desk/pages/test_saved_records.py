@@ -101,7 +101,7 @@ def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("book", ("", "村集体,银行"))
+@pytest.mark.parametrize("book", ["", "村集体,银行"])
 def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
     county: Path, folder: Path, desk: Desk, book: str
 ):

@@ -223,7 +223,7 @@ def test_each_sheet_of_each_file_has_its_tab(clerk: Clerk):
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("step", (1200, 200))
+@pytest.mark.parametrize("step", [1200, 200])
 def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk: Clerk, step: int):
     rows, balance = [OPENING], 612903
     for number in range(5000):

@@ -72,7 +72,7 @@ def rendered(county: ShownCounty, *, is_whole: bool = False) -> int:
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("is_whole", (False, True))
+@pytest.mark.parametrize("is_whole", [False, True])
 def test_the_build_after_the_first_publication_renders_no_village(county: ShownCounty, is_whole: bool):
     county.write(LIST, PERSONS)
     county.publish()

@@ -194,7 +194,8 @@ def test_two_purges_after_a_pipeline_leave_no_replaced_id_in_public(tmp_path: Pa
 
     for value in (FIRST, SECOND):
         done = purge(county.root, "--push", "--reason", f"{clone.git('rev-parse', 'HEAD')} 误写", value=value)
-        assert done.returncode == 1 and SERVED in done.stderr, done.stdout + done.stderr
+        assert done.returncode == 1, done.stdout + done.stderr
+        assert SERVED in done.stderr, done.stdout + done.stderr
         publish_by_pipeline(county)
 
     reader = fresh_clone(host, tmp_path / "reader.git")

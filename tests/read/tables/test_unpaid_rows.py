@@ -107,5 +107,6 @@ def test_published_records_keep_their_figures_and_show_a_doubt(tmp_path):
 
     for path, amount in (("finance/2026-09", "1,850"), ("subsidy/2026Q2--elderly", "250")):
         page = county.served(f"{path}/index.html")
-        assert amount in page and "写着作废或没有收付" in page, path
+        assert amount in page, path
+        assert "写着作废或没有收付" in page, path
     assert county.told() == []

@@ -162,7 +162,8 @@ def test_a_year_says_which_months_it_has_and_which_it_lacks(sites, county: Small
     text = text_of(sites["shiqiao"], "year/")
 
     assert "2026年1至9月，未满一年" in text
-    assert "2月缺表" not in text and "汇总表" not in text, "February had nothing to report"
+    assert "2月缺表" not in text, "February had nothing to report"
+    assert "汇总表" not in text, "February had nothing to report"
     Books(county).month("2026-01", "买纸,办公费,,5,").month("2026-03", "买笔,办公费,,5,")
     with_gap = text_of(county.site(), "year/")
     assert "2月缺表，未计入。" in with_gap

@@ -174,7 +174,7 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("villages", (340, VILLAGES))
+@pytest.mark.parametrize("villages", [340, VILLAGES])
 def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
     city = made(config, villages)
     rows = Counter(

@@ -47,7 +47,8 @@ def wait_until(holds: Callable[[], object], said: Path, seconds: float = _WAIT, 
             if holds():
                 return
         text = said.read_text("utf-8")
-        assert time.monotonic() < until and not re.search("Traceback|设置有误|程序自己出了错", text), text
+        assert time.monotonic() < until, text
+        assert not re.search("Traceback|设置有误|程序自己出了错", text), text
         time.sleep(pause)
 
 

@@ -44,7 +44,8 @@ def ssh_server(work: Path) -> Iterator[tuple[str, str]]:
     try:
         until = time.monotonic() + _WAIT
         while not _answers(port):
-            assert process.poll() is None and time.monotonic() < until, (work / "said").read_text()
+            assert process.poll() is None, (work / "said").read_text()
+            assert time.monotonic() < until, (work / "said").read_text()
             time.sleep(0.05)
         options = f"-o StrictHostKeyChecking=no -o UserKnownHostsFile={work}/known -o IdentitiesOnly=yes"
         yield f"{getpass.getuser()}@127.0.0.1", f"ssh -q -p {port} -i {work}/own {options}"

@@ -83,7 +83,8 @@ def test_every_page_has_its_language_one_heading_one_title_and_ids_of_its_own(pa
     for path, page in pages.items():
         assert ("html", "zh-CN") in [(tag, attributes.get("lang")) for tag, attributes in page.tags[:1]], path
         assert len(page.texts("h1")) == 1, path
-        assert len(page.texts("title")) == 1 and page.texts("title")[0], path
+        assert len(page.texts("title")) == 1, path
+        assert page.texts("title")[0], path
         assert len(set(page.values("id"))) == len(page.values("id")), path
         assert page.unbalanced == [], path
 

@@ -155,7 +155,7 @@ def test_the_audit_board_fits_too(browser: Browser, board: str):
         Watch(context, board).open("")
 
 
-@pytest.mark.parametrize("village", ("qingshi", "zhuyuan", "shiqiao", "hexin"))
+@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
 def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, village: str):
     phone.open(f"{village}/")
 
@@ -173,7 +173,7 @@ def test_the_subjects_and_two_dates_are_on_the_first_screen_of_a_village_s_home(
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("village", ("qingshi", "zhuyuan", "shiqiao", "hexin"))
+@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
 def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, village: str):
     phone.open(f"{village}/finance/2026-08/")
 
@@ -262,4 +262,5 @@ def test_things_to_tap_are_as_big_as_a_finger(phone: Watch):
     ):
         for target in page.locator(f"{selector}:visible").all():
             box = target.bounding_box()
-            assert box is not None and box["height"] >= 44, (selector, target.inner_text())
+            assert box is not None, (selector, target.inner_text())
+            assert box["height"] >= 44, (selector, target.inner_text())

@@ -92,4 +92,6 @@ def test_the_targets_on_a_list_are_large_enough(phone: Page, address: str):
         (".closing .links a", [48, 52]),
     ):
         box = phone.locator(selector).first.bounding_box()
-        assert box and box["width"] >= least[0] and box["height"] >= least[1], selector
+        assert box, selector
+        assert box["width"] >= least[0], selector
+        assert box["height"] >= least[1], selector

@@ -127,7 +127,8 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
         yield villager
         cost = f"{villager.taps} taps, {villager.swipes} swipes, {villager.seconds:.0f} seconds"
         print(cost)
-        assert villager.taps <= 2 and villager.swipes <= 2, cost
+        assert villager.taps <= 2, cost
+        assert villager.swipes <= 2, cost
         assert villager.seconds <= 30 or not villager.is_timed, cost
 
 

@@ -26,7 +26,8 @@ class Villager:
     def tap(self, what: Locator) -> None:
         what.scroll_into_view_if_needed()
         box = what.bounding_box()
-        assert box is not None and min(box["width"], box["height"]) >= 44, what
+        assert box is not None, what
+        assert min(box["width"], box["height"]) >= 44, what
         what.tap()
         self.taps += 1
         self.page.wait_for_load_state("load")

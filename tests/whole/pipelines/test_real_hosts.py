@@ -150,9 +150,8 @@ def test_two_clerks_behind_a_broken_main_are_published_and_only_the_breaking_pus
     county.git("branch", "zhuyuan", county.commit("两个村的账"))
     county.git("push", "--quiet", "origin", "main")
     done = runner.work()
-    assert done.returncode == 1 and "三千多" in done.stdout.partition("cunwu-status: published")[2], (
-        done.stdout
-    )
+    assert done.returncode == 1, done.stdout
+    assert "三千多" in done.stdout.partition("cunwu-status: published")[2], done.stdout
     assert "48,800" in (site / PAGE.replace("qingshi", "hedong")).read_text("utf-8")
 
     for number, clerk in enumerate(clerks, 1):

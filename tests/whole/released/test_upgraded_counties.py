@@ -62,7 +62,8 @@ def edit(path: Path, old: str, new: str) -> None:
 def test_log_seals_and_site_verify(county: Path, release: str):
     done = cunwu("verify", "../www/current", "--all", "--lang", "zh-Hans", cwd=county)
 
-    assert done.returncode == 0 and f"日志 {LOG_ENTRIES[release]} 条" in done.stdout, done.stdout
+    assert done.returncode == 0, done.stdout
+    assert f"日志 {LOG_ENTRIES[release]} 条" in done.stdout, done.stdout
 
 
 @pytest.mark.parametrize("release", ["e191634", "88cd3edd", "ca2d3983"])

@@ -88,7 +88,7 @@ def test_a_template_of_the_county_reaches_neither_python_nor_the_disk(county: Pa
     assert "PWNED" not in (county / "site_config" / "county.yaml").read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("template", (*ESCAPES[:2], *IN_THE_SHELL))
+@pytest.mark.parametrize("template", [*ESCAPES[:2], *IN_THE_SHELL])
 def test_a_template_that_replaces_the_page_s_own_reaches_neither_python_nor_the_disk(
     county: Path, template: str
 ):

@@ -168,7 +168,8 @@ def test_our_scripts_write_texts_and_no_markup():
         )
         # The one drawing that a script puts in is made of numbers alone.
         drawn = re.findall(r"insertAdjacentHTML\(([^;]*)\);", text)
-        assert found == [] and drawn in ([], ['"beforebegin", cunwuCode.svg(box.dataset.code)']), path
+        assert found == [], path
+        assert drawn in ([], ['"beforebegin", cunwuCode.svg(box.dataset.code)']), path
 
 
 def test_a_cell_of_a_download_is_the_cell_and_never_a_formula(built: Path):

@@ -31,7 +31,8 @@ def test_every_threat_has_a_defence_and_tests_that_exist():
     for threat, defence, named in ROWS:
         tests = re.findall(r"`(tests/[\w/]+\.py)::(test_\w+)`", named)
 
-        assert threat and defence, named
+        assert threat, named
+        assert defence, named
         assert tests, f"no test is named for {threat}"
         for path, name in tests:
             assert name in functions_of(path), f"{path}::{name}"

@@ -226,7 +226,8 @@ def test_headings_never_skip_a_level(sites):
                 for tag, _attributes in Parsed(each.content).tags
                 if tag[0] == "h" and tag[1:].isdigit()
             ]
-            assert levels[0] == 1 and levels.count(1) == 1, each.url
+            assert levels[0] == 1, each.url
+            assert levels.count(1) == 1, each.url
             assert all(after <= before + 1 for before, after in pairwise(levels)), each.url
 
 
