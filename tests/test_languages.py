@@ -61,7 +61,7 @@ def test_the_quick_reader_of_shipped_catalogues_agrees_with_babel(name: str):
     expected = []
     for entry, message, forms in translated(read_shipped_translation(LOCALE / name)):
         plural = entry.id[1] if entry.pluralizable else ""
-        expected.append([entry.context or "", message, plural, *forms])
+        expected.append((entry.context or "", message, plural, *forms))
 
     _header, found = read_shipped(LOCALE / name)
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import re
 from functools import cache
-from json.encoder import encode_basestring
 from pathlib import Path
 
 from generator import PACKAGE_FOLDER
@@ -17,13 +16,13 @@ LOCALE = PACKAGE_FOLDER / "locale"
 CHINESE_CATALOGUE = LOCALE / "zh_Hans" / "cunwu.po"
 RELEASED_CATALOGUE = LOCALE / "released.po"
 # The context, the message, its plural, and then each form of the translation. An absent part is "".
-Entry = list[str]
+Entry = tuple[str, ...]
 _ENTRY = re.compile(
-    rb'\nmsg(?:ctxt "(.*)"\nmsg)?id "(.+)"'
-    rb'(?:\nmsgid_plural "(.*)")?'
-    rb'\nmsgstr(?:\[0\])? "(.+)"((?:\nmsgstr.*)*)'
+    r'\nmsg(?:ctxt "(.*)"\nmsg)?id "(.+)"'
+    r'(?:\nmsgid_plural "(.*)")?'
+    r'\nmsgstr(?:\[0\])? "(.+)"((?:\nmsgstr.*)*)'
 )
-_NEXT_FORM = re.compile(rb"\nmsgstr\[\d\] ")
+_FURTHER_FORM = re.compile(r'\nmsgstr\[\d\] "(.*)"')
 # The English message of each Chinese text that this process has looked up.
 ENGLISH_OF_USED: dict[str, str] = {}
 
@@ -31,7 +30,7 @@ ENGLISH_OF_USED: dict[str, str] = {}
 @cache
 def chinese_text(message: str, context: str = "") -> str:
     """Return the Chinese text of an English message, or ``message`` if the catalogue does not have it."""
-    text = _look_up(CHINESE_CATALOGUE, message, context)
+    text = _texts_in(CHINESE_CATALOGUE).get((context, message))
     if text is None:
         return message
     ENGLISH_OF_USED[text] = message
@@ -40,42 +39,31 @@ def chinese_text(message: str, context: str = "") -> str:
 
 def released_chinese_text(message: str, context: str = "") -> str:
     """Return the Chinese text that a released template gave ``message``, or ``message`` if none had it."""
-    return _look_up(RELEASED_CATALOGUE, message, context) or message
-
-
-def _look_up(path: Path, message: str, context: str) -> str | None:
-    escaped = encode_basestring(message)[1:-1]
-    translation = _chinese_entries(path).get(
-        (context.encode(errors="replace"), escaped.encode(errors="replace"))
-    )
-    if translation is None:
-        return None
-    text = translation.decode()
-    if "\\" in text:
-        text = json.loads(f'"{text}"')
-    return text
+    return _texts_in(RELEASED_CATALOGUE).get((context, message), message)
 
 
 @cache
-def _chinese_entries(path: Path) -> dict[tuple[bytes, bytes], bytes]:
-    """Return a Chinese catalogue undecoded: a command uses few messages, and decoding all is slow."""
-    _header, entries = _read_undecoded(path)
-    return {(context, message): text for context, message, _plural, text, _other_forms in entries}
+def _texts_in(path: Path) -> dict[tuple[str, str], str]:
+    """Return the texts of a Chinese catalogue, by context and message."""
+    _header, entries = read_shipped(path)
+    return {(entry[0], entry[1]): entry[3] for entry in entries}
 
 
+# The result is cached because an English command reads the Chinese catalogue in both directions.
+@cache
 def read_shipped(path: Path) -> tuple[str, list[Entry]]:
     """Return the header of a catalogue as it is written, and its translated entries."""
-    header, entries = _read_undecoded(path)
-    # JSON escapes strings as gettext does, and decodes all of them in one call.
-    rows = [b'["%b","%b","%b","%b"%b]' % entry for entry in entries]
-    listed = _NEXT_FORM.sub(b",", b",".join(rows))
-    return header.decode(), json.loads(b"[%b]" % listed)
-
-
-# An English command reads the Chinese catalogue in both directions.
-@cache
-def _read_undecoded(path: Path) -> tuple[bytes, list[tuple[bytes, ...]]]:
     content = path.read_bytes().replace(b"\r", b"")
     header = content[: content.index(b"\n\n")]
     # A long string continues on the next line.
-    return header, _ENTRY.findall(content.replace(b'"\n"', b""))
+    text = content.replace(b'"\n"', b"").decode()
+    entries = []
+    for match in _ENTRY.findall(text):
+        entry = match[:-1]
+        if further_forms := match[-1]:
+            entry += tuple(_FURTHER_FORM.findall(further_forms))
+        if "\\" in "".join(entry):
+            # JSON escapes strings as gettext does.
+            entry = tuple(json.loads(f'"{part}"') for part in entry)
+        entries.append(entry)
+    return header.decode(), entries
