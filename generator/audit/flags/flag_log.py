@@ -357,10 +357,11 @@ class FlagLog:
                 state = FlagState.CLOSED if is_closed else FlagState.ANSWERED
                 note = ""
             if is_reply and not step.digest and digest not in digests:
-                note += (note and "。") + _(
+                no_digest = _(
                     "Line {line} of {file} has no digest, so it may refer to different rows "
                     "and does not close the flag; if it refers to the current rows, write {digest} there"
                 ).format(file=FLAG_LOG, line=step.line, digest=flag.digest)
+                note = join_texts(N_(". "), filter(None, (note, no_digest)))
         grown = _since_asked(flag, steps, digests) if asked_on and state is not FlagState.CLOSED else ""
         note = join_texts(N_(". "), filter(None, (grown, note, self._odd_day(self.steps[flag.id]))))
         return FlagStatus(state, asked_on, tuple(steps), tuple(old), note)

@@ -67,7 +67,7 @@ class RateBelowStandard(RateFlag):
             "{count} row is below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
             "{count} rows are below the county's standard, such as ¥{rate} per {unit} where ¥{due} is due.",
             row_count,
-        ).format(count=row_count, unit=rate.unit, due=money(due), rate=money(first.at.rate))
+        ).format(count=row_count, unit=translate_term(rate.unit), due=money(due), rate=money(first.at.rate))
         rows = tuple(paid_rate.draft.rows[0] for paid_rate, _due in short)
         is_likely = year != rate.year or due != grades[0]
         yield first.draft._replace(amount=missing, message=sentence, rows=rows, is_likely=is_likely)
