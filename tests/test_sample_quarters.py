@@ -98,7 +98,7 @@ def booked(citation: str, column: str, since: str = "") -> Decimal:
 
 
 @pytest.mark.parametrize("village", VILLAGES)
-def test_every_meeting_that_a_payment_names_is_on_record_and_came_before_the_ledger_went_up(village: str):
+def test_every_meeting_that_a_payment_names_is_on_record_in_time(village: str):
     held = {str(row["会议日"]) for row in all_rows(village, "meeting")}
     named = {
         (day, str(row["日期"]))

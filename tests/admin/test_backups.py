@@ -153,7 +153,7 @@ def test_a_target_that_takes_no_more_keeps_the_earlier_backup(server, monkeypatc
 
 
 @pytest.mark.soak
-def test_a_wrong_key_changes_nothing_and_a_killed_backup_or_restore_is_simply_repeated(server):
+def test_backup_and_restore_can_be_repeated_after_a_failure(server):
     kill_when(lambda: any((server.disk / "locks").iterdir()), "backup", server.store)
     assert "备份没有做完" in cunwu("doctor", server.store).stdout
     assert cunwu("backup", server.store).returncode == 0

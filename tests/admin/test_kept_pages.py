@@ -111,9 +111,7 @@ def test_a_kept_village_loses_its_expired_list_and_leaves_when_it_is_dropped(cou
     county.verify()
 
 
-def test_a_list_that_leaves_the_register_of_a_kept_village_is_reported_and_not_called_expired(
-    county: HookedServer,
-):
+def test_an_unregistered_list_of_a_kept_village_counts_as_withdrawn(county: HookedServer):
     MISTAKES["name of the file"](county)
     county.edit(REGISTER, POSTED_LIST, "")
 
@@ -242,7 +240,7 @@ def test_a_proposal_is_judged_again_when_the_main_branch_moves_onto_it(server: H
 
 
 @pytest.mark.soak
-def test_push_and_night_tell_of_kept_pages_and_the_night_fails_until_they_are_renewed(server: HookedServer):
+def test_sync_and_the_nightly_job_fail_while_old_pages_are_kept(server: HookedServer):
     server.append(OWN, 'household: "386"\n')
     server.commit()
     synced, night = cunwu("sync", cwd=server.root), server.night()

@@ -60,7 +60,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     return made
 
 
-def test_an_erased_receipt_is_logged_leaves_kept_releases_and_stays_erased_after_a_revert(local):
+def test_an_erased_receipt_stays_erased_after_a_revert(local):
     local.publish()
     (receipt,) = local.root.glob("receipts/*/*.jpg")
     picture = receipt.read_bytes()
@@ -81,7 +81,7 @@ def test_an_erased_receipt_is_logged_leaves_kept_releases_and_stays_erased_after
     assert "销毁了一张票据图像 图上有人脸" in local.run("verify", local.www / "current")
 
 
-def test_the_small_copies_of_an_erased_photograph_leave_the_site_and_all_kept_releases(local):
+def test_erasing_a_photograph_removes_its_thumbnails_everywhere(local):
     (receipt,) = local.root.glob("receipts/*/*.jpg")
     for schema in ("schemas/projects.yaml", "schemas/tenders.yaml"):
         shutil.copy(ROOT / schema, local.root / schema)
@@ -186,7 +186,7 @@ def test_a_restore_waits_for_the_purged_lists_that_an_auditor_s_log_names(server
 
 
 @pytest.mark.soak
-def test_a_new_server_publishes_no_stale_clone_of_lists_until_the_purge_is_done_again(server):
+def test_a_restored_server_refuses_unpurged_lists(server):
     stale = shutil.copytree(server.folder / "county-private", server.folder / "stale")
     assert purge(server, server.folder / "county-private", "--unsigned", "--push").returncode == 0
     (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")

@@ -25,7 +25,7 @@ def test_a_line_of_the_log_that_the_server_did_not_write_is_refused(tmp_path_fac
 
 
 @pytest.mark.soak
-def test_a_rollback_is_reported_on_the_corrections_page_and_its_line_may_be_pushed_by_hand(tmp_path_factory):
+def test_a_rollback_is_reported_on_the_corrections_page(tmp_path_factory):
     server = published_server(tmp_path_factory)
     server.edit(AUGUST, "维修水渠", "维修东渠")
     assert server.deliver().returncode == 0

@@ -285,9 +285,7 @@ def test_a_commit_does_not_repeat_the_warning_of_a_row_that_it_leaves_alone(coun
     assert "[extra-unshown]" not in staged(county)
 
 
-def test_a_commit_gives_the_hint_of_like_errors_once_and_leaves_git_commands_to_the_reminder(
-    county: NewCounty,
-):
+def test_a_commit_prints_no_repeated_advice(county: NewCounty):
     county.write(AUGUST, LEDGER.replace("8000", "8OOO").replace("50000", "5OOOO"))
 
     report = staged(county, code=1)
@@ -297,7 +295,7 @@ def test_a_commit_gives_the_hint_of_like_errors_once_and_leaves_git_commands_to_
     assert "再提交" not in report
 
 
-def test_check_refuses_the_personal_data_that_a_commit_would_refuse_and_stages_nothing(county: NewCounty):
+def test_check_refuses_new_personal_data_without_staging_it(county: NewCounty):
     stored = LEDGER.replace("修水渠", "慰问患癌症村民张大山")
     county.write(AUGUST, stored)
     objects = sorted((county.root / ".git/objects").rglob("*"))

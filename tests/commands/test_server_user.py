@@ -99,7 +99,7 @@ def test_every_file_of_a_server_belongs_to_the_user_who_takes_pushes(server: Pla
 
 @pytest.mark.soak
 @needs_root
-def test_the_night_publishes_with_what_cron_gives_it_and_nothing_when_nothing_changed(server: Place):
+def test_the_nightly_job_runs_in_the_environment_of_cron(server: Place):
     store = server.folder / "git/county.git"
     job = NightlyJob(store, store / "hooks/cunwu-night", NAME)
     line = job.cron_line(datetime(2026, 12, 21, tzinfo=UTC), with_user=False)

@@ -87,7 +87,7 @@ def standby(tmp_path: Path) -> Iterator[Standby]:
         yield Standby(process, name, tmp_path)
 
 
-def test_a_command_gets_its_askers_words_folder_variables_and_streams_and_gives_it_its_code(standby: Standby):
+def test_a_command_runs_as_if_its_caller_had_started_it(standby: Standby):
     asker = standby.ask("青石村", "--x")
 
     assert asker.communicate("输入\n") == (

@@ -27,7 +27,7 @@ def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
 
 
 @pytest.mark.parametrize("verb", ["auditor.verify", "clerk.sync_county", "county.check"])
-def test_a_verb_that_every_push_waits_for_starts_without_templates_checks_or_importer(verb: str):
+def test_the_commands_of_a_push_start_without_heavy_imports(verb: str):
     code = f"import sys, generator.commands.{verb}; print(*sys.modules)"
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
 

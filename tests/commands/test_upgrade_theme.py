@@ -15,7 +15,7 @@ from tests.support.sample import AS_OF
 THEME = "site_config/theme"
 
 
-def test_unedited_style_sheets_and_scripts_are_deleted_unless_an_edited_sheet_imports_them(tmp_path: Path):
+def test_unedited_assets_are_deleted_unless_still_imported(tmp_path: Path):
     for name in ("assets/cunwu.js", "styles/print.css", "styles/tokens.css"):
         written(tmp_path, f"{THEME}/{name}", (PACKAGE_THEME / name).read_text("utf-8"))
     written(tmp_path, f"{THEME}/assets/own.css", '@import "../styles/tokens.css";')

@@ -72,7 +72,7 @@ def test_the_log_and_the_comment_count_a_new_unit_in_a_schema(county: EditedCoun
     assert set(reports.amounts_involved(reports.comment(county))) == {amount}
 
 
-def test_a_table_that_a_schema_takes_offline_is_listed_with_all_its_published_figures(county: EditedCounty):
+def test_a_table_withdrawn_by_a_schema_is_listed_with_its_figures(county: EditedCounty):
     column = '  - {name: surcharge, type: number, unit: 元, step: "0.01"}\n'
     edit(county, SCHEMA, "fieldsMatch: superset\n", "")
     edit(county, SCHEMA, "primaryKey", f"{column}primaryKey")

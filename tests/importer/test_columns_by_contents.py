@@ -301,7 +301,7 @@ def test_of_two_headings_the_one_that_holds_the_field_s_name_is_taken():
 
 
 @pytest.mark.parametrize(("words", "is_asked"), [("青石村合同管理", False), ("河西乡 青石村合同", True)])
-def test_the_title_of_a_register_that_its_columns_identify_is_doubted_only_for_a_place(words, is_asked):
+def test_a_register_s_title_is_questioned_only_for_an_unknown_place(words, is_asked):
     report = imported(f"2026年{words}台账", CONTRACTS.format(area="2亩"))
 
     assert (len(report.placed), "sheet-words-unread" in told(report)) == (1, is_asked)

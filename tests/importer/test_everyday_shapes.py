@@ -142,7 +142,7 @@ def test_a_sum_in_words_below_a_list_is_no_person():
     assert len(report.placed[0].rows()) == 1
 
 
-def test_a_longer_heading_is_taken_for_the_one_column_that_it_names_and_that_is_reported():
+def test_a_longer_heading_is_matched_to_the_column_that_it_names():
     title = ["竹园村2026年资源登记簿"]
     heading = [
         "编号",

@@ -134,15 +134,22 @@ def test_numbered_rows_that_add_up_to_the_row_above_are_its_parts(marks: tuple[s
     assert column(report, "支出") == ["", "1800.00", "700.00"]
 
 
-def test_a_row_numbered_1_1_that_is_not_all_of_the_row_above_is_asked_about_or_settled_by_the_total():
-    rows = (*NUMBERED, "1-1|10月16日|付报刊费||400", "2|10月22日|付电费||700")
-
-    assert lines(sheet(BOOK, *rows), "sheet-row-doubt") == [5]
-    assert column(sheet(BOOK, *rows, "||合计||2900"), "支出") == ["", "1800.00", "400.00", "700.00"]
-    assert column(sheet(BOOK, *rows, "||合计||2500"), "支出") == ["", "1800.00", "700.00"]
+DOUBTFUL_SUBROW = (*NUMBERED, "1-1|10月16日|付报刊费||400", "2|10月22日|付电费||700")
 
 
-def test_cash_that_the_bank_books_in_two_entries_is_asked_about_and_one_answer_settles_all():
+def test_a_subrow_that_covers_part_of_its_row_is_questioned():
+    assert lines(sheet(BOOK, *DOUBTFUL_SUBROW), "sheet-row-doubt") == [5]
+
+
+def test_the_total_settles_whether_a_subrow_counts():
+    counted = sheet(BOOK, *DOUBTFUL_SUBROW, "||合计||2900")
+    left_out = sheet(BOOK, *DOUBTFUL_SUBROW, "||合计||2500")
+
+    assert column(counted, "支出") == ["", "1800.00", "400.00", "700.00"]
+    assert column(left_out, "支出") == ["", "1800.00", "700.00"]
+
+
+def test_one_answer_settles_a_deposit_booked_in_two_entries():
     rows = ("10-18|交信用社||3500", "10-19|甲场承包款|2000|", "10-19|乙场承包款|1500|")
     (error,) = errors(books(*rows))
 

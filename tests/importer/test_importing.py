@@ -354,7 +354,7 @@ def test_a_confirmed_mapping_is_remembered_for_the_next_month(root):
 
 
 @pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])
-def test_a_mapping_that_the_county_or_the_township_confirmed_holds_for_their_villages(root, file):
+def test_a_county_or_township_mapping_applies_to_its_villages(root, file):
     path = root / "mappings" / file
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text('finance: {columns: {"借": "收入"}}\n', encoding="utf-8")
@@ -440,7 +440,7 @@ def _asked(root: Path, *, village: str) -> GivenIdentity:
     return GivenIdentity(village=walk_county(load_config(root)).village_named(village))
 
 
-def test_a_category_given_for_the_whole_sheet_is_neither_that_of_the_carry_over_nor_of_income(root):
+def test_a_sheet_wide_expense_category_applies_only_to_expenses(root):
     rows = [[cells[:6] + cells[7:]] for cells in [HEADING, *ROWS]]
     said = ColumnMapping(constants={"类别": "其他支出"})
 

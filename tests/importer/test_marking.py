@@ -212,7 +212,7 @@ def test_the_same_copy_is_the_same_bytes():
     assert marked(content, "账.xls") == marked(content, "账.xls")
 
 
-def test_a_marked_copy_has_the_columns_that_the_sheet_lacks_with_their_words_to_choose():
+def test_a_marked_copy_adds_missing_columns_with_their_choices():
     rows = [["日期", "摘要", "收入", "支出", "余额"], ["2026-10-09", "收承包费", 100, None, 100.5]]
     content = xlsx([["青石村2026年10月收支明细账"], *rows], sheet="10月")
     config = county()[0]

@@ -73,7 +73,7 @@ def test_the_parts_of_a_payment_are_not_added_to_it():
 
 
 @pytest.mark.parametrize("row", ["10-09|其中：付三组分成||900", "10-12|其中：三组交来|900|"])
-def test_a_part_on_the_other_side_or_of_another_day_is_not_dropped_without_a_question(row: str):
+def test_a_part_with_another_side_or_date_is_not_dropped_silently(row: str):
     report = sheet(LEDGER, PLAIN[0], "10-09|收租金|3000|", row, "10-20|电费||100")
 
     assert errors(report) or "900.00" in (*column(report, "收入"), *column(report, "支出"))
@@ -263,7 +263,7 @@ def test_a_last_payment_that_empties_the_account_is_asked_about_whatever_its_wor
 
 
 @pytest.mark.parametrize("first", ["10-01|上月底信用社的款|130369.47|", "10-01|原有款|146744.53|"])
-def test_a_first_receipt_close_to_last_month_s_balance_is_asked_about_whatever_its_words(first: str):
+def test_a_first_receipt_near_the_last_balance_is_questioned(first: str):
     assert errors(sheet(LEDGER, PLAIN[0], first, *PLAIN[1:])) == ["C3:sheet-row-doubt"]
 
 
@@ -401,9 +401,7 @@ def test_debit_and_credit_are_read_in_the_sense_that_the_sheet_shows(heading: st
 
 
 @pytest.mark.parametrize(("credit", "debit"), [("甲", "乙"), ("收承包费", "付电费")])
-def test_debit_and_credit_are_asked_about_where_no_balance_or_title_shows_their_sense(
-    credit: str, debit: str
-):
+def test_debit_and_credit_are_questioned_when_nothing_explains_them(credit: str, debit: str):
     report = sheet(LEDGER, "日期|摘要|借方|贷方", f"10-09|{credit}||6000", f"10-20|{debit}|1600|")
 
     assert errors(report) == ["C2:sheet-sides-open", "D2:sheet-sides-open"]
@@ -480,7 +478,7 @@ def test_a_sound_ledger_shows_no_reminder():
     assert len(report.read_back()) > 3
 
 
-def test_a_month_without_balances_goes_on_from_the_month_before_it_in_the_same_import():
+def test_a_month_without_balances_continues_from_the_same_import():
     october = xlsx([[cell(text) for text in row.split("|")] for row in (LEDGER, *PLAIN)])
     november = xlsx(
         [

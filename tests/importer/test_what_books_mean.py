@@ -77,7 +77,7 @@ def test_two_deposits_of_cash_pair_with_their_sum_at_the_bank():
     assert lines(report, "sheet-transfer-alone") == []
 
 
-def test_a_transfer_that_no_account_receives_gets_a_reminder_unless_the_sheet_calls_it_so():
+def test_an_inferred_transfer_without_a_receiver_gets_a_reminder():
     ours = sheet(BOOK, PLAIN, "10-05|收承包费|600|", "10-12|提取现金||4000")
     hers = sheet(BOOK, f"{PLAIN}|类别", "10-05|收承包费|600||", "10-12|提取现金||4000|内部转账")
 

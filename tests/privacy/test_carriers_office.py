@@ -185,7 +185,7 @@ def test_a_file_without_leaks_is_clean(name: str, content: bytes):
     assert leaks(name, content) == []
 
 
-def test_a_member_of_an_old_document_is_read_as_plain_characters_and_the_rest_is_not_called_clean():
+def test_an_old_document_is_scanned_but_never_called_clean():
     content = files.ole({"WordDocument": f"请打 {PHONE}".encode("utf-16-le")})
 
     assert leaks("a.doc", content) == [

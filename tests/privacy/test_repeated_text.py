@@ -32,7 +32,7 @@ def test_each_repeat_of_an_object_with_a_leak_is_reported_at_its_line(tmp_path: 
     assert found(tmp_path, {"a.json": text}) == [("a.json", 2), ("a.json", 4), ("a.json", 6)]
 
 
-def test_a_row_that_was_harmless_in_one_table_is_judged_again_below_a_telling_heading(tmp_path: Path):
+def test_a_repeated_row_is_judged_again_under_another_heading(tmp_path: Path):
     pages = {"a.html": table("数量", "87654321"), "b.html": table("电话", "87654321")}
 
     assert found(tmp_path, pages) == [("b.html", 32)]
@@ -50,7 +50,7 @@ def test_a_number_that_one_scan_knew_as_an_office_is_a_leak_in_the_next(tmp_path
     assert [found(tmp_path, page, (MOBILE,)), found(tmp_path, page)] == [[], [("a.html", 1)]]
 
 
-def test_the_scan_of_a_site_finds_what_the_plain_scan_finds_however_often_texts_recur(tmp_path: Path):
+def test_the_site_scan_agrees_with_the_plain_scan_on_repeated_text(tmp_path: Path):
     values = ("无", "87654321", MOBILE, f"sha256:{'ab12' * 16}", f"sha256:{MOBILE}", "139****5670")
     for number, (key, value) in enumerate(product(("hash", "数量", "电话", MOBILE), values)):
         record = {"名称": "电话费", key: value, "rows": [value, {"hash": value}]}

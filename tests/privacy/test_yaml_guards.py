@@ -98,7 +98,7 @@ def test_a_name_among_totals_is_reported_at_its_line(more: str):
     ("name", "kind"),
     [("2026Q4.yaml", "unread-file"), ("2026Q4.pdf", "unread-file"), ("README.md", None), (".gitkeep", None)],
 )
-def test_an_unreadable_file_beside_the_commitments_is_refused_without_being_called_a_list(name, kind):
+def test_an_unreadable_file_beside_commitments_is_not_called_a_list(name, kind):
     assert kind_of(f"subsidy/{name}", "total: 3600\n") == kind
 
 

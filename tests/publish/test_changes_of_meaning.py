@@ -70,7 +70,7 @@ def test_a_change_of_words_has_the_reason_of_its_commit(county: ShownCounty):
     assert "8,060.00" in county.served(CORRECTIONS)
 
 
-def test_a_description_that_a_mapping_replaces_is_in_the_report_and_on_no_public_page(county: ShownCounty):
+def test_a_description_replaced_by_a_mapping_is_reported_privately(county: ShownCounty):
     mappings = f"{VILLAGE}/mappings.yaml"
     ledger = "日期,甲甲,乙乙,收入,支出\n2026-08-10,宴请冉启槐,一般开支,,400\n"
     mapping = "finance:\n  - headings: [日期, 甲甲, 乙乙, 收入, 支出]\n    columns: {甲甲: 摘要, 乙乙: ''}\n"

@@ -69,9 +69,7 @@ def test_a_wrong_balance_is_not_carried_into_the_next_month(county: ShownCounty)
     assert published(county) == []
 
 
-def test_an_amount_that_changes_behind_a_wrong_word_is_reported_by_the_balances_that_follow(
-    county: ShownCounty,
-):
+def test_an_amount_changed_in_a_held_table_is_reported_by_balances(county: ShownCounty):
     county.edit(AUGUST, "维修养护,,1000.00", "划转,,1300.00")
     county.edit(AUGUST, "维修水渠", "另一笔")
 

@@ -82,7 +82,7 @@ def damage_object(repo: Repo, name: str) -> None:
         pytest.param(damage_object, f"HEAD~1:{LEDGER}", FETCH, ("diff", "verify"), id="record-before"),
     ],
 )
-def test_an_unreadable_repository_is_reported_by_every_verb_that_needs_it_and_nothing_is_published(
+def test_a_damaged_repository_stops_every_command_that_needs_it(
     place: Place, damage: Callable[[Repo, str], None], pattern: str, advice: str, verbs: tuple[str, ...]
 ):
     packed(place.repo)
@@ -138,9 +138,7 @@ def test_a_branch_without_commits_beside_a_history_is_reported(tmp_path: Path):
         head_commit(repo.root)
 
 
-def test_a_last_commit_that_can_be_read_but_is_not_what_its_name_says_is_no_history_to_build_on(
-    tmp_path: Path,
-):
+def test_a_commit_that_does_not_match_its_hash_is_refused(tmp_path: Path):
     repo = Repo(tmp_path / "county")
     repo.commit("起点")
     digest = repo.git("rev-parse", "HEAD")

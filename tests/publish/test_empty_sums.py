@@ -17,7 +17,7 @@ from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import county_at
 
 
-def test_a_list_without_a_count_of_persons_states_none_and_still_agrees_with_its_seal(tmp_path: Path):
+def test_a_list_without_a_count_of_persons_states_none(tmp_path: Path):
     config = load_config(county_at(tmp_path))
     villages = walk_county(config).villages
     (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))

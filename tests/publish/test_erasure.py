@@ -176,7 +176,7 @@ def test_another_leak_in_the_history_does_not_keep_the_erasure_out(tmp_path: Pat
 
 
 @pytest.mark.soak
-def test_a_county_that_signs_every_commit_takes_an_erasure_of_a_file_named_after_somebody(tmp_path: Path):
+def test_a_file_name_can_be_erased_where_signatures_are_required(tmp_path: Path):
     server = open_server(tmp_path)
     written(server.clone.root, f"notes/{NAME}.txt", "备忘\n")
     changed(

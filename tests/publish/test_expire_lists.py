@@ -105,7 +105,7 @@ def test_expiring_twice_drops_nothing_more(root: Path):
     assert expire(root, "2026-03-10") == []
 
 
-def test_a_list_that_was_posted_only_after_its_correction_goes_when_that_posting_ends(root: Path):
+def test_a_list_posted_after_its_correction_expires_with_that_posting(root: Path):
     line = "补贴发放,2025Q4--elderly,2,更正,民政专干,监委会,2026-04-01,2026-04-02,2026-04-20,公开栏,漏报"
     path = root / REGISTER
     first = "(2025Q4--elderly,1,公开,[^,]*,[^,]*,[^,]*),[^,]*,[^,]*"

@@ -70,7 +70,7 @@ def test_a_publisher_to_a_branch_killed_on_the_way_leaves_the_branch_whole(place
 
 
 @pytest.mark.soak
-def test_a_publisher_to_another_machine_killed_on_the_way_leaves_what_is_served_there(place: Place):
+def test_a_killed_remote_publication_leaves_a_valid_site(place: Place):
     chance = Random(20261122)
     with ssh_server(place.work / "ssh") as (who, ssh):
         options = ("--rsync", f"{who}:{place.work}/far", "--ssh", ssh)

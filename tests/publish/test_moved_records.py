@@ -95,7 +95,7 @@ def test_an_opening_left_to_a_month_that_is_added_before_it_is_reported(county: 
     assert county.told() == [("2026年8月 财务收支", "改动", "30000.00")]
 
 
-def test_a_table_that_goes_to_another_village_is_withdrawn_with_its_amount_and_reason(county: ShownCounty):
+def test_a_table_moved_to_another_village_is_reported_as_withdrawn(county: ShownCounty):
     county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
     county.publish()
     (county.root / "content/qingxi/zhuyuan/finance").mkdir(exist_ok=True)

@@ -64,9 +64,7 @@ def logged(repo: Repo, target: Path, moment: datetime = NOW) -> LogFile:
 
 
 @pytest.mark.soak
-def test_a_publication_goes_online_without_opening_an_unchanged_table_or_another_village(
-    once_published: Path, tmp_path: Path
-):
+def test_a_publication_opens_no_unchanged_table_before_going_online(once_published: Path, tmp_path: Path):
     subprocess.run(["cp", "-a", f"{once_published}/.", str(tmp_path)], check=True)
     root, target = tmp_path / "county", tmp_path / "www"
     assert cunwu("publish", target, "--root", root).returncode == 0

@@ -81,7 +81,7 @@ def test_other_records_are_published_before_and_after_the_deletion(county: Count
 
 
 @pytest.mark.soak
-def test_an_oversized_register_or_new_table_is_not_a_correction_or_a_rewritten_history(county: County):
+def test_an_oversized_register_or_new_table_is_not_a_correction(county: County):
     september = f"{VILLAGE}/finance/2026-09.csv"
     county.write(september, LEDGER + UNSCANNED * 2_000_000)
     county.append(REGISTER, UNSCANNED * 2_000_000)

@@ -27,7 +27,7 @@ def test_a_list_that_is_withheld_and_sealed_again_is_reported_with_the_differenc
 
 @pytest.mark.soak
 @pytest.mark.parametrize("seals", [True, False])
-def test_a_list_that_is_deleted_and_comes_back_changed_is_reported_with_the_difference(tmp_path, seals):
+def test_a_deleted_list_that_returns_changed_reports_the_difference(tmp_path, seals):
     county = county_with_list(tmp_path, seals=seals)
     for folder in (f"{VILLAGE}/subsidy", Path(LIST).parent):
         shutil.rmtree(county.root / folder, ignore_errors=True)
@@ -55,7 +55,7 @@ def test_a_list_that_the_machine_lacked_comes_back_without_an_amount(tmp_path):
 
 
 @pytest.mark.soak
-def test_a_ledger_whose_unit_changed_while_it_was_held_back_is_reported_with_the_difference(tmp_path):
+def test_a_unit_changed_while_held_back_is_reported_on_return(tmp_path):
     county = ShownCounty(tmp_path)
     county.begin()
     schema = (county.root / "schemas/finance.yaml").read_text("utf-8")

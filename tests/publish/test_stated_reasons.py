@@ -177,7 +177,7 @@ def test_a_commit_that_only_makes_the_closing_agree_explains_the_amount_before_i
     assert county.reasons() == [({"抄反了"}, False)]
 
 
-def test_a_flag_says_that_a_part_has_no_reason_and_does_not_deny_the_reason_that_it_quotes(county: Edited):
+def test_a_flag_reports_a_partly_missing_reason(county: Edited):
     county.edit("3200", "2300")
     county.edit("850", "580", "抄反了")
     county.publish(DAY)

@@ -290,15 +290,16 @@ Number of seats: 2
 """
 
 
-def test_a_declaration_has_its_results_beside_the_votes_and_its_rejected_papers_below():
-    text = DECLARATION.format(total=6)
-
-    assert rows(text, "候选人", "姓名", "得票", "结果") == [
+def test_a_declaration_has_its_results_beside_the_votes():
+    assert rows(DECLARATION.format(total=6), "候选人", "姓名", "得票", "结果") == [
         ("Ann Hill", 312, "当选"),
         ("Bo Moor", 198, "未当选"),
         ("Cy Dale", 287, "当选"),
     ]
-    assert "(b) unmarked: 5\nTotal: 6" in read(text)[0].texts["说明"][0]
+
+
+def test_a_declaration_keeps_its_rejected_papers_as_a_note():
+    assert "(b) unmarked: 5\nTotal: 6" in read(DECLARATION.format(total=6))[0].texts["说明"][0]
 
 
 def test_the_total_of_rejected_papers_is_compared_with_their_own_rows():

@@ -135,7 +135,7 @@ def corrected(title: str, money: str, page: str) -> dict[str, object]:
     )._asdict()
 
 
-def test_the_page_of_corrections_has_the_largest_first_with_its_quarter_and_its_public_page():
+def test_the_page_of_corrections_lists_the_largest_first():
     link = "https://cunwu.example/b/finance/2026-08/#n002"
     counts = {state.value: 0 for state in ObligationStatus}
     summaries = [

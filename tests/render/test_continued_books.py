@@ -48,7 +48,7 @@ def test_only_the_difference_is_told_also_a_month_later(county, before: str, aft
     assert newest_books(data)[0].left_out == ""
 
 
-def test_a_book_that_begins_beside_the_divided_one_is_no_difference_and_each_closes_once(county):
+def test_a_new_book_beside_a_divided_one_is_not_a_difference(county):
     data = village(county, "余额;4800", ENTITIES)
 
     assert [(one.place.line, one.code) for one in data.items["finance"][1].findings] == [

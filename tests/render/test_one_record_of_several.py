@@ -74,9 +74,7 @@ def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
     assert len(lead.lines) == 2
 
 
-def test_a_stalled_project_that_the_next_table_lacks_stays_on_the_home_page_and_in_the_year(
-    county: SmallCounty,
-):
+def test_a_stalled_project_stays_visible_when_the_next_table_lacks_it(county: SmallCounty):
     row = "{},村集体,{},600,,,,某队,600,,100,,,,{},\n".format
     county.put("projects/2025.csv", PROJECTS + row("2025-01", "文化广场", "停工"))
     county.put("projects/2026.csv", PROJECTS + row("2026-01", "道路硬化", "施工中"))

@@ -25,7 +25,7 @@ SALT = "2026-08-18,购防冻盐,办公费,,2700,{}\n"
     ],
     ids=["running balances", "a closing", "the next opening", "a derived opening", "no balance"],
 )
-def test_equal_payments_are_called_duplicates_only_if_no_stated_balance_includes_both(
+def test_equal_payments_are_doubted_unless_a_balance_includes_both(
     county: SmallCounty, balances: tuple[str, str], september: str, is_doubted: bool
 ):
     county.put("finance/2026-08.csv", HEAD + OPENING + "".join(map(SALT.format, balances)))

@@ -224,7 +224,7 @@ def test_a_summary_has_the_newest_run_of_missing_months_where_no_deadline_binds(
     assert ledger == ("财务收支", "2026-03", "2026-05", True)
 
 
-def test_a_township_asks_for_no_posting_where_registering_is_optional_and_vouches_for_none():
+def test_a_township_page_omits_postings_where_they_are_optional():
     villages = [packed(slug="a", name="甲村", counts={"posted": 3}, undated=2)]
     township = Township("yunxi", "云溪镇", "")
     renderer = Renderer(ROOT / "site_config" / "theme")

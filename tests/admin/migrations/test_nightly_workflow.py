@@ -31,7 +31,7 @@ def workflow(name: str, language: str = SOURCE) -> dict[Any, Any]:
 
 
 @pytest.mark.parametrize("language", [SOURCE, ENGLISH])
-def test_only_the_nightly_workflow_has_a_schedule_and_it_can_start_itself_by_its_name(language: str):
+def test_only_the_nightly_workflow_has_a_schedule(language: str):
     main = workflow("github.yml", language)
     nightly = workflow("github-nightly.yml", language)
 
@@ -197,7 +197,7 @@ def test_adding_only_the_nightly_workflow_does_not_ask_for_a_new_wheel(county: P
 
 
 @pytest.mark.slow
-def test_a_released_county_with_an_edited_workflow_is_told_what_to_do_until_it_is_done(tmp_path: Path):
+def test_upgrade_explains_how_to_split_an_edited_workflow(tmp_path: Path):
     root = unpack_county("359aa3a77-english", tmp_path).root
     lines = [*(root / GITHUB_WORKFLOW).read_text("utf-8").splitlines(keepends=True), "# ours\n"]
     (root / GITHUB_WORKFLOW).write_text("".join(lines), "utf-8")

@@ -159,9 +159,7 @@ def test_a_pipeline_in_a_fresh_clone_gets_lists_and_receipts_from_a_plain_host(o
 
 
 @pytest.mark.soak
-def test_a_server_signs_with_its_own_key_once_it_is_listed_also_where_git_distrusts_bare_repositories(
-    office: Office,
-):
+def test_a_server_signs_even_where_git_distrusts_bare_repositories(office: Office):
     strict = {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": "safe.bareRepository"}
     strict = left_alone() | strict | {"GIT_CONFIG_VALUE_0": "explicit"}
     words = [sys.executable, "-m", "generator.cli", "install-server", office.store, office.www, "--no-night"]

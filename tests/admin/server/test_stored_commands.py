@@ -126,7 +126,7 @@ def test_the_released_hooks_refuse_a_leak_and_remove_an_expired_list(
 
 
 @pytest.mark.slow
-def test_a_purge_under_the_released_hooks_ends_at_night_and_lists_wait_for_install_server(tmp_path: Path):
+def test_released_hooks_finish_a_purge_but_need_reinstalling_for_lists(tmp_path: Path):
     office = Office(tmp_path)
     install_released_hooks(office.store)
     office.post_list()

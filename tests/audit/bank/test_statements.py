@@ -400,7 +400,7 @@ def test_a_correction_takes_away_the_marks_that_rest_on_it(tmp_path, old, new, m
     assert village.marked() == marked
 
 
-def test_a_correction_of_a_cheque_from_before_the_first_statement_takes_the_mark_away(tmp_path):
+def test_correcting_an_earlier_cheque_removes_the_reconciled_mark(tmp_path):
     entries = ("2026-01-05,修水渠,维修养护,,{}", "2026-01-30,买水泥,工程建设,,{}")
     village = Village(tmp_path, *map(str.format, entries, (5650, 3000)))
     village.bring(export(export_rows(OPENING - 5650, [("2026-02-02", -3000, "")])), Override.WHOLE)
@@ -423,7 +423,7 @@ def test_a_stored_statement_that_was_edited_is_not_believed(village, tmp_path):
 WORKS = "付示范建筑公司工程款,工程建设,,48650.00"
 
 
-def test_a_statement_that_does_not_join_questions_the_mark_before_it_and_takes_it_away(village):
+def test_a_gap_between_statements_removes_the_reconciled_mark(village):
     village.bring(export(ROWS))
     february = export(export_rows(Decimal("4971337.60"), [("2026-02-25", 3, "结息")]))
 
@@ -457,7 +457,7 @@ def test_lines_of_two_accounts_are_no_transfer_if_one_names_an_outsider(village,
 
 
 @pytest.mark.parametrize("words", ["现金支取@示范建筑公司", "工程款@周某"])
-def test_a_statement_with_other_words_or_parties_is_another_and_can_replace_the_first(tmp_path, words):
+def test_a_reworded_statement_is_accepted_only_as_a_replacement(tmp_path, words):
     village = Village(tmp_path, *ENTRIES, f"2026-01-14,{WORKS}")
     first, second = (
         export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, said)]))

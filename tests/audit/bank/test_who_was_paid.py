@@ -78,7 +78,7 @@ def test_a_flag_keeps_its_id_when_the_bank_gives_another_party(tmp_path):
     assert first.digest != second.digest
 
 
-def test_a_large_sum_that_an_officer_had_overnight_is_asked_about_though_called_a_reversal(tmp_path):
+def test_a_reversed_large_transfer_to_an_officer_is_questioned(tmp_path):
     moves = [("2026-01-05", -80000, f"转账@{OFFICER}"), ("2026-01-08", 80000, f"冲正@{OFFICER}")]
 
     assert looked_at(tmp_path, [], moves)[0]["only-at-bank"].amount == 80000

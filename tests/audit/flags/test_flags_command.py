@@ -150,7 +150,7 @@ def test_a_correction_keeps_its_row_when_an_uncommitted_one_moves_it(root: Path)
         ((PAPER, PIPES, "2026-09-21,买扫帚,办公费,,45.00"), [None]),
     ],
 )
-def test_an_older_correction_keeps_its_row_id_and_digest_or_says_that_the_row_is_lost(
+def test_a_correction_flag_tracks_its_row_through_later_edits(
     root: Path, later: tuple[str, ...], lines: list[object]
 ):
     correct(root, PAPER, PIPES, FREIGHT)

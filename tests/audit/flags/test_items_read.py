@@ -42,7 +42,7 @@ def test_withholding_one_item_of_an_honest_village_raises_no_flag_without_the_ca
 
 
 @pytest.mark.parametrize(("item", "caveat"), [("land_compensation", "「征地补偿」"), ("contracts", "")])
-def test_a_payment_without_a_meeting_names_only_a_withheld_table_that_could_excuse_it(tmp_path, item, caveat):
+def test_a_caveat_names_only_a_relevant_withheld_table(tmp_path, item, caveat):
     shares = {"项目": "高速征地", "收到": 105300, "集体留用": 0, "分配到户": 105300, "未分配": 0}
     shares |= {"补偿种类": "土地补偿费", "面积": 5, "涉及户数": 12, "决定会议": "2026年2月10日成员大会"}
     let = {"标的": "四组果园", "承包方": "施果林"}

@@ -18,7 +18,7 @@ from tests.support.sample import AS_OF
 WAGES = "2026-06-15,发6月村干部误工补贴,干部报酬,,450,"
 
 
-def test_a_spot_check_names_the_largest_first_and_leaves_out_what_is_flagged_or_in_a_table(tmp_path):
+def test_a_spot_check_lists_unexamined_payments_largest_first(tmp_path):
     books = booked(
         tmp_path,
         {"projects/2026.csv": project(7_310, 7_310)},

@@ -44,7 +44,7 @@ def test_a_voucher_number_that_two_entities_use_means_the_entity_of_the_reversal
     assert amounts == ["村集体 800", "村委会 0"]
 
 
-def test_an_equal_payment_of_another_entity_does_not_make_a_reversal_uncertain_on_pages(tmp_path: Path):
+def test_a_reversal_ignores_an_equal_payment_of_another_entity(tmp_path: Path):
     books = july(
         tmp_path,
         "2026-07-05,记-001,修水渠,村集体,银行,维修养护,,800,,",

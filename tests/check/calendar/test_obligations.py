@@ -160,9 +160,7 @@ def test_a_new_village_owes_from_its_first_full_period(tmp_path: Path):
         ("election/2026-01-10.yaml", ["2026-04"]),
     ],
 )
-def test_a_village_that_was_added_later_owes_from_that_month_or_the_items_first_record(
-    tmp_path: Path, file: str, owed: list[str]
-):
+def test_a_new_village_owes_records_only_from_its_start(tmp_path: Path, file: str, owed: list[str]):
     village = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nadded_on: "2026-04-20"\n'
     root = written(county_at(tmp_path), "content/dong/he/village.yaml", village)
     if file:

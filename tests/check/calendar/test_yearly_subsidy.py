@@ -24,7 +24,7 @@ AFTER_THE_YEAR = date(2027, 3, 1)
     ],
     ids=["no list", "yearly", "of another year", "beside quarterly lists"],
 )
-def test_a_yearly_list_stands_for_its_quarters_unless_the_village_has_quarterly_lists_too(
+def test_a_yearly_list_covers_quarters_unless_quarterly_lists_exist(
     tmp_path: Path, stems: tuple[str, ...], missing: list[str]
 ):
     county = SmallCounty(tmp_path)

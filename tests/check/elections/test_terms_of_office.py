@@ -73,7 +73,7 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
         ("2026-01-07", "chongqing", ["公布日:too-late"]),
     ],
 )
-def test_the_audit_is_announced_before_the_election_and_in_chongqing_before_its_committee(
+def test_the_deadline_of_the_leaving_audit_depends_on_the_profile(
     tmp_path: Path, told: str, profile: str, codes: list[str]
 ):
     root = county_at(tmp_path, EXAMPLES / "good" / "election-with-every-column")

@@ -100,7 +100,7 @@ def test_junit_of_a_sound_county_has_one_case_that_passed():
     assert [case.get("name") for case in root.iter("testcase")] == ["没有发现问题"]
 
 
-def test_markdown_begins_with_the_line_by_which_it_is_found_again_also_after_the_pass():
+def test_a_markdown_report_always_begins_with_its_marker():
     some, none = (markdown_report(findings, "检查", "一句话") for findings in (FOUND, []))
 
     assert some.splitlines()[0] == none.splitlines()[0] == MARKER

@@ -121,9 +121,7 @@ def test_paper_is_what_was_asked_for_and_one_font_is_embedded(
     assert {"/FontFile3", "/FontFile2"} & set(descendant[0].get_object()["/FontDescriptor"].get_object())
 
 
-def test_a_list_whose_display_is_over_is_printed_without_names_and_the_clerk_is_informed(
-    addressed: Path, tmp_path: Path
-):
+def test_an_expired_list_is_printed_without_names(addressed: Path, tmp_path: Path):
     done = cunwu("poster", "qingshi", "2026Q1--farmland", "--out", tmp_path, "--root", addressed)
     text = "\n".join(texts_of(tmp_path / "qingshi-subsidy-2026Q1--farmland-a4.pdf"))
     private = addressed / "content_private/qingxi/qingshi/subsidy/2026Q1--farmland.csv"

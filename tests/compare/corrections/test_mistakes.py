@@ -101,7 +101,7 @@ def county(request: pytest.FixtureRequest, tmp_path: Path) -> County:
     return County(request.param(tmp_path / "county"))
 
 
-def test_an_opening_and_a_statement_that_follow_a_second_part_on_later_days_add_nothing(county: County):
+def test_later_changes_that_follow_a_correction_add_no_mistake(county: County):
     county.change("2026-10-11", {SECOND_PART: second_part(230)})
     county.change("2026-10-12", {OCTOBER: october(390)})
     county.change("2026-10-13", {STATEMENT: statement(230)})
@@ -109,7 +109,7 @@ def test_an_opening_and_a_statement_that_follow_a_second_part_on_later_days_add_
     assert county.mistakes() == [(SECOND_PART, 90)]
 
 
-def test_a_restated_idle_balance_adds_nothing_if_its_book_is_corrected_later_that_day(county: County):
+def test_an_idle_balance_restated_before_its_book_adds_no_mistake(county: County):
     county.register(*POSTINGS, posting("财务收支", "2026-09--3"))
     county.change("2026-10-09", {GROUP: group_book(spent=40)})
 

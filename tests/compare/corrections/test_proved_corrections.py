@@ -67,7 +67,7 @@ def test_a_second_change_of_the_day_does_not_take_the_reason_and_review_of_the_f
     assert county.told() == ["changed 2026-10-11", "changed 2026-10-11 抄错了"]
 
 
-def test_a_line_that_is_published_by_itself_explains_no_change_and_has_the_day_of_the_log(county: Audited):
+def test_a_register_line_published_later_explains_no_earlier_change(county: Audited):
     county.put(*RIGHT)
     county.step("2026-10-11")
     county.county.register(LINE, DECLARED)

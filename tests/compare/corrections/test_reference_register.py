@@ -160,9 +160,7 @@ def test_the_links_of_an_older_release_stay_as_it_last_showed_them(ledger: Ledge
         ("liuhe finance 2026-09 3", "买油漆"),
     ],
 )
-def test_the_log_takes_a_reference_for_its_entry_and_a_bare_number_for_the_present_row(
-    ledger: Ledger, asked: str, label: str
-):
+def test_the_log_tells_a_reference_from_a_bare_row_number(ledger: Ledger, asked: str, label: str):
     ledger.correct("结转 涵管 油漆")
 
     assert [row["label"] for row in open_county(ledger.county.root).log(asked)] == [label]

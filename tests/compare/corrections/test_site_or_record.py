@@ -99,7 +99,7 @@ def test_a_page_whose_record_may_read_differently_stays_a_correction(
     assert (change.files, change.corrected) == ((), 1)
 
 
-def test_an_older_entry_stays_a_correction_once_its_template_is_found_to_alter_a_figure(config):
+def test_a_template_later_found_to_alter_figures_is_a_correction(config):
     page = changed_page(config, LEDGER, "look", "", "look=abc")
     later = LoggedLine(3, DAY, DAY, shown={LEDGER: "look=abc,altered=yes"})
     older = SetupTransition(LoggedLine(2, DAY, DAY), {"setup": "a"}, {"setup": "b"}, config)

@@ -130,7 +130,7 @@ def test_a_balance_that_followed_is_no_change_but_a_typed_opening_is(county: Log
     assert county.cells("柳河村 finance 2026-10 1") == [("changed", {"结余": ["7550.00", "8000.00"]})]
 
 
-def test_a_balance_that_follows_in_a_later_commit_is_no_change_until_it_is_typed_back(county: Logged):
+def test_a_carried_balance_is_logged_only_once_it_is_typed_back(county: Logged):
     def carry(day: str, opening: int, month: str) -> None:
         county.county.put(f"finance/2026-{month}.csv", ledger(STAMPS, opening=opening, month=month))
         county.records.commit(day)

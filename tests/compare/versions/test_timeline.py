@@ -127,7 +127,7 @@ def test_a_merge_s_own_reason_goes_before_its_branch_s(records: Records):
     assert told(timeline(records).of(LEDGER))[1:] == [("2026-02-05", "报账员", "抄错")]
 
 
-def test_a_change_that_came_to_the_main_line_before_a_branch_did_is_not_reported_twice(records: Records):
+def test_a_change_before_a_merge_is_reported_once(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
     records.git("checkout", "--quiet", "-b", "late")

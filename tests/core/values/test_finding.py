@@ -87,7 +87,7 @@ def test_a_law_holds_a_record_back_only_for_what_cannot_be_true():
     assert errors == ARITHMETIC
 
 
-def test_nothing_that_rests_on_a_statute_holds_a_record_back_but_a_display_that_ends_before_it_begins():
+def test_display_order_is_the_only_statute_finding_that_is_an_error():
     assert {code for code, w in STATUTES.items() if w.severity == "error"} == {"display-order"}
 
 

@@ -73,7 +73,7 @@ def test_the_files_stand_with_the_hash_that_sha256sum_prints():
     }
 
 
-def test_a_manifest_has_the_bytes_and_the_root_that_it_had_when_sites_were_first_published():
+def test_a_manifest_keeps_its_released_bytes():
     manifest = Manifest({"青石/a.html": "0" * 64}, {"b.json": "1" * 64}, {"engine": "0.1 测试"})
     root = "86d3bb4f742a44013e44adf76719df87e99d9c02bb678a00c795277d7b85d666"
 

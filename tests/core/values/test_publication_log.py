@@ -186,9 +186,7 @@ def test_the_log_holds_and_goes_on_whatever_a_clock_wrote(moments: list[datetime
 @pytest.mark.parametrize(
     ("wrong", "first"), [(2099, "2026-11-22"), (1970, "2026-11-22"), (2027, "2026-11-22")]
 )
-def test_the_day_of_a_first_publication_is_never_after_a_later_one_nor_before_there_were_logs(
-    wrong: int, first: str
-):
+def test_a_wrong_clock_does_not_move_the_date_of_publication(wrong: int, first: str):
     entries, _wrong = read_log(log_at(MOMENT, MOMENT.replace(year=wrong), MOMENT))
 
     assert {day.isoformat() for day in days_of(entries)} == {first}

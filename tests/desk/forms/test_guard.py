@@ -131,7 +131,7 @@ def test_a_kept_page_opens_only_in_its_session_and_for_half_an_hour(desk: Desk):
     assert "不再保留" in administrator.follow(administrator.get(address)).text
 
 
-def test_a_refused_question_keeps_its_text_in_both_languages_and_says_that_its_file_is_lost(desk: Desk):
+def test_a_refused_answer_keeps_its_text_but_not_its_file(desk: Desk):
     auditor = desk.person("auditor", "qingxi")
     flag = auditor.post(ROW, hidden_fields(auditor.get(ROW), ROW) | {"text": "为什么这样多"}).onward
     form = hidden_fields(auditor.get(flag), flag) | {"step": "ANSWER", "text": "电话 13812345678"}

@@ -52,7 +52,7 @@ def test_a_desk_in_use_keeps_its_accounts_and_mends_an_older_or_damaged_copy(tmp
         assert "审计".encode() in paths.accounts_copy.read_bytes()
 
 
-def test_accounts_keys_and_waiting_lists_come_back_but_no_session_invitation_or_draft(tmp_path_factory):
+def test_a_restore_brings_back_only_the_lasting_data_of_the_desk(tmp_path_factory):
     server, lists = server_with_lists(tmp_path_factory)
     paths = DeskPaths(server.store)
     desk = with_clerk(paths.home)

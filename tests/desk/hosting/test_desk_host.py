@@ -78,9 +78,7 @@ def test_the_desk_learns_the_real_address_and_its_own_host_and_gets_a_large_file
 
 @pytest.mark.soak
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
-def test_a_huge_file_and_a_stopped_desk_are_answered_in_chinese_and_no_log_has_an_invitation(
-    kind: str, tmp_path: Path
-):
+def test_the_web_server_handles_errors_without_logging_invitations(kind: str, tmp_path: Path):
     with front(kind, tmp_path, str(free_port())) as server:
         huge = server.ask("/works", b"", Content_Length=str(321 * 1024**2))
         stopped = server.ask(f"/invitation/{TOKEN}", b"password=x")

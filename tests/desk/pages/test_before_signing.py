@@ -103,7 +103,7 @@ def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
 
 
 @pytest.mark.soak
-def test_both_are_told_of_a_receipt_and_a_question_on_a_row_that_became_another_payment(tmp_path):
+def test_a_reused_row_warns_about_its_receipt_and_question(tmp_path):
     county = register_county(tmp_path / "county")
     with (county / VILLAGE / "petitions/2026.csv").open("a", encoding="utf-8") as file:
         file.write(

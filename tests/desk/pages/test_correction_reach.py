@@ -110,7 +110,7 @@ def test_a_stated_closing_is_replaced_only_with_consent(county: Path, files, ste
     assert f",本月结余,{closing[-9:-3].replace(',', '')}," in stored(county, stem)
 
 
-def test_a_correction_reaches_the_next_file_of_its_month_and_asks_nothing_about_openings(county: Path):
+def test_a_correction_updates_the_openings_of_later_files(county: Path):
     second = HEAD + "2026-07-16,上月结转,48800,\n2026-07-20,买纸,,30\n"
     august = HEAD + "2026-08-01,上月结转,48770,\n2026-08-10,付电费,,100\n"
     files = {"finance/2026-07": JULY, "finance/2026-07--2": second, "finance/2026-08": august}

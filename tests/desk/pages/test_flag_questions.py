@@ -76,9 +76,7 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     assert [log.steps[flag.id][0].names_others for log in logs] == [False, True]
 
 
-def test_an_answer_s_file_passes_the_privacy_guard_and_is_for_the_village_and_its_auditors(
-    desk: Desk, county: Path
-):
+def test_the_file_of_an_answer_is_scanned_and_kept_private(desk: Desk, county: Path):
     flag = planted_flag(pay_twice(county))
     own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
@@ -191,9 +189,7 @@ def test_a_flag_that_is_gone_is_kept_from_the_village_if_it_may_name_another(
     assert may_name_others(gone, red_flags_of(sample_config())) is expected
 
 
-def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_with_a_reason(
-    clerk: Clerk, county: Path
-):
+def test_a_questioned_flag_stays_listed_until_it_is_closed(clerk: Clerk, county: Path):
     flag = planted_flag(pay_twice(county))
     address = f"/flags/of/qingshi/{flag.id}"
     send(clerk, address, step="ASK")
@@ -208,9 +204,7 @@ def test_a_flag_that_goes_after_the_question_stays_listed_until_it_is_closed_wit
 
 
 @pytest.mark.soak
-def test_a_flag_that_was_answered_and_closed_after_its_fix_opens_when_the_fix_is_undone(
-    clerk: Clerk, county: Path
-):
+def test_a_closed_flag_reopens_when_its_fix_is_undone(clerk: Clerk, county: Path):
     flag = planted_flag(pay_twice(county))
     address, before = f"/flags/of/qingshi/{flag.id}", (county / LEDGER).read_bytes()
     send(clerk, address, step="ASK")

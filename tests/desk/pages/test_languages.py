@@ -207,7 +207,7 @@ def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
             assert found == [[phrases[0]], [phrases[1]]], address
 
 
-def test_a_template_translates_messages_but_neither_typed_text_nor_the_values_of_fields():
+def test_a_template_translates_only_messages():
     environment = Environment(autoescape=True)
     add_wording(environment)
     template = environment.from_string(
@@ -387,7 +387,7 @@ def test_the_questions_name_villages_in_latin_letters_for_an_english_reader(cler
     assert "青石村" not in text
 
 
-def test_a_proposed_category_is_shown_in_the_reader_s_language_and_sent_as_it_is_stored(clerk):
+def test_a_proposed_category_is_translated_only_for_display(clerk):
     clerk.get("/language/en")
     rent = INCOME.replace("发包收入", "").replace("收鱼塘承包费", "Hall hire")
 

@@ -60,7 +60,7 @@ def december(county: Path) -> None:
     git(county, "commit", "--quiet", "--all", "--message=年底")
 
 
-def test_an_opening_that_differs_across_a_gap_is_shown_to_both_and_bars_a_nil_between(december, desk: Desk):
+def test_a_differing_opening_bars_a_nil_return_for_the_gap(december, desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     assert 'value="finance/2026-12"' in clerk.get("/nil?village=qingshi").html
     clerk.follow(clerk.post("/nil", NIL))

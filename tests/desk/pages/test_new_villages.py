@@ -124,7 +124,7 @@ def test_the_english_form_names_its_action_and_puts_no_article_before_a_name(des
     assert "Nothing was added: Upper Mill Village already exists in" in page.text
 
 
-def test_where_every_change_needs_a_reviewer_the_desk_adds_no_village_and_says_who_does(desk, county):
+def test_the_desk_adds_no_village_where_sign_off_is_required(desk, county):
     start = with_settings(county, "county.yaml", "sign_off: required\n")
     administrator = desk.person("administrator")
 

@@ -49,7 +49,7 @@ def test_a_push_sends_main_and_what_waits(village: DeskCounty, far: Repo):
     assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
-def test_a_submission_from_one_machine_is_signed_off_on_another_and_the_first_sees_it(
+def test_a_submission_can_be_signed_off_on_another_machine(
     village: DeskCounty, township: DeskCounty, far: Repo
 ):
     handed = village.hand_in()
@@ -106,9 +106,7 @@ def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskC
 
 
 @pytest.mark.soak
-def test_two_machines_that_changed_the_same_table_keep_both_until_one_takes_its_own_back(
-    village: DeskCounty, township: DeskCounty
-):
+def test_a_conflict_between_two_machines_loses_neither_table(village: DeskCounty, township: DeskCounty):
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
     one = village.sign_off(village.hand_in().name, first)
     other = township.table(content=township.read(FINANCE) + b"\n")

@@ -181,7 +181,7 @@ def test_a_villages_clerk_gets_neither_the_townships_hidden_sheet_nor_its_draft(
     assert ("修水渠" in page.html, "底稿" in page.html, "全镇" in page.html) == (True, False, False)
 
 
-def test_an_identity_number_in_a_column_that_was_not_taken_is_neither_shown_nor_handed_out(desk):
+def test_an_original_hides_the_identity_numbers_of_an_unused_column(desk):
     clerk, number = desk.person("clerk"), "11010519491231002X"
     sheet = f"编号,组,户主,身份证号,金额\n001,一组,田某甲,{number},300.00\n合计,,,,300.00\n".encode()
     hand_in(clerk, clerk.put_in("青石村2026年第四季度高龄津贴.csv", sheet))

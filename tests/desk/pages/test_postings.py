@@ -52,9 +52,7 @@ class Village:
         return address
 
 
-def test_a_list_is_displayed_by_the_posting_of_its_correction_and_the_desk_says_no_more_than_is_served(
-    county: Path, tmp_path: Path
-):
+def test_the_desk_reports_a_corrected_list_as_it_is_served(county: Path, tmp_path: Path):
     village = Village(county, tmp_path, is_posted=False)
     clerk, supervisor, address = village.clerk, village.supervisor, village.correct()
     assert "data-until" not in village.publish()
@@ -78,9 +76,7 @@ def test_a_list_is_displayed_by_the_posting_of_its_correction_and_the_desk_says_
 
 
 @pytest.mark.soak
-def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_one_along(
-    county: Path, tmp_path: Path
-):
+def test_reverting_a_corrected_list_restores_its_earlier_posting(county: Path, tmp_path: Path):
     village = Village(county, tmp_path, is_posted=True)
     before = village.register.read_bytes()
     clerk, supervisor, address = village.clerk, village.supervisor, village.correct()
@@ -99,9 +95,7 @@ def test_a_corrected_list_keeps_its_earlier_posting_and_a_revert_takes_the_new_o
 
 
 @pytest.mark.soak
-def test_days_that_are_signed_again_bring_the_names_back_and_the_page_says_that_they_changed(
-    county: Path, tmp_path: Path
-):
+def test_signing_new_display_dates_brings_the_names_back(county: Path, tmp_path: Path):
     village = Village(county, tmp_path, is_posted=False)
     supervisor, address = village.supervisor, village.correct()
     past = {"posted_from": "2026-10-01", "posted_to": "2026-10-16"}

@@ -59,7 +59,7 @@ def ticks(page: Page) -> list[str]:
     return re.findall(r'name="ticked" value="([^"]*)"', page.html)
 
 
-def test_the_supervisor_signs_the_very_totals_of_the_built_page_also_after_a_correction(desk, county):
+def test_the_supervisor_signs_the_totals_of_the_built_page(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     corrected = (*BUSY[:-1], BUSY[-1].replace("60.00,43267.81", "90.00,43237.81"))
 
@@ -103,7 +103,7 @@ def test_the_reviewer_gets_the_reading_of_each_account_to_compare_with_its_passb
 
 
 @pytest.mark.soak
-def test_the_largest_payment_and_one_without_a_receipt_are_pointed_out_and_can_be_ticked(desk):
+def test_the_review_points_out_payments_that_deserve_a_look(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     digger = "004,2026-10-12,记-003,付挖机台班费,村集体,银行,工程建设,,800.00,613903.18,"
     page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE, digger))
@@ -236,7 +236,7 @@ def test_a_returned_paper_comes_back_with_the_reason_and_the_clause_that_changed
 
 
 @pytest.mark.soak
-def test_an_approved_correction_still_shows_its_change_and_no_return_from_before_the_publication(desk):
+def test_an_approved_correction_shows_only_its_own_history(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     dearer = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")
     for row, act in ((EXPENSE, "return"), (EXPENSE, "pass"), (dearer, "pass")):

@@ -168,7 +168,7 @@ def test_the_review_says_which_column_the_clerk_took_for_money_in(clerk: Clerk, 
     assert ["哪天" in text for text in english if "“Date”" in text] == [True]
 
 
-def test_the_review_lists_a_column_that_was_left_out_and_a_row_that_was_called_an_entry(clerk: Clerk):
+def test_the_review_lists_the_answers_that_the_clerk_gave(clerk: Clerk):
     sheet = ledger().decode("gbk").replace("备注", "杂项").replace("614703.18,", "614703.18,甲类")
     draft = clerk.put_in("账.csv", sheet.encode())
     for route, answer in (

@@ -93,9 +93,7 @@ def test_a_later_correction_does_not_give_out_the_number_of_a_questioned_last_ro
     assert [row["序号"] for row in rows_of(county, "finance", "2026-10")] == ["001", "002", "004"]
 
 
-def test_a_ledger_that_returns_after_a_revert_needs_a_reason_and_leaves_the_questioned_number_alone(
-    desk, county
-):
+def test_a_ledger_submitted_after_a_revert_is_a_correction(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
     clerk.post(f"{address}/undo", {"reason": "交错了"})

@@ -253,7 +253,7 @@ def test_village_rules_are_read_from_a_text_and_shown_beside_it(clerk: Clerk, na
     assert "删掉的话" not in page.text
 
 
-def test_an_election_s_result_pasted_from_a_sheet_fills_its_list_and_keeps_what_was_typed(clerk: Clerk):
+def test_pasted_election_results_fill_the_list_of_candidates(clerk: Clerk):
     table = "候选人\t职务\t得票数\t是否当选\n甲氏青松\t主任\t421\t是\n乙氏石岩\t主任\t251\t否\n"
     typed = {"名称": "换届选举", "选举日": "2026-11-08"}
 

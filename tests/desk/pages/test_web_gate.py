@@ -66,7 +66,7 @@ def test_an_invitation_is_good_once_and_then_the_phone_is_known(clerk: Clerk):
     assert invitation(clerk) != address
 
 
-def test_a_phone_is_warned_that_the_line_is_not_encrypted_and_gets_no_invitation_to_pass_on(clerk: Clerk):
+def test_a_phone_is_treated_as_an_unencrypted_connection(clerk: Clerk):
     phone = phone_of(clerk)
     phone.get(invitation(clerk))
     page = phone.get("/")

@@ -34,9 +34,7 @@ def is_asked(clerk: Clerk) -> bool:
     return "付路肩款" in clerk.get("/links/qingshi").text.partition("已经补记的")[0]
 
 
-def test_one_click_links_a_published_entry_without_a_correction_and_can_be_taken_back(
-    clerk: Clerk, county: Path
-):
+def test_a_published_entry_is_linked_and_unlinked_without_a_commit(clerk: Clerk, county: Path):
     assert is_asked(clerk)
 
     clerk.post("/links/qingshi", {"entry": ENTRY, "link": "项目 2026-02"})

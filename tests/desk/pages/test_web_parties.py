@@ -170,7 +170,7 @@ def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk)
     assert "也换回这一份以前的" in clerk.post(address.replace("/review/", "/done/") + "/undo", asked).text
 
 
-def test_a_public_name_is_said_before_submitting_and_a_reviewer_is_told_rows_by_number(clerk: Clerk) -> None:
+def test_submitting_warns_of_a_public_name_and_a_repeated_row(clerk: Clerk) -> None:
     enrolled(clerk)
     again = EXPENSE.replace("003,", "004,").replace("记-002", "记-003").replace("614703", "613503")
     twin = EXPENSE.replace("003,", "005,").replace("记-002", "记-004").replace("614703", "612303")

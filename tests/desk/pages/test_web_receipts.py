@@ -478,10 +478,13 @@ def test_a_store_that_git_would_keep_is_refused(clerk: Clerk, county: Path):
     assert stored(county) == []
 
 
-def test_lists_of_persons_have_no_receipts_and_whole_periods_are_for_the_command_line(clerk: Clerk):
+def test_lists_of_persons_have_no_receipts(clerk: Clerk):
     page = clerk.get("/receipts?village=qingshi")
+
     assert "补贴" not in page.text
 
+
+def test_the_receipts_page_mentions_receipts_for_a_whole_period(clerk: Clerk):
     work = work_of(clerk.put_in("账.csv", ledger()))
 
     assert "附在整期上" in clerk.get(f"{work}/receipts").text

@@ -246,7 +246,7 @@ def test_another_villages_sheet_is_refused_with_one_way_out_and_none_of_its_bala
     assert (page.has_field("village"), "614703" in page.html.replace(",", "")) == (False, False)
 
 
-def test_no_finding_that_the_desk_can_show_speaks_of_an_option_a_command_or_a_settings_file():
+def test_findings_at_the_desk_never_mention_the_command_line():
     # These are about pushes, published sites and the repository's folders, never about an upload.
     elsewhere = {*VERIFICATION, *PERMISSIONS, "folder-not-village", "row-unmerged"}
     elsewhere |= {"folder-not-township", "item-unknown", "frictionless-table", "period-unknown"}

@@ -237,7 +237,7 @@ def test_a_contract_is_numbered_and_attached_to_a_project(clerk):
     assert "承包租赁合同：道路施工合同" in previewed(clerk, page, "projects/no-2026-02/").text
 
 
-def test_a_notice_is_offered_the_project_that_it_names_and_can_be_linked_and_unlinked(clerk, county):
+def test_a_notice_can_be_linked_to_the_project_that_it_names(clerk, county):
     (county / "schemas/notice.yaml").write_bytes((ROOT / "schemas/notice.yaml").read_bytes())
     page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "notice"}))
     page = send(clerk, page, {"正文": "同意追加三组道路硬化的路肩。"}, act="save")
@@ -251,7 +251,7 @@ def test_a_notice_is_offered_the_project_that_it_names_and_can_be_linked_and_unl
 
 
 @pytest.mark.soak
-def test_minutes_are_reminded_of_the_project_that_they_name_until_a_decision_links_it(clerk):
+def test_minutes_get_a_reminder_until_their_project_is_linked(clerk):
     page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
     page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")
 

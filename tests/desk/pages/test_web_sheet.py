@@ -248,7 +248,7 @@ def test_the_marked_copy_is_a_workbook_with_the_clerk_s_own_name(clerk: Clerk):
     assert "%E5%BE%85%E4%BF%AE%E6%94%B9-%E8%B4%A6.xlsx" in copy.headers["Content-Disposition"]
 
 
-def test_a_form_that_is_out_of_date_is_shown_beside_what_stands_and_overwrites_nothing(clerk: Clerk):
+def test_a_stale_form_overwrites_nothing_until_it_is_confirmed(clerk: Clerk):
     first = clerk.put_in("账.csv", WRONG)
     clerk.mend(first, {"H4": "3000"})
 

@@ -222,9 +222,7 @@ def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(cler
     assert "乙.csv" in home.text
 
 
-def test_a_list_of_persons_tells_the_reviewer_who_is_gone_and_never_enters_the_public_history(
-    clerk: Clerk, county: Path
-):
+def test_only_the_reviewer_sees_who_left_a_list(clerk: Clerk, county: Path):
     path = county / "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
     lines = path.read_text(encoding="utf-8").splitlines()
     name = lines[1].split(",")[2]

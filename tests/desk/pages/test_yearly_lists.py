@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 _ROWS = "\n序号,姓名,金额\n1,张大山,300\n2,李秀英,200\n合计,,500\n"
 
 
-def test_a_list_titled_with_a_year_is_asked_for_its_period_and_may_be_of_the_whole_year(clerk: Clerk):
+def test_a_list_titled_with_a_year_may_cover_the_whole_year(clerk: Clerk):
     page = clerk.put_in("名单.csv", f"青石村2025年高龄津贴发放名单{_ROWS}".encode())
     assert 'name="period" value="2025Q4"' in page.html
     assert 'name="period" value="2025"' in page.html

@@ -388,7 +388,7 @@ def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path:
 
 
 @pytest.mark.soak
-def test_a_revert_that_waited_passes_the_servers_own_hooks_and_its_reason_is_published(tmp_path: Path):
+def test_an_approved_revert_is_published_with_its_reason(tmp_path: Path):
     server = open_server(tmp_path)
     shutil.copy(ROOT / "schemas/debts.yaml", server.clone.root / "schemas")
     server.clone.commit("加一项")

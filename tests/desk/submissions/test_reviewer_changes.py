@@ -67,7 +67,7 @@ def lists(tmp_path: Path) -> Lists:
     return Lists(tmp_path)
 
 
-def test_an_editor_brings_a_reviewer_only_with_the_signature_of_one_who_covers_the_places(lists):
+def test_adding_a_reviewer_needs_a_signature_for_the_same_places(lists):
     assert lists.codes(lists.commit(lists.adding(), is_signed=True)) == set()
     assert lists.codes(lists.commit(lists.adding())) == {"change-setup"}
     assert lists.codes(lists.commit(lists.adding(places="qingxi"), is_signed=True)) == {"change-setup"}

@@ -119,7 +119,7 @@ def test_a_fixed_reason_of_an_earlier_release_is_known_by_its_text():
     assert parse_message("撤回\n\n撤回原因: 拿回去接着改\n").get(WITHDRAWN) is FixedReason.TAKEN_BACK
 
 
-def test_ticked_reasons_are_stored_in_the_county_s_language_and_typed_ones_as_they_are(english_county):
+def test_ticked_reasons_are_stored_in_the_county_s_language(english_county):
     text = format_message(english_county, "退回", SHEETS, {RETURNED: "002：请补上票据；办公费"})
 
     assert parse_message(text).get(RETURNED) == "002: Please add the receipt; 办公费"

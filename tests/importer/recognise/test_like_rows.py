@@ -166,7 +166,7 @@ def test_a_row_stays_its_payees_when_another_is_added_with_its_old_amount(root):
     assert stored(root) == ["002 750 周一", "003 600 吴二"]
 
 
-def test_exchanged_payees_leave_the_public_rows_alone_and_their_receipts_are_questioned(root):
+def test_exchanging_payees_questions_their_receipts(root):
     put(root, f",300,周一,收据 sha256:{'a' * 64}", ",450,吴二,", more="收款人,票据")
 
     assert "sheet-receipts-moved" in put(root, ",300,吴二", ",450,周一", more="收款人")

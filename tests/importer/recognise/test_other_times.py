@@ -176,7 +176,7 @@ def test_months_that_no_product_ties_to_the_amounts_are_asked_about():
     assert lines(remarked, "sheet-paid-differs") == [3]
 
 
-def test_the_village_as_its_own_other_party_or_as_the_lender_of_its_debt_is_asked_about():
+def test_a_village_on_the_wrong_side_of_its_debt_is_questioned():
     title, heading = "石桥村村集体2023年第四季度债权债务明细表", "序号|对方|借出方|事由|种类|金额"
     report = sheet(title, heading, "1|石桥村|某公司|工程款|应付款|900", "2|某农场|石桥村|周转|借款|300")
 

@@ -238,7 +238,7 @@ def test_a_remembered_account_gives_way_to_the_opening_balance(root):
     assert column(report, "账户")[:2] == ["现金", "现金"]
 
 
-def test_a_monthly_rate_that_was_once_called_the_amount_is_asked_about_in_the_next_quarter(root):
+def test_an_answer_about_a_monthly_rate_is_not_remembered(root):
     def welfare(quarter: str) -> list[list[object]]:
         return [[f"溪口村2026年第{quarter}季度高龄津贴发放表"], ["姓名", "金额（元/月）"], ["甲某一", 100]]
 

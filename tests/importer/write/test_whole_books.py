@@ -168,7 +168,7 @@ def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one
         ("日期,摘要,借方,贷方,方向,余额;9月1日,期初余额,,,借,5000;9月8日,付修路款,,6000,贷,1000", -1000),
     ],
 )
-def test_a_minus_before_every_payment_reverses_nothing_unless_words_or_balances_say_so(august, rows, closing):
+def test_a_minus_before_every_payment_is_not_by_itself_a_reversal(august, rows, closing):
     report = put(august, book("收支明细", rows), writes=False)
 
     assert (stops(report), closings(report)) == (set(), {"银行": closing})

@@ -142,10 +142,14 @@ def test_ordinary_words_and_an_officer_who_speaks_raise_nothing(text: str):
     assert (detect(text), masked_text(text)) == ([], text)
 
 
-def test_words_that_may_be_a_name_are_asked_about_and_masked_only_in_the_place_of_a_name():
+def test_a_doubtful_name_is_questioned_but_not_masked():
     text = "孩子走失的，向公安机关报告"
 
-    assert ([hit.kind for hit in detect(text)], masked_text(text)) == (["doubtful-name"], text)
+    assert [hit.kind for hit in detect(text)] == ["doubtful-name"]
+    assert masked_text(text) == text
+
+
+def test_ordinary_words_in_the_place_of_a_name_are_masked():
     assert masked_text("慰问孤儿向光明") == "慰问孤儿某某"
     assert masked_text("给五保老人文学军买棉被") == "给五保老人某某买棉被"
 

@@ -49,7 +49,7 @@ def test_a_title_that_ties_nobody_to_a_fact_passes(name: str, text: str):
     assert places(name, text) == []
 
 
-def test_a_person_in_the_file_name_is_refused_once_for_rows_about_an_illness_and_not_repeated():
+def test_a_name_in_the_file_name_of_medical_rows_is_refused_once():
     rows = "日期,摘要,支出\n2026-10-08,癌症治疗费,300\n2026-10-09,化疗费,200\n"
 
     assert places("2026-10 吴春梅专户.csv", rows) == [("2026-10 ***专户.csv", None, "filename", True)]

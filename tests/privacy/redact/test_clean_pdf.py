@@ -87,5 +87,5 @@ def test_a_pdf_that_cannot_be_cleaned_is_refused(content: bytes, code: str):
     assert caught.value.code == code
 
 
-def test_a_paper_that_opens_without_a_password_is_taken_though_it_is_locked_against_changes():
+def test_a_pdf_locked_only_against_changes_is_accepted():
     assert clean_pdf(paper(owner="1234")) == clean_pdf(paper())

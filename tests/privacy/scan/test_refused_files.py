@@ -306,7 +306,7 @@ def test_a_ledger_may_call_its_description_a_name(name: str, is_refused: bool):
     assert bool(kinds(REGISTER_PATH, f"date,name,amount\n2026-10-20,{name},-300\n")) == is_refused
 
 
-def test_a_record_in_two_encodings_is_refused_when_new_and_blocks_nothing_when_stored(tmp_path: Path):
+def test_a_record_in_two_encodings_is_refused_only_when_new(tmp_path: Path):
     repo = county(tmp_path)
     content = "日期,摘要,支出\n".encode("gbk") + "2026-10-02,修路费用,300\n".encode()
     repo.write(REGISTER_PATH, content)

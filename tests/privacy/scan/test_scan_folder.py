@@ -237,9 +237,7 @@ def test_a_clean_text_is_checked_again_under_another_heading(tmp_path: Path):
     assert [(leak.file, leak.column, leak.kind) for leak in found] == [("b.json", "户主年龄", "minor")]
 
 
-def test_a_download_that_holds_again_what_stands_beside_it_is_read_once_and_a_leak_in_either_is_found(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
+def test_a_duplicate_zip_member_is_scanned_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     read: list[str] = []
 
     def watched(name: str, text: str, *others) -> Iterator[Extracted]:
@@ -301,7 +299,7 @@ def test_scanning_texts_imports_no_library_for_other_files():
     assert done.stdout.strip() == "[]"
 
 
-def test_a_schema_that_was_clean_is_scanned_again_once_it_changes_and_a_leak_every_time(tmp_path: Path):
+def test_only_an_unchanged_clean_schema_skips_the_scan(tmp_path: Path):
     (tmp_path / "schemas").mkdir()
     found = []
     for words in ("补贴", *["电话 1391234" + "5670"] * 2):

@@ -164,7 +164,7 @@ def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county,
     assert outputs(county) == outputs(clean)
 
 
-def test_a_village_that_cannot_be_drawn_keeps_its_former_pages_and_the_others_are_built(county, monkeypatch):
+def test_a_village_that_fails_to_render_keeps_its_former_pages(county, monkeypatch):
     before = tree(county / "site/shiqiao")
     note_on_second_row(county)
     note = county / "content/qingxi/zhuyuan/finance/2026-03.csv"

@@ -59,7 +59,7 @@ def chart_in(site: dict[str, bytes]) -> str:
     return site["index.html"].decode().partition('id="spending"')[2].partition("</section>")[0]
 
 
-def test_a_corrected_row_rebuilds_one_village_and_the_chart_without_reading_the_others(
+def test_a_corrected_row_rebuilds_only_its_village_and_the_chart(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
     # A build reads a file that has just been written again, whatever its size and time are.

@@ -132,7 +132,7 @@ def a_corrected_record_was_posted_online(county: ShownCounty) -> None:
         pytest.param(a_corrected_record_was_posted_online, 1, marks=pytest.mark.soak),
     ],
 )
-def test_a_village_with_a_past_is_rendered_again_only_if_the_log_may_change_its_pages(
+def test_a_village_is_rendered_again_only_if_the_log_affects_it(
     county: ShownCounty, change: Callable[[ShownCounty], None], count: int
 ):
     with committing_on("2026-09-22"):
@@ -143,7 +143,7 @@ def test_a_village_with_a_past_is_rendered_again_only_if_the_log_may_change_its_
 
 
 @pytest.mark.soak
-def test_a_village_that_was_edited_on_the_day_of_its_first_publication_is_rendered_again(county: ShownCounty):
+def test_a_village_edited_on_its_first_day_is_rendered_again(county: ShownCounty):
     with (
         committing_on("2026-09-22"),
         patch("generator.commands.common_options.datetime", wraps=datetime) as clock,

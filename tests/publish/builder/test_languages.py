@@ -93,9 +93,7 @@ def test_search_and_returning_readers_get_titles_in_the_language_of_the_page(
     assert b'data-changes="search/titles.json"' in files["en/qingshi/index.html"]
 
 
-def test_the_county_is_searched_by_titles_in_the_language_of_the_page_and_in_the_main_one(
-    files: dict[str, bytes],
-):
+def test_county_search_has_titles_in_both_languages(files: dict[str, bytes]):
     own = json.loads(files["en/search/villages.json"])
     told = {slug: pages for slug, _name, pages, _latin in json.loads(files["en/search/in-qingxi.json"])}
     assert b',"Qingshi"]' in files["en/search/in-qingxi.json"]
@@ -115,9 +113,7 @@ def test_the_manifests_prove_the_pages_of_every_language(files: dict[str, bytes]
     assert list(verify_site(files.get, files)) == []
 
 
-def test_a_page_that_shows_persons_for_some_days_is_kept_from_search_engines_in_every_language(
-    files: dict[str, bytes],
-):
+def test_pages_with_names_are_noindex_in_every_language(files: dict[str, bytes]):
     passing = {path for path, content in files.items() if b'content="noindex, noarchive' in content}
 
     assert passing

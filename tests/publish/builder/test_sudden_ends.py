@@ -71,7 +71,7 @@ def test_whenever_a_build_is_killed_no_page_is_half_and_the_next_build_makes_it_
     assert killed > moments / 3
 
 
-def test_a_build_that_has_lost_only_its_main_cache_keeps_the_unchanged_pages_of_flags(copied, noted):
+def test_losing_the_main_cache_keeps_the_pages_of_flags(copied, noted):
     build(copied)
     (copied / "build/state/cache.sqlite").unlink()
     changed(copied, LEDGER, NOTE)

@@ -41,7 +41,7 @@ def kept_by_pipelines(root: Path) -> bytes:
     return b"".join(contents)
 
 
-def test_the_audit_site_follows_answers_days_and_rows_and_the_public_side_knows_nothing(tmp_path: Path):
+def test_the_life_of_a_flag_shows_on_the_audit_site_only(tmp_path: Path):
     root = small_county(tmp_path / "county")
     parties = f"序号,日期,摘要,金额,对方\n002,2026-10-11,付挖机台班费,4387.00,{PAYEE}\n"
     written(root, "content_private/qingxi/qingshi/finance/2026-10.parties.csv", parties)
@@ -137,7 +137,7 @@ def test_the_audit_site_needs_no_server_and_asks_for_no_file_that_it_lacks(tmp_p
     assert [target for target in targets if not target.is_file()] == []
 
 
-def test_an_english_only_county_has_english_at_the_top_and_its_former_addresses_lead_there(tmp_path: Path):
+def test_an_english_only_audit_site_redirects_its_former_addresses(tmp_path: Path):
     root = small_county(tmp_path / "county")
     settings = root / "site_config/county.yaml"
     settings.write_text(f"{settings.read_text('utf-8')}\nlanguage: en\nlanguages: [en]\n", "utf-8")

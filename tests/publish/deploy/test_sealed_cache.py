@@ -341,7 +341,7 @@ def test_a_changed_row_renders_and_scans_its_village_alone_also_after_a_quiet_ni
     assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
 
 
-def test_a_new_office_telephone_scans_its_village_alone_and_a_withdrawn_one_every_village(road):
+def test_only_a_withdrawn_office_phone_rescans_every_village(road):
     settings = (road.root / NEIGHBOUR / "village.yaml").read_text("utf-8").replace("contacts: []\n", "")
     scanned = []
     for phone in ("000-87650001", "000-87650002"):

@@ -110,7 +110,7 @@ def test_a_refused_bucket_is_not_noted(county, store):
     assert not known_mirrors(county.www)
 
 
-def test_a_bucket_that_began_to_keep_versions_loses_expired_lists_and_gets_no_new_ones(county, store):
+def test_a_bucket_that_starts_versioning_holds_no_lists(county, store):
     update(county, bucket_of(store))
     store.client.put_bucket_versioning(Bucket=store.name, VersioningConfiguration={"Status": "Enabled"})
     county.edit(COUNTY, "2026-09-25", "2026-10-06")

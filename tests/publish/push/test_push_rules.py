@@ -498,7 +498,7 @@ def add_village(repo: Repo) -> str:
     return start
 
 
-def test_a_keeper_adds_and_renames_a_village_without_a_reviewer_and_the_desk_does_not(strict: Repo):
+def test_only_an_administrator_adds_a_village_without_a_reviewer(strict: Repo):
     start = add_village(strict)
 
     assert codes(strict, "admin", start) == []

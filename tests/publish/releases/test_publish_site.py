@@ -592,7 +592,7 @@ def test_a_county_that_asks_for_signatures_publishes_and_verifies_nothing_withou
     assert verified(copy) == (0, [])
 
 
-def test_a_stranger_without_the_list_of_signers_learns_that_signatures_were_not_checked(copy: Path):
+def test_verify_reports_unchecked_signatures_without_a_signer_list(copy: Path):
     root, key = copy / "county", allowed_key(copy)
     assert run("publish", copy / "www", "--root", root, "--key", key).exit_code == 0
     (root / "site_config" / "allowed_signers").unlink()

@@ -215,9 +215,7 @@ def test_a_list_whose_display_ends_leaves_the_site_that_stays(
     assert "网站停在退回以后的样子（日志第 4 条）" in night(published, "2026-03-21")
 
 
-def test_going_back_reaches_the_last_site_that_differs_however_often_the_newest_was_published(
-    published: Path,
-):
+def test_rollback_skips_identical_publications(published: Path):
     for _time in range(6):
         put_out(published)
 

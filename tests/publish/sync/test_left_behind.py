@@ -61,7 +61,7 @@ def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
 
 
 @pytest.mark.soak
-def test_an_erasure_is_in_step_once_it_is_committed_and_the_doctor_does_not_ask_for_its_receipt(tmp_path):
+def test_a_committed_erasure_leaves_the_receipts_in_sync(tmp_path):
     office = Office(tmp_path)
     stored = office.attach()
     commit(office.root)

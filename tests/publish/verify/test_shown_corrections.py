@@ -116,7 +116,7 @@ def test_a_warning_that_moves_in_a_converted_file_is_not_a_change_of_the_rules(c
     assert changes_of_rules(county) == []
 
 
-def test_a_filled_column_is_not_blamed_on_a_schema_s_change_that_the_page_does_not_show(county: ShownCounty):
+def test_a_filled_column_is_not_blamed_on_an_invisible_schema_change(county: ShownCounty):
     add_column(county, "所属期", "2026Q3")
     county.edit(SCHEMA, "role: meeting", "role: meeting\n    unit: 次")
     county.publish()
@@ -165,9 +165,7 @@ def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCo
     assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
 
 
-def test_a_change_that_reaches_every_page_is_the_county_s_except_for_the_village_s_details(
-    county: ShownCounty,
-):
+def test_site_wide_changes_are_not_corrections_of_a_village(county: ShownCounty):
     county.write("site_config/theme/assets/own.css", ".rows { display: none }")
     county.edit("mkdocs.yml", "- assets/cunwu.css", "- assets/cunwu.css\n  - assets/own.css")
     county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
@@ -199,7 +197,7 @@ def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: Show
     assert county.site_changes() == []
 
 
-def test_a_corrected_table_is_one_correction_and_a_short_line_however_many_months_follow(county: ShownCounty):
+def test_a_corrected_table_is_one_correction_however_many_follow(county: ShownCounty):
     for month in ("2026-09", "2026-10", "2026-11", "2026-12", "2027-01", "2027-02", "2027-03", "2027-04"):
         county.write(
             f"{VILLAGE}/finance/{month}.csv", f"{HEAD}001,{month}-01,,结转,村委会,银行,上月结转,,,,\n"
@@ -214,9 +212,7 @@ def test_a_corrected_table_is_one_correction_and_a_short_line_however_many_month
     assert len(county.last_line()) <= 1_000
 
 
-def test_a_list_is_corrected_with_its_amount_and_no_name_and_expires_without_a_correction(
-    county: ShownCounty,
-):
+def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCounty):
     county.write(LIST, PERSONS)
     county.append(REGISTER, POSTED_LIST)
     county.run("privacy", "seal")
@@ -292,7 +288,7 @@ def test_a_name_that_a_clerk_has_masked_stands_in_no_correction(county: ShownCou
     assert "建国" not in json.dumps(county.corrections(), ensure_ascii=False) + county.audit()
 
 
-def test_a_correction_puts_no_name_beside_an_illness_of_another_version_or_of_its_reason(county: ShownCounty):
+def test_a_correction_never_puts_a_name_beside_an_illness(county: ShownCounty):
     county.edit(AUGUST, "维修水渠", "慰问赵德柱")
     county.append(REGISTER, LINE.replace("1,公开", "2,更正").replace("\n", "此人患尿毒症\n"))
     county.publish()
@@ -387,7 +383,7 @@ def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCou
 UNPOSTED = "财务收支,2026-08,2,更正,报账员,村务监督委员会,2026-09-25,,,,抄错了\n"
 
 
-def test_a_line_of_correction_may_get_its_posting_and_go_with_a_revert_but_not_change(county: ShownCounty):
+def test_a_correction_line_may_only_gain_its_posting_or_be_reverted(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "1200.00")
     county.append(REGISTER, UNPOSTED)
     county.publish()

@@ -109,9 +109,7 @@ def test_a_listed_key_cannot_sign_in_another_name(key: Path, allowed: Path):
     assert found == ["log-signature-broken"]
 
 
-def test_a_key_that_ran_out_after_it_signed_is_a_reminder_and_one_that_ran_out_before_holds_nothing(
-    key: Path, tmp_path: Path
-):
+def test_an_expired_key_is_valid_only_for_earlier_signatures(key: Path, tmp_path: Path):
     early, late = entries_at(NOW - timedelta(days=30), NOW)
     ended = (NOW - timedelta(days=10)).strftime("%Y%m%d")
     allowed = allow(tmp_path / "list", ROLE, key, f'{OPTIONS},valid-before="{ended}"')
@@ -138,9 +136,7 @@ def test_a_signature_of_no_line_of_the_log_is_reported(key: Path, allowed: Path)
     assert codes(verify_signatures([second], file_of(signed(first, key)), allowed)) == ["log-signature-line"]
 
 
-def test_a_killed_publisher_s_unwritten_signature_is_a_reminder_and_gone_with_the_next_line(
-    key: Path, allowed: Path, tmp_path: Path
-):
+def test_a_signature_without_its_log_entry_is_only_a_reminder(key: Path, allowed: Path, tmp_path: Path):
     first, second, third = entries_at(NOW, NOW, NOW)
     content = file_of(signed(first, key), signed(second, key), signed(third, key))
     files = {LOG: b"".join(e.line() + b"\n" for e in (first, second)), NAME: content, timestamp_path(3): b"x"}
@@ -177,9 +173,7 @@ def test_a_purge_stays_proved_when_its_key_runs_out_and_that_is_a_reminder(key: 
     assert purged == {early.record: frozenset({"content/a.csv"}), late.record: None}
 
 
-def test_an_unsigned_purge_is_a_reminder_in_a_county_without_signers_and_proves_nothing_in_another(
-    key: Path, tmp_path: Path
-):
+def test_an_unsigned_purge_counts_only_in_a_county_without_signers(key: Path, tmp_path: Path):
     entry = purged_by(tmp_path, NOW.date(), None)
     purged: dict[str, frozenset[str] | None] = {}
 

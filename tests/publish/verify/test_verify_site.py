@@ -75,12 +75,23 @@ def test_a_clock_that_went_back_is_reported_once_and_is_no_error():
     assert "共 2 行" in finding.message
 
 
-def test_a_clone_that_has_not_heard_of_the_newest_publication_is_a_reminder_and_another_log_is_not():
+def test_a_clone_that_is_behind_gets_a_reminder():
     old, new = log_of({}), log_of({}, {"a": "1" * 64})
 
-    assert [(f.code, f.is_error) for f in verify_clone(old, new)] == [("log-behind", False)]
-    assert list(verify_clone(new, old)) == list(verify_clone(new, new)) == []
-    assert [f.code for f in verify_clone(log_of({"b": "2" * 64}), new)] == ["log-not-grown"]
+    assert [(finding.code, finding.is_error) for finding in verify_clone(old, new)] == [("log-behind", False)]
+
+
+def test_a_clone_that_is_level_or_ahead_has_no_findings():
+    old, new = log_of({}), log_of({}, {"a": "1" * 64})
+
+    assert list(verify_clone(new, new)) == []
+    assert list(verify_clone(new, old)) == []
+
+
+def test_a_clone_with_another_log_is_reported():
+    findings = verify_clone(log_of({"b": "2" * 64}), log_of({}, {"a": "1" * 64}))
+
+    assert [finding.code for finding in findings] == ["log-not-grown"]
 
 
 def test_verify_reports_nothing_for_an_intact_site():
@@ -144,7 +155,7 @@ def test_a_log_of_another_site_is_reported_and_its_own_is_not():
 
 
 @pytest.mark.parametrize("field", ["as_of", "engine"])
-def test_a_log_that_says_otherwise_of_its_site_than_the_manifest_does_is_named_by_its_field(field: str):
+def test_a_log_that_contradicts_the_manifest_is_reported_by_field(field: str):
     facts = {"as_of": "2026-11-01", "engine": "1"}
     log = log_of({RECORD: "1" * 64}, site="a" * 64)
 

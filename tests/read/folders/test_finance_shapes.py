@@ -113,7 +113,7 @@ def test_a_figure_that_is_wrong_or_unclear_is_one_finding(read, text, finding):
     assert findings(read(Q3=text)) == [finding]
 
 
-def test_a_year_s_statement_stands_beside_its_quarters_which_still_continue_each_other(read):
+def test_a_yearly_statement_does_not_break_the_chain_of_quarters(read):
     text = "项目,金额;期初余额,{};收入,{}".format
 
     package = read(Q1=text(10, 5), Y=text(10, 70), Q2=text(16, 1))

@@ -130,7 +130,7 @@ def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it(da
 @pytest.mark.soak
 @given(st.data())
 @settings(max_examples=5_000)
-def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it_for_long(data: st.DataObject):
+def test_many_more_cells_are_judged_as_frictionless_judges_them(data: st.DataObject):
     field = data.draw(kinds())
 
     assert differences(field, data.draw(cells_of(field))) == []

@@ -67,7 +67,7 @@ def posted(county: SmallCounty, title: str, note: str = "") -> None:
     )
 
 
-def test_a_corrected_running_figure_has_the_day_that_was_named_or_that_of_the_correction(county: SmallCounty):
+def test_a_corrected_running_figure_gets_the_date_of_its_correction(county: SmallCounty):
     county.put("projects/2026.csv", PROJECTS + "1,村集体,文化广场,900,,,,,,,0,,,,施工中,\n")
     correction = "工程项目,2026,2,更正,报账员,村务监督委员会,2026-09-20,2026-09-20,2026-10-10,公开栏,补数"
     for note, day in (("", "9月20日"), ("已付截至3月31日", "3月31日")):

@@ -31,7 +31,7 @@ def figures(accounts: tuple[EntityTotals, ...]) -> list[tuple[str, ...]]:
     ]
 
 
-def test_each_entity_has_its_own_account_and_a_transfer_is_neither_income_nor_expense(county: SmallCounty):
+def test_each_entity_is_summed_separately_without_transfers(county: SmallCounty):
     county.put("finance/2026-09.csv", TWO_ENTITIES)
     (summary,) = county.book().summaries.values()
 

@@ -167,7 +167,7 @@ def test_a_relief_list_taken_down_tells_neither_surname_nor_group(books):
     assert book.closed[found[0].path].rows == len(found[0].table)
 
 
-def test_a_list_that_is_deleted_still_tells_the_standard_and_what_each_group_was_paid(county: SmallCounty):
+def test_a_deleted_list_still_shows_its_rate_and_group_totals(county: SmallCounty):
     commitment = ListCommitment(
         rows=12,
         totals={"金额": Decimal("2750.00")},

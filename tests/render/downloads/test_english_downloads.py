@@ -98,7 +98,7 @@ def test_no_download_of_an_english_site_has_chinese(editions: Editions):
     assert ",Rental income,8000.00,,60000.00," in texts["finance-2026-10.csv"]
 
 
-def test_a_change_of_language_is_not_shown_to_returning_readers_as_a_change_of_records(editions: Editions):
+def test_record_digests_are_the_same_in_every_language(editions: Editions):
     def digests(site: Site) -> list[str]:
         (titles,) = [file for file in site.files if file.path.endswith("search/titles.json")]
         return [page[3] for page in json.loads(titles.content)["pages"] if page[3]]

@@ -44,9 +44,7 @@ def test_every_feed_of_the_sample_keeps_the_rules_and_leads_to_pages(sites: dict
         assert len(root.findall(f"{ATOM}entry")) <= NEWEST
 
 
-def test_each_item_of_which_something_was_disclosed_has_a_feed_of_its_own_and_so_have_corrections(
-    books: dict[str, VillageData], sites
-):
+def test_each_public_item_and_the_corrections_have_a_feed(books: dict[str, VillageData], sites):
     village_data, site = books["qingshi"], sites["qingshi"]
     disclosed = {name for name in village_data.items if not village_data.latest_item(name).is_private}
 

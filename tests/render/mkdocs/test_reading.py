@@ -82,7 +82,7 @@ def test_only_a_search_page_asks_for_search(
     assert "assets/search." not in shell.render(village, village.pages[0])
 
 
-def test_the_keeper_knows_what_reading_needs_and_stands_where_its_address_never_changes(
+def test_the_service_worker_lists_the_assets_needed_for_reading(
     root: Path, settings: Settings, shell: PageRenderer
 ):
     assets = theme_files(root, settings)

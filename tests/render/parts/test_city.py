@@ -121,7 +121,7 @@ def test_every_village_is_four_taps_away_without_scripts(city: City):
     assert {f"{summary.slug}/" for summary in city.summaries} <= reached
 
 
-def test_the_home_leads_to_each_township_below_its_letter_and_tells_two_of_one_name_apart(city: City):
+def test_the_home_page_lists_every_township_distinctly(city: City):
     found = Parsed(page_at(city.portal, "").content)
 
     assert {f"{township.folder}/" for township in city.townships} <= set(found.values("href"))
@@ -143,7 +143,7 @@ def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city:
     assert "t005/" not in targets(portal, "")
 
 
-def test_a_name_stands_in_the_file_of_each_letter_that_its_characters_are_spelled_with(city: City):
+def test_a_name_is_indexed_under_every_reading_of_its_characters(city: City):
     index = json.loads(file_at(city.portal, "search/villages.json"))
     files = {
         letter: json.loads(file_at(city.portal, f"search/names-{letter}.json")) for letter in index["letters"]
@@ -232,7 +232,7 @@ def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_boa
 
 
 @pytest.mark.soak
-def test_a_county_of_a_hundred_villages_has_them_all_on_one_page_and_one_more_is_split(config: Any):
+def test_the_home_page_is_split_above_a_hundred_villages(config: Any):
     small, big = made(config, MAX_VILLAGES_ON_ONE_PAGE), made(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
 
     assert {f"{village.slug}/" for village in small.villages} <= targets(small.portal, "")

@@ -33,7 +33,7 @@ from generator.render.parts.number_text import amount, day, month_day, rounded_a
         ("-2000000000000", "-2.0 万亿元"),
     ],
 )
-def test_money_is_worded_in_yuan_below_ten_thousand_and_in_tenths_of_wan_and_yi_above(value, said):
+def test_large_amounts_are_rounded_to_wan_or_yi(value, said):
     assert rounded_amount(Decimal(value)) == said
 
 

@@ -165,7 +165,7 @@ def test_the_tour_stays_in_the_village_with_most_to_show(config):
     assert "a/1/" not in found.values("href")
 
 
-def test_each_language_leads_with_the_village_and_the_rates_that_its_readers_can_read():
+def test_the_front_page_leads_with_records_in_its_own_language():
     config = load_config(ROOT)
     rates = [rate._asdict() for rate in headline_rates(open_village(config, "county"))]
     summaries = [

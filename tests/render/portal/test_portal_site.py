@@ -111,7 +111,7 @@ def test_the_portal_has_a_page_for_lost_addresses_that_leads_home(portal):
     assert (found.texts("h1"), found.values("href")) == (["没有这一页"], ["/"])
 
 
-def test_the_page_of_codes_says_where_each_of_the_forty_four_is_and_what_accounts_were_called(config, portal):
+def test_the_page_of_codes_maps_disclosures_and_former_accounts(config, portal):
     page = page_at(portal, "dictionary/finance-codes/")
     found = Parsed(page.content)
     rows = {row[0]: row[1:] for row in found.rows()}
@@ -126,8 +126,11 @@ def test_the_page_of_codes_says_where_each_of_the_forty_four_is_and_what_account
     assert found.unbalanced == []
 
 
-def test_the_dictionary_leads_to_the_page_of_codes_and_an_item_names_what_it_discloses(portal):
+def test_the_dictionary_links_to_the_page_of_codes(portal):
     assert "finance-codes/" in Parsed(page_at(portal, "dictionary/").content).values("href")[0]
+
+
+def test_an_item_s_dictionary_page_names_what_it_discloses(portal):
     assert "收益总额、" in "".join(Parsed(page_at(portal, "dictionary/distribution/").content).texts("dd"))
 
 

@@ -21,7 +21,7 @@ def titles(name: str, *pages: str) -> dict[str, Any]:
     return {"name": name, "pages": [[f"{n}/", title, "", ""] for n, title in enumerate(pages)]}
 
 
-def test_all_villages_are_listed_with_their_spelling_and_townships_with_the_weight_of_their_titles():
+def test_the_county_index_lists_every_village_and_shard():
     known = {"qingshi": titles("青石村", "停水通知"), "county": titles("示范县", "补贴标准")}
     made = (file for part in search_parts(TOWNSHIPS, SUMMARIES, known.get) for file in part.make())
     files = {file.path: json.loads(file.content) for file in made if isinstance(file, File)}

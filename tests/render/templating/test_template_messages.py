@@ -54,7 +54,7 @@ def test_a_copy_of_a_template_with_chinese_messages_is_not_an_override(tmp_path:
     assert read_county_appearance(tmp_path).templates == ()
 
 
-def test_every_message_of_a_released_template_still_becomes_a_text_that_the_catalogues_translate():
+def test_every_message_of_a_released_template_is_still_translated():
     _header, released = read_shipped(RELEASED_CATALOGUE)
     _header, current = read_shipped(CHINESE_CATALOGUE)
     translated = {text for _context, _message, _plural, text in current}

@@ -99,7 +99,7 @@ def test_the_page_has_the_history_of_an_article_and_search_has_its_text_in_force
     assert STRAW not in index
 
 
-def test_search_leads_to_an_inserted_article_and_lacks_a_wording_that_was_amended_again(county: SmallCounty):
+def test_search_indexes_the_current_wording_of_amended_articles(county: SmallCounty):
     county.put("village_rules/2026-12-01.yaml", "amends: 2026-07-20\nreplace: {2: Bale straw.}")
     village = amended(county, HEAD + f"replace: {{2: {NEW}}}\nadd: {{1a: Sort glass.}}")
 

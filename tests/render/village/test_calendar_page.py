@@ -106,7 +106,7 @@ def test_an_ended_month_is_to_come_until_its_deadline_has_passed(county: SmallCo
         assert ["2026年9月 财务收支" in titles for titles in sections] == expected
 
 
-def test_a_calendar_without_events_still_has_the_component_that_the_standard_requires(county: SmallCounty):
+def test_an_empty_calendar_still_has_its_time_zone(county: SmallCounty):
     lines = dates_file(county.book()).content.decode().splitlines()
 
     assert "BEGIN:VEVENT" not in lines

@@ -36,9 +36,7 @@ class Rewritten(Public):
     [[("清运费", 51, REASON)], [("清运费", 51, REASON), ("保洁费", 51, "改")]],
     ids=["one commit", "a second commit without a reason"],
 )
-def test_editing_every_row_of_a_ledger_ten_times_as_long_costs_at_most_eleven_times_the_calls(
-    tmp_path: Path, edits: list[tuple[str, int, str]]
-):
+def test_the_cost_of_editing_every_row_grows_linearly(tmp_path: Path, edits: list[tuple[str, int, str]]):
     def calls_for(count: int) -> int:
         county = Rewritten(tmp_path / str(count), count)
         for description, amount, message in edits:

@@ -105,9 +105,7 @@ def test_later_accounts_are_missed_only_after_the_next_period(county, filed, emp
 
 
 @pytest.mark.parametrize(("month", "missed"), [(6, set()), (8, {4, 5, 6})])
-def test_without_a_binding_date_a_quarterly_village_s_months_are_due_with_their_quarter(
-    county, month, missed
-):
+def test_a_quarterly_village_s_months_are_due_with_their_quarter(county, month, missed):
     county.write("content/yunxi/liuhe/village.yaml", VILLAGE.replace("kind: village", "kind: community"))
     file_rents(county, "2025Q4 2026Q1")
 

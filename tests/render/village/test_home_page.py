@@ -71,7 +71,7 @@ def test_a_community_has_no_village_rules_and_no_village_cadres(sites):
         assert word in page_at(sites["qingshi"], url).content
 
 
-def test_an_office_without_money_begins_with_its_name_and_a_township_lists_its_villages(sites):
+def test_an_office_s_home_page_is_headed_by_its_name(sites):
     assert Parsed(page_at(sites["county"], "").content).texts("h1") == ["示范县"]
     assert Parsed(page_at(sites["qingxi"], "").content).texts("h1") == ["清溪镇"]
 

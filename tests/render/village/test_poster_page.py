@@ -69,7 +69,7 @@ def test_a_list_that_fits_is_printed_whole_and_says_so(county: SmallCounty):
     assert view.left_out == ""
 
 
-def test_a_list_that_does_not_fit_says_how_much_is_left_to_the_page_and_keeps_its_totals(county: SmallCounty):
+def test_a_table_too_long_for_the_poster_prints_only_its_totals(county: SmallCounty):
     put_ledger(county, rows=4)
     with_address(county)
     view = sheet(county, "2026-09", most_rows=4)
@@ -122,7 +122,7 @@ def test_sums_never_mix_accounting_entities(books):
             assert view.totals == (), resource.path
 
 
-def test_a_sheet_carries_the_head_of_the_log_and_how_to_check_it_where_there_is_a_log(county: SmallCounty):
+def test_a_poster_prints_the_head_of_the_log(county: SmallCounty):
     put_ledger(county)
     village_data = county.book(date(2026, 10, 20))
     (resource,) = resources_for(village_data, "2026-09")

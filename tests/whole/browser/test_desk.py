@@ -188,7 +188,7 @@ def test_from_an_untouched_sheet_to_the_public_page(
 
 @pytest.mark.soak
 @pytest.mark.usefixtures("reads_pictures")
-def test_a_photographed_printout_and_a_covered_receipt_are_seen_as_the_village_will_see_them(
+def test_the_preview_shows_a_photographed_ledger_and_covered_receipt(
     browser: Browser, address: str, tmp_path: Path
 ):
     printout, receipt = tmp_path / "公开表.jpg", tmp_path / "收据.jpg"

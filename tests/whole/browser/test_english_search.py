@@ -182,7 +182,7 @@ def test_a_chinese_question_gets_its_kind_of_amount_or_no_card(
     assert re.findall(r"¥([\d,]*\d)", cards)[:1] == amounts
 
 
-def test_a_question_that_translates_word_for_word_names_one_thing_of_a_chinese_village(qingshi: Page):
+def test_an_english_question_finds_a_chinese_record(qingshi: Page):
     ask(qingshi, "Who rents the fish pond?")
 
     assert "鱼塘" in qingshi.locator("[data-answer] [data-question]").first.inner_text()

@@ -62,9 +62,7 @@ def own_address(page: Page) -> str:
 
 
 @pytest.mark.soak
-def test_a_month_s_picture_has_the_balance_the_largest_payments_the_days_and_its_code(
-    page: Page, address: str
-):
+def test_a_month_is_shared_as_a_picture_with_its_main_figures(page: Page, address: str):
     page.goto(address + LEDGER)
     assert page.evaluate("window.cunwuPicture") is None
     picture, text = shared(page)

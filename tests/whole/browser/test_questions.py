@@ -592,9 +592,7 @@ def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(v
 
 
 @pytest.mark.soak
-def test_a_question_from_the_home_page_reaches_no_server_and_is_answered_again_offline(
-    browser: Browser, address: str
-):
+def test_a_question_is_answered_without_the_server(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE) as context:
         page, asked = context.new_page(), list[str]()
         context.on("request", lambda request: asked.append(request.url))
@@ -658,9 +656,7 @@ def test_a_question_is_offered_no_money_of_another_subject_or_post(village: Page
         ("101岁能领多少钱", "100 周岁及以上"),
     ],
 )
-def test_the_first_hit_says_what_its_day_and_its_money_are_and_holds_the_age_asked_for(
-    village: Page, question: str, words: str
-):
+def test_the_first_hit_labels_its_date_and_figures(village: Page, question: str, words: str):
     assert words in ask(village, question).first.inner_text()
 
 
@@ -676,7 +672,7 @@ def test_a_row_s_day_keeps_its_year_beside_a_record_of_another(village: Page, ad
     assert sorted(days) == ["2027年3月31日，榫卯", "3月30日，榫卯"]
 
 
-def test_a_question_about_another_village_gets_the_way_there_and_no_figure_of_this_one(village: Page):
+def test_a_question_about_another_village_links_to_that_village(village: Page):
     with village.context.new_page() as page:
         page.goto(village.url)
         ask(page, "青石村账上有多少钱")

@@ -87,9 +87,7 @@ def test_a_push_publishes_without_the_nightly_workflow_and_warns(
     assert "::warning::查不到每夜的运行" in output
 
 
-def test_a_push_enables_the_nightly_run_which_removes_an_expired_list_and_makes_no_empty_commit(
-    county: HookedServer, github: GitHub, issues: Issues
-):
+def test_the_nightly_run_removes_an_expired_list_once(county: HookedServer, github: GitHub, issues: Issues):
     push(county, github)
     assert "cunwu-nightly.yml/enable" in run_on("2026-10-01", "push", github, issues)
     assert names_online(github) == list(LISTED)

@@ -80,7 +80,7 @@ def first_push(gitea: Gitea, county: County, name: str) -> tuple[Runner, Path]:
     return runner, folder / "www/current"
 
 
-def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published_with_a_list(
+def test_a_county_installed_from_a_wheel_publishes_through_gitea(
     gitea: Gitea, installed: Path, tmp_path: Path
 ):
     county, api = County(installed, tmp_path), f"repos/{OWNER}/county"
@@ -131,9 +131,7 @@ def test_from_a_wheel_a_wrong_table_is_commented_and_the_mended_one_is_published
     county.cunwu("verify", site)
 
 
-def test_two_clerks_behind_a_broken_main_are_published_and_only_the_breaking_push_is_red(
-    gitea: Gitea, installed: Path, tmp_path: Path
-):
+def test_a_broken_main_does_not_block_other_clerks(gitea: Gitea, installed: Path, tmp_path: Path):
     county, api, clerks = County(installed, tmp_path), f"repos/{OWNER}/clerks", ("qingshi", "zhuyuan")
     for number, (slug, name) in enumerate(
         {"zhuyuan": "竹园村", "hexi": "河西村", "hedong": "河东村"}.items(), 2

@@ -208,7 +208,7 @@ def test_a_job_that_is_killed_leaves_no_list(runner: Runner, name: str):
 
 
 @pytest.mark.soak
-def test_the_temporary_clone_of_a_refused_job_is_deleted_with_what_an_earlier_job_left(runner: Runner):
+def test_a_killed_job_s_temporary_clone_is_deleted(runner: Runner):
     assert runner.publish("github") == 0, runner.output
     clone = Repo(runner.checkout)
     clone.write(AUGUST, (runner.checkout / AUGUST).read_text("utf-8").replace("水渠", "1391234" + "5670"))

@@ -27,7 +27,7 @@ def page(published: Path, village: str) -> str:
     return (published / village / "finance/2026-10/index.html").read_text("utf-8")
 
 
-def test_upgrade_names_the_misread_tables_with_the_logged_totals_and_the_doubtful_row(tmp_path: Path):
+def test_upgrade_names_the_misread_tables(tmp_path: Path):
     said = cunwu("upgrade", unpack_county("ca2d3983-doubtful", tmp_path).root).stdout
 
     assert "kucun/finance/2026-10.csv 收入 64,800.00 → 8,000.00\n" in said

@@ -98,9 +98,7 @@ def test_an_upgraded_server_publishes_with_lists_and_receipts_and_continues_its_
     office.shell(f"cunwu verify; cunwu verify {office.www}/current --all --log ../kept.jsonl")
 
 
-def test_an_operator_who_publishes_elsewhere_too_pushes_those_lines_until_the_server_is_configured(
-    tmp_path: Path,
-):
+def test_an_operator_who_also_publishes_elsewhere_can_push_the_log(tmp_path: Path):
     office = ReleasedOffice(tmp_path)
     both = f"{CORRECT}; {ELSEWHERE}; git push"
     office.shell(both)
@@ -118,7 +116,7 @@ def test_an_operator_who_publishes_elsewhere_too_pushes_those_lines_until_the_se
     assert "push-log" in office.shell(f"{both} || :")
 
 
-def test_the_release_s_pipeline_script_publishes_and_pushes_its_log_with_today_s_program(tmp_path: Path):
+def test_the_released_pipeline_script_works_with_today_s_program(tmp_path: Path):
     office = ReleasedOffice(tmp_path)
     office.shell(
         f"git pull --rebase; git clone --bare . ../host.git; git remote set-url origin {tmp_path}/host.git"
@@ -153,7 +151,7 @@ def test_a_later_release_s_server_publishes_before_and_after_it_is_installed_aga
     office.shell(f"git pull --rebase; cunwu verify {office.www}/current --all")
 
 
-def test_unedited_copies_of_a_still_older_release_s_theme_are_deleted_without_a_correction(tmp_path: Path):
+def test_upgrade_deletes_old_theme_copies_without_a_correction(tmp_path: Path):
     office = ReleasedOffice(tmp_path, "0f269dcc")
     office.shell("git pull --rebase")
     theme = office.root / "site_config/theme"

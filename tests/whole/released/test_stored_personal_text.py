@@ -108,7 +108,7 @@ def test_once_it_is_removed_no_correction_diff_or_comment_quotes_it(tmp_path: Pa
     assert quoted_in(published_text(repo.root)) == []
 
 
-def test_a_payee_is_not_quoted_after_the_file_whose_name_tied_them_to_a_fact_is_renamed(tmp_path: Path):
+def test_a_payee_stays_hidden_after_a_revealing_file_is_renamed(tmp_path: Path):
     repo = unpack_county(ENGLISH, tmp_path)
     fund = f"{LEDGERS}/2026-11 disability fund.csv"
     repo.write(fund, "date,description,income,expense\n2026-11-01,Paid to John Smith,,300\n")

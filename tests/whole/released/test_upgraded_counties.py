@@ -93,7 +93,7 @@ def test_the_release_logged_every_sound_record_and_the_upgrade_logs_none_again(c
     assert upgraded["changes"] == {}
 
 
-def test_no_record_is_corrected_when_the_server_publishes_before_the_county_is_upgraded(tmp_path: Path):
+def test_publishing_before_the_upgrade_corrects_nothing(tmp_path: Path):
     repo = unpack_county("0f269dcc", tmp_path)
 
     publish(repo)
@@ -279,7 +279,7 @@ def test_a_table_with_a_total_or_a_breakdown_stays_online_and_counts_nothing_twi
 
 
 @pytest.mark.parametrize("release", ["172c05c"])
-def test_what_an_upgrade_withdraws_or_rewrites_is_on_record_and_what_was_never_shown_is_not(county: Path):
+def test_an_upgrade_reports_changes_to_published_records_only(county: Path):
     assert corrections(county) == [
         ("cadre_pay/2026Q3.csv", "改动"),
         ("finance/2026-09.csv", "整份撤下"),
@@ -297,7 +297,7 @@ def test_a_published_document_with_another_village_s_title_stays_online_with_a_n
     assert "这一行写的是别的村" in page(county, address)
 
 
-def test_a_withdrawal_stays_on_record_when_the_server_publishes_first_and_the_table_returns(tmp_path: Path):
+def test_a_withdrawal_stays_on_record_after_the_table_returns(tmp_path: Path):
     repo = unpack_county("172c05c", tmp_path)
     publish(repo)
     assert "田某甲" in page(repo.root, "subsidy/2026Q3--elderly")

@@ -68,7 +68,7 @@ def test_every_record_has_the_totals_and_digests_that_the_release_logged(county:
     assert log_entries(county)[-1]["changes"] == {}
 
 
-def test_only_misread_rules_are_corrected_when_the_server_publishes_before_the_upgrade(tmp_path: Path):
+def test_publishing_before_the_upgrade_corrects_only_misread_rules(tmp_path: Path):
     repo = unpack_county(RELEASE, tmp_path)
 
     publish(repo)

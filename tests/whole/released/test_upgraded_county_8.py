@@ -174,7 +174,7 @@ def test_a_chinese_record_stays_at_its_address(county: Path, village: str, addre
         (ENGLISH, "en/willow", "2026-08-20", ["sort glass", "Do not burn straw", "History of this article"]),
     ],
 )
-def test_an_amendment_that_was_shown_as_an_edition_is_applied_as_a_change_of_the_program(
+def test_a_reread_amendment_is_logged_as_a_change_of_the_program(
     tmp_path_factory: pytest.TempPathFactory, release: str, village: str, address: str, words: list[str]
 ):
     county = upgraded_county(release, tmp_path_factory)

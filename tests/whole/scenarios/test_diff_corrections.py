@@ -46,7 +46,7 @@ def report(records: Records, *words: str) -> CompletedProcess[str]:
     return done
 
 
-def test_each_correction_says_how_much_who_when_why_and_stands_apart_from_what_is_new(records: Records):
+def test_each_correction_has_its_amount_author_and_reason(records: Records):
     told = report(records, "2026Q1").stdout
 
     assert "更正 2 处，牵动 90,000.00 元" in told

@@ -14,7 +14,7 @@ TEMPLATE = """{% extends "layouts/ledger.html.j2" %}
 """
 
 
-def test_a_page_that_renders_a_private_phone_number_does_not_replace_the_earlier_page(published: Path):
+def test_a_page_with_a_private_phone_number_is_not_published(published: Path):
     root = published / "county"
     earlier = (root / "site" / PAGE).read_bytes()
     template = root / "site_config/theme/items/finance.html.j2"

@@ -100,7 +100,7 @@ def in_checkout() -> None:
 
 
 @pytest.mark.parametrize("program", with_soak(PROGRAMS, "installed", "installed_from_git"))
-def test_the_english_tutorial_publishes_four_subjects_and_a_correction_without_chinese(
+def test_the_english_tutorial_runs_without_chinese(
     tmp_path: Path, request: pytest.FixtureRequest, program: str
 ):
     reader = Reader(tmp_path, program=request.getfixturevalue(program))

@@ -349,7 +349,7 @@ def test_templates_that_another_program_compiled_are_discarded(tmp_path: Path):
     assert not compiled.exists()
 
 
-def test_a_link_in_the_place_of_the_compiled_templates_is_taken_away_and_not_followed(tmp_path: Path):
+def test_a_symlinked_template_cache_is_removed_without_following_it(tmp_path: Path):
     other = tmp_path / "other" / "x.cache"
     other.parent.mkdir()
     other.write_bytes(b"x")

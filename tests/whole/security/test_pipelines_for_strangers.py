@@ -54,12 +54,15 @@ def test_no_pipeline_lends_a_stranger_the_rights_of_the_main_branch(name: str):
     assert triggers["push"] == {"branches": ["main"]}
 
 
-def test_on_github_a_check_may_write_nothing_but_its_comment_and_secrets_belong_to_an_environment():
-    document, jobs = yaml.safe_load(text_of("github.yml")), jobs_of("github.yml")
+def test_on_github_a_check_may_write_only_its_comment():
+    document = yaml.safe_load(text_of("github.yml"))
 
     assert document["permissions"] == {"contents": "read"}
-    assert jobs["check"]["permissions"] == {"contents": "read", "pull-requests": "write"}
-    assert jobs["publish"]["environment"]["name"] == "github-pages"
+    assert jobs_of("github.yml")["check"]["permissions"] == {"contents": "read", "pull-requests": "write"}
+
+
+def test_on_github_the_publishing_job_has_an_environment_for_its_secrets():
+    assert jobs_of("github.yml")["publish"]["environment"]["name"] == "github-pages"
 
 
 def test_on_gitea_only_the_publishing_job_may_push():

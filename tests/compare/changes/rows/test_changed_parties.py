@@ -63,9 +63,7 @@ def test_a_party_that_was_hidden_in_any_language_counts_for_nothing(name: str, t
         ("自建", "宏达建筑公司", 80000),
     ],
 )
-def test_a_name_that_is_mended_filled_in_or_masked_counts_for_nothing_but_an_erased_one_does(
-    before: str, after: str, amount: int
-):
+def test_a_changed_name_moves_money_only_if_the_party_changes(before: str, after: str, amount: int):
     assert moved(*PROJECT, before, after) == amount
 
 

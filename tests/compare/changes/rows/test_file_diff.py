@@ -31,17 +31,24 @@ def changed(config: CountyConfig, path: str, before: bytes | None, after: bytes 
     return compare_versions(before, after, parse_record_path(path, config))
 
 
-def test_a_balance_that_is_left_out_is_no_change_and_the_effect_of_an_amount_is_reported(
-    config: CountyConfig,
-):
-    paid = "002,2026-03-02,记-001,修路,村集体,银行,维修养护,,{paid},{left},\n"
-    stated = HEAD + ROW + paid.format(paid="100.00", left="900.00")
-    short = HEAD + ROW.replace("1000.00", "") + paid.format(paid="100.00", left="")
+def ledger_with_balances() -> bytes:
+    return (HEAD + ROW + "002,2026-03-02,记-001,修路,村集体,银行,维修养护,,100.00,900.00,\n").encode()
 
-    assert not changed(config, LEDGER, stated.encode(), short.encode())
 
-    (table,) = changed(config, LEDGER, stated.encode(), short.replace("100.00", "130.00").encode()).tables
-    assert [(c.column, c.after) for row in table.entered.changed for c in row.cells] == [("支出", "130.00")]
+def ledger_without_balances(paid: str) -> bytes:
+    payment = f"002,2026-03-02,记-001,修路,村集体,银行,维修养护,,{paid},,\n"
+    return (HEAD + ROW.replace("1000.00", "") + payment).encode()
+
+
+def test_omitting_a_balance_is_not_a_change(config: CountyConfig):
+    assert not changed(config, LEDGER, ledger_with_balances(), ledger_without_balances("100.00"))
+
+
+def test_a_changed_amount_has_its_effect_on_an_omitted_balance(config: CountyConfig):
+    (table,) = changed(config, LEDGER, ledger_with_balances(), ledger_without_balances("130.00")).tables
+
+    cells = [(cell.column, cell.after) for row in table.entered.changed for cell in row.cells]
+    assert cells == [("支出", "130.00")]
     assert [(effect.opening, effect.closing) for effect in table.entered.effects] == [(0, -30)]
 
 

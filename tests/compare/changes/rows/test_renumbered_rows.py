@@ -87,7 +87,7 @@ def test_a_voucher_that_did_not_move_with_its_row_is_a_changed_cell(
     assert edits(table)[2] == [(line, "凭证号", "记-001", "记-077")]
 
 
-def test_a_row_under_a_fresh_number_is_not_taken_for_a_deleted_one_of_the_same_amount(config: CountyConfig):
+def test_a_new_row_is_not_matched_to_a_deleted_one_by_amount(config: CountyConfig):
     before = month(PAPER, LAND)
 
     after = before.replace("002,2026-09-03,记-001,买纸", "004,2026-09-03,记-003,买茶")

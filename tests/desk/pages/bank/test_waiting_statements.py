@@ -165,9 +165,7 @@ def test_a_statement_is_filed_at_the_next_start_if_the_desk_stopped_after_approv
     assert (county / FILED).exists()
 
 
-def test_an_approved_month_takes_a_late_statement_but_not_a_ledger_that_looks_like_one(
-    desk, accountant, county
-):
+def test_an_approved_month_accepts_only_a_certain_bank_statement(desk, accountant, county):
     press(accountant, drop(accountant, BOOKS.ledger()), "提交这 1 个村")
     approve_all(desk.person("supervisor", "qingxi"))
     without_account = BOOKS.statement()[1].split(b"\r\n", 2)[2]

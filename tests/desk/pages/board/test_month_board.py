@@ -310,9 +310,7 @@ def test_a_list_of_persons_gets_a_message_for_the_group_without_names(desk: Desk
     assert lines[1].split(",")[2] not in page.html
 
 
-def test_a_list_in_a_repository_beside_the_county_has_its_original_and_leaves_the_draft(
-    county: Path, tmp_path: Path
-):
+def test_a_list_can_be_submitted_to_a_separate_repository(county: Path, tmp_path: Path):
     lists = county.parent / "county-private"
     lists.mkdir()
     (county / "content_private").rename(lists / "content")
@@ -398,7 +396,7 @@ def test_namesakes_are_told_apart_by_their_townships(county: Path, tmp_path: Pat
     assert "不止一个村：白云镇青石村、清溪镇青石村" in sheet
 
 
-def test_a_period_whose_submission_was_replaced_for_another_period_is_to_be_handed_in_again(desk: Desk):
+def test_a_period_dropped_with_a_replaced_submission_is_due_again(desk: Desk):
     clerk = desk.person("clerk")
     november = "004,2026-11-09,记-003,买竹苗,村集体,银行,其他支出,,1200.00,,"
     both = ledger(OPENING, INCOME, EXPENSE, november, title="青石村2026年财务收支")

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 DAY, NOON = date(2026, 10, 20), datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
-def test_the_head_of_the_log_is_that_of_its_newest_line_and_none_of_a_log_that_does_not_hold(tmp_path: Path):
+def test_a_poster_gets_the_head_of_a_valid_log_only(tmp_path: Path):
     county = SmallCounty(tmp_path / "county")
     first = next_entry(b"", {"a": "1" * 64}, moment=NOON, as_of=DAY, engine="1", site="0" * 64)
     log = first.line() + b"\n"

@@ -67,7 +67,7 @@ def test_a_doubtful_label_is_questioned_until_it_has_a_result(label: str, half: 
     assert label in names(in_columns(f"{label} (not elected)", half, half))
 
 
-def test_a_column_that_just_exceeds_all_votes_is_questioned_and_the_candidates_are_not():
+def test_only_the_column_that_exceeds_all_votes_is_questioned():
     (finding,) = read("投票站,箱内点出,顾为民,陶艳玲\n村部,310,182,121\n小学,244,139,98\n")[2]
 
     assert "箱内点出" in finding.message

@@ -109,7 +109,7 @@ def test_published_rules_that_meet_a_new_error_keep_their_articles(line: str):
     assert [one.is_error for one in findings] == [False]
 
 
-def test_published_rules_stay_readable_if_the_addresses_of_their_links_make_them_too_long():
+def test_published_rules_with_long_links_stay_readable():
     preamble = "见[a]。" * 20
     text = f"# 公约\n\n{preamble}\n\n第一条 扫路。\n\n[a]: https://example.org/{'x' * 100}"
 

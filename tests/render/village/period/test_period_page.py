@@ -133,9 +133,7 @@ def test_the_version_is_the_last_commit_of_the_file_or_shown_as_none(county: Sma
     assert "版本 <code>尚未入库</code>" in changed
 
 
-def test_a_held_back_table_says_which_version_since_when_and_what_is_wrong_and_no_other_figure(
-    county: SmallCounty,
-):
+def test_a_held_back_table_shows_only_its_version_and_its_errors(county: SmallCounty):
     path = "content/yunxi/liuhe/finance/2026-09.csv"
     county.put("finance/2026-09.csv", BAD_BALANCE)
     versions = LastCommits("f", {path: LastCommit("0a1b2c3", date(2026, 10, 9))}, frozenset())

@@ -67,7 +67,7 @@ def test_the_smallest_of_many_payments_share_the_last_bar(county: SmallCounty):
     assert bars(page)[-2:] == ["修4号渠41.00", "其余3项63.00"]
 
 
-def test_the_bars_add_up_to_the_spending_with_a_refund_and_without_loans_or_transfers(county: SmallCounty):
+def test_the_bars_add_up_to_net_spending(county: SmallCounty):
     page = bill(
         county,
         *OPENINGS,
