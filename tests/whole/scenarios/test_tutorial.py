@@ -58,11 +58,12 @@ def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_p
 @pytest.mark.parametrize(
     ("readme", "tutorial"), [("README", "start/tutorial"), ("README.zh", "zh/start/tutorial")]
 )
-def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_slip(readme: str, tutorial: str):
-    county, ledger, publication, _slip, correction, *_rest = texts(tutorial, "sh")
+def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_typo(readme: str, tutorial: str):
+    county, ledger, publication, _typo, correction, *_rest = texts(tutorial, "sh")
+    _reading, diff = texts(tutorial, "text")
 
     assert texts(readme, "sh")[1:] == [county, ledger, publication + correction]
-    assert texts(readme, "text") == texts(tutorial, "text")
+    assert texts(readme, "text") == [diff]
 
 
 @pytest.mark.parametrize("readme", with_soak(("README", "README.zh"), "README.zh"))
