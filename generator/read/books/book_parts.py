@@ -17,15 +17,12 @@ _Series = tuple[Any, ...]
 
 
 class BookRows(NamedTuple):
-    """The rows of one book in one file. ``entries`` are the date and the net amount of each row with money.
+    """The rows of one book in one file."""
 
-    ``opening`` is the balance that the rows state or imply, and ``start`` the date of the first row.
-    """
-
-    opening: Decimal | None
+    opening: Decimal | None  # the balance that the rows state or imply
     has_opening_row: bool
-    start: date
-    entries: list[tuple[date, Decimal]]
+    start: date  # the date of the first row
+    entries: list[tuple[date, Decimal]]  # the date and the net amount of each row with money
 
     @property
     def days(self) -> list[date]:

@@ -31,9 +31,9 @@ class ClosingBalances:
         for ledger in self._pending:
             rows_by_book = rows_by_key(ledger.keys(ledger.schema.ledger_columns.book))
             for row_book, rows in rows_by_book.items():
-                self._closings[row_book] = filled_balances(
-                    *_figures(ledger, rows), self._closings.get(row_book)
-                )[-1]
+                amounts, stated = _figures(ledger, rows)
+                balances = filled_balances(amounts, stated, self._closings.get(row_book))
+                self._closings[row_book] = balances[-1]
         self._pending.clear()
         return self._closings.get(book)
 

@@ -47,10 +47,9 @@ def with_stated_books(ledger: Resource, shown: ShownFiles) -> Resource:
         return ledger
     edition = shown.first_reader(ledger.unique_path, ledger.sha256)
     if reading_options(edition).has_standard_books:
-        standard = {
-            field.name: [field.standard_name(name) or name for name in table.texts[field.name]]
-            for field in fields
-        }
+        standard = {}
+        for field in fields:
+            standard[field.name] = [field.standard_name(name) or name for name in table.texts[field.name]]
         return replace(ledger, table=table.with_words(standard))
     if any(reading_options(reader).shortens_groups for reader in shown.readers(ledger.unique_path)):
         return _with_book(ledger, with_short_group(book_in_name(ledger.path)))

@@ -30,11 +30,11 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
     If an omitted name leaves several choices, the ledger gets a finding instead.
     """
     named: list[Resource] = []
-    for (_item, by), group in groupby(
+    for (_item, book_columns), group in groupby(
         resources, lambda resource: (resource.item.name, resource.item.schema.rows.accounts)
     ):
         tables = list(group)
-        named += _across_files(list(_followed(tables, by))) if by else tables
+        named += _across_files(list(_followed(tables, book_columns))) if book_columns else tables
     return named
 
 
@@ -54,7 +54,7 @@ def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     return with_split_books(ledgers)
 
 
-def _followed(ledgers: Sequence[Resource], by: Sequence[str]) -> Iterator[Resource]:
+def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Iterator[Resource]:
     last: dict[str, Resource] = {}
     earlier: dict[_Series, None] = {}
     closings = ClosingBalances()
@@ -62,24 +62,24 @@ def _followed(ledgers: Sequence[Resource], by: Sequence[str]) -> Iterator[Resour
     for _period, group in groupby(ledgers, key=lambda resource: resource.period):
         files = _with_earlier_owners(list(group), earlier)
         is_by_book = is_by_book or any(resource.book_label for resource in files)
-        before = _Before(last, files, by) if is_by_book else None
+        before = _Before(last, files, book_columns) if is_by_book else None
         for index, file in enumerate(files):
             ledger = file
             if _omitted_columns(file.table) and before:
                 ledger = _continued(file, before.choices_for(file), closings)
             elif _omitted_columns(file.table) and file.slug in last:
-                ledger = _continued(file, _books(last[file.slug].table, by), closings)
+                ledger = _continued(file, _books(last[file.slug].table, book_columns), closings)
             files[index] = _with_shared_books(ledger, earlier)
         for ledger in files:
-            earlier |= _books(ledger.table, by)
+            earlier |= _books(ledger.table, book_columns)
             if ledger.table.lines and not ledger.is_held_back:
                 last[ledger.slug] = ledger
                 closings.add(ledger.table)
         yield from files
 
 
-def _books(table: Table, by: Sequence[str]) -> dict[_Series, None]:
-    return dict.fromkeys(table.keys(by))
+def _books(table: Table, book_columns: Sequence[str]) -> dict[_Series, None]:
+    return dict.fromkeys(table.keys(book_columns))
 
 
 def _omitted_columns(table: Table) -> list[str]:
@@ -94,12 +94,14 @@ class _Before:
     A file's slug does not say which books it continues there.
     """
 
-    def __init__(self, last: Mapping[str, Resource], files: Sequence[Resource], by: Sequence[str]) -> None:
+    def __init__(
+        self, last: Mapping[str, Resource], files: Sequence[Resource], book_columns: Sequence[str]
+    ) -> None:
         self._last = last
-        self._by = by
+        self._book_columns = book_columns
         newest = max((resource.period for resource in last.values()), default=None)
         previous = [resource.table for resource in last.values() if resource.period == newest]
-        self._books = [book for table in previous for book in _books(table, by)]
+        self._books = [book for table in previous for book in _books(table, book_columns)]
         self._by_name: dict[str, list[_Series]] = {}
         for book in self._books:
             for name in book:
@@ -108,12 +110,12 @@ class _Before:
 
     def choices_for(self, file: Resource) -> Collection[_Series]:
         """Return the books that ``file`` may continue."""
-        stated = [name for name in self._by if name not in _omitted_columns(file.table)]
+        stated = [name for name in self._book_columns if name not in _omitted_columns(file.table)]
         if file.book_label and stated:
             names = dict.fromkeys(file.table.column(stated[0]))
             books = [book for name in names for book in self._by_name.get(name, ())]
         elif file.slug and file.slug in self._last:
-            return _books(self._last[file.slug].table, self._by)
+            return _books(self._last[file.slug].table, self._book_columns)
         else:
             books = [book for book in self._books if not file.book_label and book not in self._taken]
         if file.table.schema.name_of("entity") in stated:
@@ -125,11 +127,11 @@ class _Before:
 def _with_earlier_owners(files: list[Resource], earlier: Collection[_Series]) -> list[Resource]:
     """Give each owner the name that it first had, so that 一组 and 第1组 are one owner on every page."""
     fields = files[0].table.schema.book_fields
-    at = next((at for at, field in enumerate(fields) if field.role == "entity"), None)
-    if at is None:
+    position = next((index for index, field in enumerate(fields) if field.role == "entity"), None)
+    if position is None:
         return files
-    column = fields[at].name
-    known = {book[at] for book in earlier}
+    column = fields[position].name
+    known = {book[position] for book in earlier}
     present = {name for file in files for name in set(file.table.column(column))}
     if present <= known:
         return files
@@ -166,8 +168,8 @@ def _with_shared_books(ledger: Resource, earlier: Collection[_Series]) -> Resour
     """Return ``ledger`` with each new name that has no balance replaced by the book that it must mean."""
     table = ledger.table
     fields = table.schema.book_fields
-    by = [field.name for field in fields]
-    if not fields or ledger.is_held_back or all(book in earlier for book in _books(table, by)):
+    book_columns = [field.name for field in fields]
+    if not fields or ledger.is_held_back or all(book in earlier for book in _books(table, book_columns)):
         return ledger
     from generator.read.grids.rows.shared_books import book_rows, shared_books
 
@@ -175,8 +177,8 @@ def _with_shared_books(ledger: Resource, earlier: Collection[_Series]) -> Resour
     shared = shared_books(book_rows(table), fields, () if ledger.book_label and ledger.slug else earlier)
     if not shared:
         return ledger
-    books = [shared.get(series, series) for series in table.keys(by)]
-    return replace(ledger, table=table.with_words(_columns(by, books)))
+    books = [shared.get(series, series) for series in table.keys(book_columns)]
+    return replace(ledger, table=table.with_words(_columns(book_columns, books)))
 
 
 def _columns(names: Sequence[str], rows: Sequence[_Series]) -> dict[str, list[str]]:
@@ -191,20 +193,18 @@ def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingB
     """Return ``ledger`` with its omitted names taken from the books ``before``."""
     # Drop the finding of an earlier run. This runs again when the previous ledger is replaced by another
     # version.
-    ledger = replace(
-        ledger,
-        findings=tuple(
-            other_finding for other_finding in ledger.findings if other_finding.code != "book-unnamed"
-        ),
-    )
+    findings = tuple(finding for finding in ledger.findings if finding.code != "book-unnamed")
+    ledger = replace(ledger, findings=findings)
     table = ledger.table
     if not before:
         return ledger
-    by = table.schema.ledger_columns.book
+    book_columns = table.schema.ledger_columns.book
     omitted = _omitted_columns(table)
     blank = [""] * len(table)
-    keys = list(zip(*(blank if name in omitted else table.column(name) for name in by), strict=True))
-    titled = tuple(_suggested_name(table, name) for name in by)
+    keys = list(
+        zip(*(blank if name in omitted else table.column(name) for name in book_columns), strict=True)
+    )
+    titled = tuple(_suggested_name(table, name) for name in book_columns)
     # Balances are slow to follow, and cannot matter if there is only one book to choose.
     has_choice = len(before) > 1 or any(titled)
     balances = {book: closings.of(book) if has_choice else None for book in before}
@@ -214,15 +214,15 @@ def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingB
         opening = opening_of(table, rows) if has_choice else None
         by_book[stated] = omitted_names(stated, opening, titled, balances)
 
-    positions = {name: by.index(name) for name in omitted}
-    if any(at not in names for names in by_book.values() for at in positions.values()):
+    positions = {name: book_columns.index(name) for name in omitted}
+    if any(position not in names for names in by_book.values() for position in positions.values()):
         books = _(", ").join(map(_book_name, before))
         finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(omitted), books=books)
         return replace(ledger, findings=(*ledger.findings, finding))
-    columns = {name: [by_book[key][at].name for key in keys] for name, at in positions.items()}
+    columns = {name: [by_book[key][position].name for key in keys] for name, position in positions.items()}
     unstated = table.unstated.union(omitted)
-    for name, at in positions.items():
-        if set(columns[name]) == {titled[at]}:
+    for name, position in positions.items():
+        if set(columns[name]) == {titled[position]}:
             unstated -= {name}
     return replace(ledger, table=replace(table.with_words(columns), unstated=unstated))
 

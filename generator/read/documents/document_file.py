@@ -37,7 +37,7 @@ from generator.read.tables.table_reader import TableReader
 # translated and need no redaction.
 _TRANSLATED_ARGUMENTS = ("what", "count", "character", "columns", "remedy", "answer")
 # The codes of errors after which every value of a document has still been read as it is written.
-_BESIDE_THE_VALUES = (
+_HARMLESS_TO_VALUES = (
     *PUNCTUATION,
     "row-unmerged",
     "comment-unclosed",
@@ -77,14 +77,15 @@ def read_document(
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
     schemas = {name: reader.schema for name, reader in parts.items()}
-    keys = {*parts, *(field.name for schema in (head.schema, *schemas.values()) for field in schema.fields)}
+    all_schemas = (head.schema, *schemas.values())
+    keys = {*parts, *(field.name for schema in all_schemas for field in schema.fields)}
     typed = typed_document(text, file, head.schema, schemas, lambda text: parse_yaml(text, keys), limits)
     # Try the document without expanding its shorthand first. Most documents use none, and expanding takes as
     # long as reading.
     if (
         _is_yaml(file)
         and _may_be_full(typed.value, schemas)
-        and not _other_keys(typed.value, head.schema, schemas)
+        and not _has_unknown_keys(typed.value, head.schema, schemas)
     ):
         table, tables, findings = _read_tables(typed, file, head, parts, keys)
         if not findings and not _needs_tally_reader(typed.value, head.schema, schemas, file):
@@ -92,10 +93,11 @@ def read_document(
     from generator.read.documents.full_form import full_form
     from generator.read.formats.cells.compounds import keys_of
 
-    keys.update(
-        *(keys_of(field, schema) for schema in (head.schema, *schemas.values()) for field in schema.fields)
-    )
-    typed = parse_yaml(text, keys) if typed.problems and _is_yaml(file) else typed
+    for schema in all_schemas:
+        for field in schema.fields:
+            keys.update(keys_of(field, schema))
+    if typed.problems and _is_yaml(file):
+        typed = parse_yaml(text, keys)
     document = full_form(typed, head.schema, schemas, file)
     table, tables, findings = _read_tables(document, file, head, parts, keys)
     main = main_list(schemas)
@@ -148,9 +150,9 @@ def read_published_document(
             without_markers(text).encode(), file, head, parts, limits=PUBLISHED_LIMITS
         )
         findings += markers
-    if not len(table) or any(
-        finding.is_error and finding.code not in _BESIDE_THE_VALUES for finding in findings
-    ):
+    if not len(table):
+        return None
+    if any(finding.is_error and finding.code not in _HARMLESS_TO_VALUES for finding in findings):
         return None
     return table, tables, [as_note(finding) if finding.is_error else finding for finding in findings] + notes
 
@@ -196,18 +198,19 @@ def known_values(
     names = {*parts, *(field.name for field in head.fields)}
     known = {key: value for key, value in record.items() if key in names}
     for part, schema in parts.items():
-        if isinstance(rows := known.get(part), list):
-            field_names = {field.name for field in schema.fields}
-            known[part] = [
-                known_values(row, schema, {})
-                if isinstance(row, dict) and not row.keys() <= field_names
-                else row
-                for row in rows
-            ]
+        rows = known.get(part)
+        if not isinstance(rows, list):
+            continue
+        field_names = {field.name for field in schema.fields}
+        known_rows = list(rows)
+        for index, row in enumerate(rows):
+            if isinstance(row, dict) and not row.keys() <= field_names:
+                known_rows[index] = known_values(row, schema, {})
+        known[part] = known_rows
     return known
 
 
-def _other_keys(record: object, head: TableSchema, parts: Mapping[str, TableSchema]) -> bool:
+def _has_unknown_keys(record: object, head: TableSchema, parts: Mapping[str, TableSchema]) -> bool:
     return isinstance(record, dict) and known_values(record, head, parts) != record
 
 
@@ -255,7 +258,8 @@ def _read_tables(
     record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}
     titles = NO_TITLES
-    if has_others := _other_keys(record, head.schema, schemas):
+    has_unknown_keys = _has_unknown_keys(record, head.schema, schemas)
+    if has_unknown_keys:
         from generator.read.documents.extra_keys import key_findings, unknown_key_texts
 
         findings += key_findings(document, file, head, schemas)
@@ -266,8 +270,8 @@ def _read_tables(
     columns = [[cell] if cell or not field.is_optional else None for field, cell in cells]
     table, cell_findings = head.read(columns, [1], file)
     findings += _unreported([_at_key(finding, lines) for finding in cell_findings], findings)
-    wrong = {finding.place.column for finding in cell_findings if finding.is_error}
-    tables, part_findings = _read_parts(document, file, parts, wrong)
+    invalid_fields = {finding.place.column for finding in cell_findings if finding.is_error}
+    tables, part_findings = _read_parts(document, file, parts, invalid_fields)
     findings += part_findings
     main = main_list(schemas)
     if document.positions and len(document.positions) == len(tables.get(main, ())):
@@ -282,19 +286,17 @@ def _read_tables(
     )
     # ``written=None`` allows the original file to be offered for download. That is allowed only for a YAML
     # file without extra keys.
-    return (
-        replace(table, cell_lines=lines, written={} if has_others or not _is_yaml(file) else None),
-        tables,
-        findings,
-    )
+    may_download = _is_yaml(file) and not has_unknown_keys
+    table = replace(table, cell_lines=lines, written=None if may_download else {})
+    return table, tables, findings
 
 
 def _read_parts(
-    document: YamlText, file: str, parts: Mapping[str, TableReader], wrong: Container[str | None]
+    document: YamlText, file: str, parts: Mapping[str, TableReader], invalid_fields: Container[str | None]
 ) -> tuple[dict[str, Table], list[Finding]]:
     """Return a document's lists as tables, with their findings. Empty optional lists are omitted.
 
-    ``wrong`` names the top-level fields that have errors.
+    ``invalid_fields`` names the top-level fields that have errors.
     """
     record = document.value
     findings: list[Finding] = []
@@ -304,11 +306,13 @@ def _read_parts(
         tables[name] = _read_part(record.get(name), name, document, file, reader, part_findings)
         is_at_top_level = reader.schema.short.in_head and (name,) not in document.lines
         if is_at_top_level and len(tables[name]) == 1:
-            own_lines = {key: document.line_of(name, 0, key) for key in record[name][0]}
-            tables[name] = replace(tables[name], cell_lines=own_lines)
-            part_findings = [_at_key(finding, own_lines) for finding in part_findings]
+            key_lines = {key: document.line_of(name, 0, key) for key in record[name][0]}
+            tables[name] = replace(tables[name], cell_lines=key_lines)
+            part_findings = [_at_key(finding, key_lines) for finding in part_findings]
         # A cell that was copied from an invalid top-level field is already reported there.
-        repeated = {column for column, source in reader.schema.short.from_head.items() if source in wrong}
+        repeated = {
+            column for column, source in reader.schema.short.from_head.items() if source in invalid_fields
+        }
         findings += [finding for finding in part_findings if finding.place.column not in repeated]
     tables = {name: part for name, part in tables.items() if len(part) or not part.schema.is_optional}
     return tables, findings
@@ -325,21 +329,21 @@ def _without_unstated(
     if findings and (document.value.get(main_list(parts)) or excused):
         # Only an omitted key is excused. A key that is present but empty is still reported.
         excused.update(name for name in head.short.may_lack if (name,) not in document.lines)
-    findings = [x for x in findings if x.code not in _UNSTATED or x.place.column not in excused]
-    # If a key is reported as missing, do not also warn about extra keys: one of them may be the missing key
-    # under another name.
-    is_absent = any(finding.code == "key-absent" for finding in findings)
+    findings = [
+        finding
+        for finding in findings
+        if finding.code not in _UNSTATED or finding.place.column not in excused
+    ]
+    codes = {finding.code for finding in findings}
     lacks_results = any(part.name_of("outcome") in excused for part in parts.values())
-    has_namesakes = any(finding.code == "candidate-repeated" for finding in findings)
-    asks_about_columns = any(finding.code == "candidate-column" for finding in findings)
     explained = {
-        "candidate-or-count": asks_about_columns,
-        "candidate-or-margin": asks_about_columns,
-        "total-wrong": asks_about_columns
-        or any(finding.code == "candidate-or-count" for finding in findings),
-        "extra-unshown": is_absent,
+        "candidate-or-count": "candidate-column" in codes,
+        "candidate-or-margin": "candidate-column" in codes,
+        "total-wrong": "candidate-column" in codes or "candidate-or-count" in codes,
+        # One of the extra keys may be the missing key under another name.
+        "extra-unshown": "key-absent" in codes,
         "winner-unmatched": lacks_results,
-        "key-duplicate": has_namesakes,
+        "key-duplicate": "candidate-repeated" in codes,
     }
     return [finding for finding in findings if not explained.get(finding.code)]
 
@@ -373,8 +377,12 @@ def _chinese_colon_findings(
     rows: object, part: str, keys: Sequence[str], document: YamlText, file: str
 ) -> Iterator[Finding]:
     """Yield a finding for each list entry whose key ends in a full-width colon (：) instead of YAML's."""
-    for index, row in enumerate(rows if isinstance(rows, list) else ()):
-        name, colon, _value = row.partition("：") if isinstance(row, str) else ("", "", "")
+    if not isinstance(rows, list):
+        return
+    for index, row in enumerate(rows):
+        if not isinstance(row, str):
+            continue
+        name, colon, _value = row.partition("：")
         if colon and name.strip() in keys:
             place = Place(file, document.line_of(part, index))
             yield Finding.of("yaml-colon", place, key=name.strip(), what=translate_message(CHINESE_COLON))
@@ -409,11 +417,11 @@ def _read_part(
         not_a_table = Finding.of("part-shape", Place(file, document.line_of(name), name), part=name)
         findings += list(_chinese_colon_findings(value, name, names, document, file)) or [not_a_table]
         return Table.empty(reader.schema)
-    texts = frozenset((str,))
+    text_types = frozenset((str,))
     lines = [document.line_of(name, index) for index in range(len(value))]
     rows = [*value]
     for index, (row, line) in enumerate(zip(value, lines, strict=True)):
-        if not texts.issuperset(map(type, row.values())):
+        if not text_types.issuperset(map(type, row.values())):
             findings += _non_scalar_findings(row, dict.fromkeys(names, line), file)
             rows[index] = {key: _scalar(cell) for key, cell in row.items()}
     table, cell_findings = reader.read(_part_columns(rows, reader.schema), lines, file)

@@ -16,14 +16,11 @@ REMARKS = "备注"
 
 
 class KeyedRow(NamedTuple):
-    """A document's top-level fields, or one entry of a list.
+    """A document's top-level fields, or one entry of a list."""
 
-    ``cells`` and ``lines`` give the value and the line number of each key. ``line`` is where the row starts.
-    """
-
-    cells: dict[str, Any]
-    lines: dict[str, int]
-    line: int
+    cells: dict[str, Any]  # the value of each key
+    lines: dict[str, int]  # the line number of each key
+    line: int  # the line on which the row starts
 
 
 def in_schema_script(text: str, schema: TableSchema) -> str:
@@ -141,10 +138,12 @@ def row_about(row: KeyedRow, rows: list[KeyedRow], schema: TableSchema) -> Keyed
     key = {name: row.cells.get(name) for name in schema.primary_key}
     if not all(key.values()):
         return None
-    keyed_row = next((keyed_row for keyed_row in rows if key.items() <= keyed_row.cells.items()), None)
-    if keyed_row is None:
-        rows.append(keyed_row := KeyedRow(key, {}, row.line if rows else 1))
-    return keyed_row
+    for existing in rows:
+        if key.items() <= existing.cells.items():
+            return existing
+    new_row = KeyedRow(key, {}, row.line if rows else 1)
+    rows.append(new_row)
+    return new_row
 
 
 def add_note(top: KeyedRow, head: TableSchema, note: str) -> None:

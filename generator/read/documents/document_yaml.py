@@ -99,12 +99,12 @@ def document_text(
         if rows:
             add(part, [f"{key}:"])
         for number, row in enumerate(rows):
-            first = "  - "
+            prefix = "  - "
             for column in schema.fields:
                 if row.get(column.name) or (column.name in asked and column.is_required):
                     entry = _entry(column, row.get(column.name, ""), "    ", row_names)
-                    add(field_name(part, number, column.name), [first + entry[0][4:], *entry[1:]])
-                    first = "    "
+                    add(field_name(part, number, column.name), [prefix + entry[0][4:], *entry[1:]])
+                    prefix = "    "
     text = "\n".join(lines) + "\n" if lines else "{}\n"
     return DocumentText(text.encode("utf-8"), tuple(starts), tuple(names))
 
@@ -153,9 +153,9 @@ def fields_of(item: DisclosureItem, content: bytes, file: str = "") -> dict[str,
         return {}
     typed = typed_document(text, file, item.schema, item.parts)
     record = full_form(typed, item.schema, item.parts, file).value
-    return (
-        dict(_fields(item, known_values(record, item.schema, item.parts))) if isinstance(record, dict) else {}
-    )
+    if not isinstance(record, dict):
+        return {}
+    return dict(_fields(item, known_values(record, item.schema, item.parts)))
 
 
 def expanded_fields(

@@ -20,8 +20,11 @@ from generator.read.grids.columns.extra_columns import Extra, extra_findings
 from generator.read.grids.titles.table_texts import line_text
 from generator.read.tables.table_reader import TableReader
 
+# Matches a name with a number of votes.
 _NAMED = re.compile(r"(?:^|；)[^\d第一二三四五六七八九十]{2,}(?:：\d{1,5}(?:；|$)|\d+ ?(?:票|votes))")
+# Matches figures under a key that speaks of votes or of a round.
 _HEADED = re.compile(r"(?i)(?:得票|轮|round).*：[\d票；]+$")
+# Matches a number that is about as large as a village's electorate.
 _PERSONS = re.compile(r"(?:\d,?)?\d{3}[人名]?")
 _Rows = Sequence[tuple[tuple[str | int, ...], Mapping[str, Any]]]
 
@@ -56,18 +59,21 @@ def key_findings(
         if isinstance(rows, list) and all(isinstance(row, dict) for row in rows):
             present.update(*rows if schema.short.in_head else ())
             names = {field.name for field in schema.fields}
-            strays = [
-                ((name, n), {key: row[key] for key in row if key not in names}) for n, row in enumerate(rows)
-            ]
+            strays = []
+            for index, row in enumerate(rows):
+                unknown_cells = {key: row[key] for key in row if key not in names}
+                strays.append(((name, index), unknown_cells))
             common = names.intersection(*(row for row in rows if not row.keys() <= names))
-            wide = TableSchema(
+            with_aliases = TableSchema(
                 _with_keys(schema),
                 unshown=(*schema.unshown, *head.schema.unshown),
                 has_exact_keys=schema.has_exact_keys,
             )
-            yield from _judged(strays, wide, common, document, file, head)
-    wide = TableSchema(tuple(fields), unshown=head.schema.unshown, has_exact_keys=head.schema.has_exact_keys)
-    yield from _judged([((), others)], wide, present, document, file, head)
+            yield from _unknown_key_findings(strays, with_aliases, common, document, file, head)
+    with_aliases = TableSchema(
+        tuple(fields), unshown=head.schema.unshown, has_exact_keys=head.schema.has_exact_keys
+    )
+    yield from _unknown_key_findings([((), others)], with_aliases, present, document, file, head)
 
 
 def unknown_key_texts(document: YamlText, known: Container[str]) -> tuple[RecordText, ...]:
@@ -80,23 +86,22 @@ def _with_keys(schema: TableSchema) -> tuple[Field, ...]:
     return tuple(replace(field, aliases=keys_of(field, schema)) for field in schema.fields)
 
 
-def _counted(key: str, texts: Sequence[str], schema: TableSchema, present: set[str]) -> str:
+def _fields_to_suggest(key: str, texts: Sequence[str], schema: TableSchema, present: set[str]) -> str:
     """Return the field names to suggest if an unknown key seems to hold election figures; otherwise "".
 
     Such a key must not be ignored: it may hold candidates' votes, or a missing count of voters.
     """
     voters = [*filter(None, map(schema.name_of, ("registered", "voted")))]
     text = "；".join(texts)
-    if (voters or schema.name_of("votes") in present) and (
-        _NAMED.search(text) or _HEADED.search(f"{key}：{text}")
-    ):
+    is_election = bool(voters) or schema.name_of("votes") in present
+    if is_election and (_NAMED.search(text) or _HEADED.search(f"{key}：{text}")):
         # The figures may also be those of another list: the voting rounds, or the seats to fill.
         lists = [field.name for field in schema.fields if field.name in ("投票", "职数")]
         return "、".join(["候选人、轮次、姓名、得票", *lists])
     return "、".join(name for name in voters if name not in present and _PERSONS.fullmatch(text))
 
 
-def _judged(
+def _unknown_key_findings(
     rows: _Rows, schema: TableSchema, present: set[str], document: YamlText, file: str, reader: TableReader
 ) -> Iterator[Finding]:
     places: dict[str, Place] = {}
@@ -106,14 +111,16 @@ def _judged(
             places.setdefault(key, Place(file, document.line_of(*path, key), reader.shown(key)))
             texts.setdefault(key, []).extend(leaves(value))
     # No figure depends on an optional free-text field, so a typo in its key is not an error.
-    remarks = {
-        f.name
-        for f in schema.fields
-        if f.type == "string" and not f.is_required and "enum" not in f.constraints
-    }
-    inline = {
-        key for path, row in rows for key in row if path and document.line_of(*path) == places[key].line
-    }
+    remarks = set()
+    for known_field in schema.fields:
+        is_free_text = known_field.type == "string" and "enum" not in known_field.constraints
+        if is_free_text and not known_field.is_required:
+            remarks.add(known_field.name)
+    # These keys are on the first line of their list entry, as all keys inside braces are.
+    inline: set[str] = set()
+    for path, row in rows:
+        if path:
+            inline.update(key for key in row if document.line_of(*path) == places[key].line)
     extras = []
     for key, place in places.items():
         name, colon, _value = key.partition("：")
@@ -131,7 +138,9 @@ def _judged(
         elif key in inline and not any(texts[key]):
             # In {votes: 1,203}, YAML ends the value at the comma and reads 203 as another key.
             yield Finding.of("yaml-quotes", place, what=_("the value contains a comma"))
-        elif key.lower() not in schema.unshown and (known := _counted(key, texts[key], schema, present)):
+        elif key.lower() not in schema.unshown and (
+            known := _fields_to_suggest(key, texts[key], schema, present)
+        ):
             yield Finding.of("key-unknown", place, key=shown, known=known)
         else:
             extras.append(Extra(key, shown, place, texts[key]))

@@ -140,17 +140,25 @@ def _unwrapped(document: YamlText, head: TableSchema, parts: _Parts) -> YamlText
     for key, inner in document.value.items():
         if not isinstance(inner, dict) or any(names_list(key, name, head) for name in parts if name != main):
             continue
-        is_own = main and not field_for(key, head) and not tally_keys(inner, head, parts[main])
-        # A nested date or place could describe anything, so it does not make the key a wrapper. Nor is the
-        # key a wrapper if it names one round of voting (轮次).
-        fields = [field for name in inner for schema in outer if (field := field_for(name, schema))]
-        is_group = is_own and any(field.is_numeric or field.role in ("lead", "outcome") for field in fields)
-        is_group = is_group and 2 * len(fields) > len(inner) and "轮次" not in caption_cell(key, parts[main])
+        is_custom_key = main and not field_for(key, head) and not tally_keys(inner, head, parts[main])
+        is_group = is_custom_key and _groups_fields(key, inner, outer, parts[main])
         if (is_group or role_for(key, head) == "lead") and inner.keys().isdisjoint(document.value):
             lines = {path[1:] if path[:1] == (key,) else path: line for path, line in document.lines.items()}
             rest = {name: value for name, value in document.value.items() if name != key}
             return _unwrapped(replace(document, value=rest | inner, lines=lines), head, parts)
     return document
+
+
+def _groups_fields(
+    key: str, inner: Mapping[str, Any], outer: list[TableSchema], main_schema: TableSchema
+) -> bool:
+    """Return whether most keys under ``key`` are top-level fields, which the ``outer`` schemas define."""
+    fields = [field for name in inner for schema in outer if (field := field_for(name, schema))]
+    # A nested date or place could describe anything, so it does not make the key a wrapper.
+    if not any(field.is_numeric or field.role in ("lead", "outcome") for field in fields):
+        return False
+    # Nor is the key a wrapper if it names one round of voting (轮次).
+    return 2 * len(fields) > len(inner) and "轮次" not in caption_cell(key, main_schema)
 
 
 def _take_list(
@@ -163,11 +171,13 @@ def _take_list(
     schema = parts[name]
     is_main = name == main_list(parts)
     is_prose = is_main and schema.name_of("chapter")
-    # A key such as 应选名额 (seats to fill) names a field if it has one value, and a list if it has several.
-    others = (
-        key for key in rest if (is_prose or not isinstance(rest[key], str)) and names_list(key, name, head)
-    )
-    keys = [name] if name in rest else list(others)[:1]
+    if name in rest:
+        keys = [name]
+    else:
+        # A key such as 应选名额 (seats to fill) names a field if it has one value, and a list if it has
+        # several.
+        possible = (key for key in rest if is_prose or not isinstance(rest[key], str))
+        keys = [key for key in possible if names_list(key, name, head)][:1]
     if is_prose and not keys:
         groups = _article_keys(rest, head, parts)
     else:
@@ -176,9 +186,8 @@ def _take_list(
         seat_keys = (key for key in rest for part in seat_lists if names_list(key, part, head))
         english_keys = (key for key in rest for part in parts if is_english_name(key, part, head))
         # A title that ends in a year looks like a name with its votes.
-        titles = (
-            key for key in rest if keys and isinstance(rest[key], str) and role_for(key, head) == "lead"
-        )
+        text_keys = (key for key in rest if keys and isinstance(rest[key], str))
+        titles = (key for key in text_keys if role_for(key, head) == "lead")
         list_keys = (*keys, *seat_keys, *parts, *english_keys, *titles)
         groups = [key for key in tally_keys(rest, head, schema) if is_main and key not in list_keys]
     rows = [row for key in keys if rest[key] for row in entries.rows((key,), rest[key])]
@@ -207,13 +216,14 @@ def _head(written: Mapping[str, Any], document: YamlText, head: TableSchema, par
     such a field's choices is left unchanged, for ``_take_from_head`` to move.
     """
     lines = {key: document.line_of(key) for key in written}
-    listed = {
-        key: value
-        for schema in parts.values()
-        if schema.short.in_head
-        for key, value in written.items()
-        if (field := field_for(key, schema)) and listed_word(str(value), field)
-    }
+    listed = {}
+    for schema in parts.values():
+        if not schema.short.in_head:
+            continue
+        for key, value in written.items():
+            field = field_for(key, schema)
+            if field and listed_word(str(value), field):
+                listed[key] = value
     top = row_of({key: value for key, value in written.items() if key not in listed}, lines, 1, head)
     return KeyedRow(top.cells | listed, lines | top.lines, 1)
 
@@ -236,12 +246,14 @@ def _fill_defaults(lists: _Lists, parts: _Parts) -> None:
     """
     for part, rows in lists.items():
         for name, usual in parts[part].short.defaults.items():
-            named = [row.cells[name] for others in lists.values() for row in others if name in row.cells]
-            may_be_silent = part != main_list(parts) or len(set(map(str, named))) == 1
-            is_silent = may_be_silent and not any(name in row.cells for row in rows)
-            if is_silent or all(word == usual for word in named):
+            all_rows = (row for others in lists.values() for row in others)
+            stated = [row.cells[name] for row in all_rows if name in row.cells]
+            may_omit = part != main_list(parts) or len(set(map(str, stated))) == 1
+            is_omitted = may_omit and not any(name in row.cells for row in rows)
+            if is_omitted or all(word == usual for word in stated):
+                default = stated[0] if stated and usual not in stated else usual
                 for row in rows:
-                    row.cells.setdefault(name, named[0] if named and usual not in named else usual)
+                    row.cells.setdefault(name, default)
 
 
 def _share_with_head(rows: list[KeyedRow], schema: TableSchema, top: KeyedRow) -> None:

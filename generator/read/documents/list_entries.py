@@ -82,11 +82,9 @@ def _bare_remark(remark: str) -> str:
 def _may_follow_names(label: str, schema: TableSchema) -> bool:
     """Return whether ``label`` names a count that is listed with the candidates, such as 合计 (total)."""
     field = field_for(label, schema)
-    return (
-        field.role == "abstained"
-        if field
-        else label.endswith("计") or any(words.find(label) for words in _COUNTS)
-    )
+    if field:
+        return field.role == "abstained"
+    return label.endswith("计") or any(words.find(label) for words in _COUNTS)
 
 
 def holds_votes(key: str, value: object, schema: TableSchema) -> bool:
@@ -100,7 +98,8 @@ def holds_votes(key: str, value: object, schema: TableSchema) -> bool:
         return post.name not in caption_cell(key, schema) or "" in cores(folded(key), post.fillers)
     if isinstance(value, dict):
         return any(
-            role_for(k, schema) == "votes" or holds_votes(k, inner, schema) for k, inner in value.items()
+            role_for(inner_key, schema) == "votes" or holds_votes(inner_key, inner, schema)
+            for inner_key, inner in value.items()
         )
     return isinstance(value, list) and any(holds_votes(key, inner, schema) for inner in value)
 
@@ -112,9 +111,14 @@ def caption_cell(caption: str, schema: TableSchema) -> dict[str, str]:
     """
     closed = (field for field in schema.fields if field.role in ("round", "outcome", "nominated"))
     label = folded(in_schema_script(caption, schema))
-    words = {f.name: w for f in closed for x in cores(label, f.fillers) if (w := listed_word(x, f))}
+    words = {}
+    for field in closed:
+        for core in cores(label, field.fillers):
+            if word := listed_word(core, field):
+                words[field.name] = word
     # Strip the word for "candidates": 主任候选人 (candidates for director) gives the post 主任 (director).
-    keys = (re.escape(key) for f in schema.fields if f.role == "candidate" for key in keys_of(f, schema))
+    name_fields = (field for field in schema.fields if field.role == "candidate")
+    keys = (re.escape(key) for field in name_fields for key in keys_of(field, schema))
     post = re.sub(f"(?i)(?<=.)[ _]*(?:{'|'.join(keys) or '$'}).*", "", caption)
     return words or {schema.name_of("post") or "": post}
 
@@ -132,15 +136,12 @@ def tally_keys(entry: Mapping[str, Any], head: TableSchema, schema: TableSchema)
         key: {*COUNT.findall(str(inner))} for key, inner in entry.items() if holds_votes(key, inner, schema)
     }
     lists = [key for key in counts if role_for(key, head) != "outcome" and not isinstance(entry[key], str)]
-    return [key for key in counts if key in lists or counts[key].difference(*(counts[x] for x in lists))]
+    listed_counts = {count for key in lists for count in counts[key]}
+    return [key for key in counts if key in lists or counts[key] - listed_counts]
 
 
 class ListEntries:
-    """Reads one list of a document.
-
-    ``unfolded`` collects the line numbers at which YAML had folded a list into one string, and this reader
-    has split it again.
-    """
+    """Reads one list of a document."""
 
     def __init__(self, document: YamlText, head: TableSchema, schema: TableSchema) -> None:
         self._document = document
@@ -148,6 +149,7 @@ class ListEntries:
         self._schema = schema
         self._chapter = schema.name_of("chapter") or ""
         self._text = schema.name_of("text") or ""
+        # The lines at which YAML had folded a list into one string, which this reader has split again.
         self.unfolded: set[int] = set()
         self.has_unnumbered_prose = False
         self.positions: tuple[int, ...] = ()
@@ -156,38 +158,38 @@ class ListEntries:
         # and the unknown keys of a chapter.
         self.for_head: dict[str, Any] = {}
 
-    def rows(self, at: _Path, value: Any) -> Iterator[KeyedRow]:
+    def rows(self, path: _Path, value: Any) -> Iterator[KeyedRow]:
         """Yield a row for each article, candidate or other entry in ``value``, flattening nested groups.
 
-        ``value`` may be a list, a mapping, the prose of village rules, or a text with names and votes. ``at``
-        is its path of keys in the document, and gives the line numbers. Raises ShapeError for any other text,
-        and for an entry that cannot be read as a row.
+        ``value`` may be a list, a mapping, the prose of village rules, or a text with names and votes.
+        ``path`` is its path of keys in the document, and gives the line numbers. Raises ShapeError for any
+        other text, and for an entry that cannot be read as a row.
         """
         if self._chapter and _is_running_text(value):
-            yield from self._running_text(at, value)
+            yield from self._running_text(path, value)
         elif named := named_votes(value, self._schema):
             for name, votes, remark in named:
                 cells = {"姓名": name, "得票": votes, "备注": _bare_remark(remark)}
-                yield row_of(cells, {}, self._document.line_of(*at, name), self._schema)
+                yield row_of(cells, {}, self._document.line_of(*path, name), self._schema)
         elif isinstance(value, str):
             raise ShapeError
         elif isinstance(value, dict):
-            yield from self._entry(at, value, ())
+            yield from self._entry(path, value, ())
         else:
             styles = [*{style_of(element) for element in value if isinstance(element, str)} - {""}]
             for index, entry in enumerate(value):
-                yield from self._entry((*at, index), entry, styles)
+                yield from self._entry((*path, index), entry, styles)
 
-    def _entry(self, at: _Path, entry: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
+    def _entry(self, path: _Path, entry: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows of one list entry, which is a mapping or the text of an article."""
         schema = self._schema
-        line = self._document.line_of(*at)
+        line = self._document.line_of(*path)
         if self._chapter and isinstance(entry, str) and _FOLDED_LIST in entry:
             first, _colon, rest = entry.partition(_FOLDED_LIST)
             entry = {first: rest.split(" - ")}
             self.unfolded.add(line)
         if isinstance(entry, dict):
-            yield from self._mapping(at, entry, styles)
+            yield from self._mapping(path, entry, styles)
             return
         names = (field.name for field in schema.fields)
         if self._text and isinstance(entry, str) and entry.partition("：")[0].strip() not in names:
@@ -195,26 +197,26 @@ class ListEntries:
         elif entry:
             raise ShapeError
 
-    def _mapping(self, at: _Path, entry: Mapping[str, Any], styles: Sequence[str]) -> Iterator[KeyedRow]:
+    def _mapping(self, path: _Path, entry: Mapping[str, Any], styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows of a mapping: a group of candidates, key-value pairs, a chapter or a single row."""
         schema = self._schema
-        lines = {key: self._document.line_of(*at, key) for key in entry}
+        lines = {key: self._document.line_of(*path, key) for key in entry}
         has_fields = any(field_for(key, schema) for key in entry)
         is_named = any(role_for(key, schema) == "candidate" and isinstance(entry[key], str) for key in entry)
         is_candidate = is_named and any(role_for(key, schema) == "votes" for key in entry)
         if not is_candidate and tally_keys(entry, self._head, schema):
-            yield from self._grouped(at, entry, lines)
+            yield from self._grouped(path, entry, lines)
         elif not has_fields and (pair := _pair(entry, schema)):
             yield from (row_of({pair[0]: key, pair[1]: entry[key]}, {}, lines[key], schema) for key in entry)
         elif self._chapter and not has_fields:
             for key, value in entry.items():
-                yield from self._under_key((*at, key), key, value, styles)
+                yield from self._under_key((*path, key), key, value, styles)
         elif self._chapter and not all(isinstance(inner, str) for inner in entry.values()):
-            yield from self._with_list(at, entry, lines)
+            yield from self._with_list(path, entry, lines)
         else:
-            yield row_of(entry, lines, self._document.line_of(*at), schema)
+            yield row_of(entry, lines, self._document.line_of(*path), schema)
 
-    def _grouped(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[KeyedRow]:
+    def _grouped(self, path: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[KeyedRow]:
         """Yield the candidates of a post or round, copying the group's shared values into each row."""
         schema = self._schema
         name = self._schema.name_of("candidate") or ""
@@ -229,17 +231,21 @@ class ListEntries:
         given = caption_cell(str(shared.cells.pop(titles[0])), schema) if titles else {}
         for key in groups:
             is_list = any(names_list(key, part, self._head) for part in self._head.short.keys)
-            for row in self.rows((*at, key), entry[key]):
-                is_name = isinstance(entry[key], dict) and name not in row.cells
-                caption = {} if is_list else {name: key} if is_name else caption_cell(key, schema)
+            for row in self.rows((*path, key), entry[key]):
+                if is_list:
+                    caption = {}
+                elif isinstance(entry[key], dict) and name not in row.cells:
+                    caption = {name: key}
+                else:
+                    caption = caption_cell(key, schema)
                 yield KeyedRow(caption | given | shared.cells | row.cells, shared.lines | row.lines, row.line)
 
-    def _under_key(self, at: _Path, key: str, value: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
+    def _under_key(self, path: _Path, key: str, value: Any, styles: Sequence[str]) -> Iterator[KeyedRow]:
         """Yield the rows for a key that is the start of an article, its title, or a chapter heading.
 
         ``styles`` are the numbering styles of the neighbouring articles.
         """
-        line = self._document.line_of(*at)
+        line = self._document.line_of(*path)
         is_text = isinstance(value, str)
         if style_of(key) in (NAMED, *styles) or (is_text and style_of(key)) or self._heads_points(key, value):
             colon = ": " if key.isascii() else "："
@@ -249,7 +255,7 @@ class ListEntries:
             yield KeyedRow({self._schema.name_of("lead") or key: key, self._text: value}, {}, line)
         else:
             yield KeyedRow({self._chapter: key}, {}, line)
-            yield from self.rows(at, value)
+            yield from self.rows(path, value)
 
     def _heads_points(self, key: str, value: object) -> bool:
         """Return whether a key is an article: it is numbered like other articles, and its points are not."""
@@ -260,14 +266,16 @@ class ListEntries:
         """Return the numbering styles of the texts in all the document's lists."""
         return set(map(style_of, _listed_texts(self._document.value))) - {""}
 
-    def _with_list(self, at: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]) -> Iterator[KeyedRow]:
+    def _with_list(
+        self, path: _Path, entry: Mapping[str, Any], lines: Mapping[str, int]
+    ) -> Iterator[KeyedRow]:
         """Yield the rows for a chapter or an article of the village rules that contains a nested YAML list.
 
         A chapter gives a heading row, then the rows of its articles. An article gives a single row, with its
         points joined into its text.
         """
         schema = self._schema
-        line = self._document.line_of(*at)
+        line = self._document.line_of(*path)
         roles = {key: role_for(key, schema) for key in entry}
         lists = [key for key, value in entry.items() if not isinstance(value, str)]
         texts = [key for key in entry if roles[key] == "text"]
@@ -283,9 +291,9 @@ class ListEntries:
             if key in titles:
                 continue
             if key in inner:
-                yield from self.rows((*at, key), value)
+                yield from self.rows((*path, key), value)
             elif key in lists and not inner:
-                yield from self.rows((*at, key), {key: value})
+                yield from self.rows((*path, key), {key: value})
             elif key in texts or is_rule(key, value, self._head):
                 yield passage(key, value, lines[key], schema)
             else:
@@ -296,11 +304,11 @@ class ListEntries:
         text = "\n".join(leaves([entry[key] for key in text_keys]))
         return dict((self._text, text) if key in text_keys else (key, entry[key]) for key in entry)
 
-    def _running_text(self, at: _Path, value: str | list[str]) -> Iterator[KeyedRow]:
+    def _running_text(self, path: _Path, value: str | list[str]) -> Iterator[KeyedRow]:
         from generator.read.documents.prose.rules_text import articles_in
 
         def line_of(number: int) -> int:
-            line = self._document.line_of(*at, number - 1)
+            line = self._document.line_of(*path, number - 1)
             return line + number if isinstance(value, str) and "\n" in value else line
 
         text = articles_in(value, self._schema)
@@ -330,10 +338,10 @@ def _is_running_text(value: object) -> bool:
 
     Prose is a string, or a list of lines that mixes numbered articles with sub-points or headings.
     """
-    if not isinstance(value, list) or not all(
-        isinstance(element, str) and _FOLDED_LIST not in element for element in value
-    ):
+    if not isinstance(value, list):
         return isinstance(value, str)
+    if not all(isinstance(element, str) and _FOLDED_LIST not in element for element in value):
+        return False
     texts = [element for element in value if not CHAPTER.fullmatch(element)]
     is_laid_out = all(is_article(text) or BARE.fullmatch(text) for text in texts)
     return is_laid_out and len(set(map(style_of, texts))) > 1 and is_article(texts[-1])
@@ -346,7 +354,9 @@ def _pair(entry: Mapping[str, Any], schema: TableSchema) -> tuple[str, ...] | No
     """
     number = schema.name_of("number")
     text = schema.name_of("text")
-    if number and text and all(article_number(key) and isinstance(entry[key], str) for key in entry):
-        return number, text
+    if number and text:
+        are_articles = all(article_number(key) and isinstance(entry[key], str) for key in entry)
+        if are_articles:
+            return number, text
     names = tuple(field.name for field in schema.fields if field.name not in schema.short.defaults)
     return names if len(names) == 2 and names[0] in schema.primary_key else None

@@ -16,21 +16,23 @@ def with_whole_sentences(document: YamlText) -> YamlText:
     return replace(document, value=_rejoined(document.value, (), document.lines))
 
 
-def _rejoined(value: Any, at: YamlPath, lines: Lines) -> Any:
+def _rejoined(value: Any, path: YamlPath, lines: Lines) -> Any:
     if not isinstance(value, (dict, list)):
         return value
     entries: dict[Any, Any] = {}
     last: Any = None
     for key, entry in value.items() if isinstance(value, dict) else enumerate(value):
-        # Inside braces, the rest of a sentence is read as a key without a value.
-        rest = entry if isinstance(value, list) else (key if entry == "" else None)
-        line = lines.get((*at, key))
-        is_same_line = line is not None and line == lines.get((*at, last))
+        rest = entry
+        if isinstance(value, dict):
+            # Inside braces, the rest of a sentence is read as a key without a value.
+            rest = key if entry == "" else None
+        line = lines.get((*path, key))
+        is_same_line = line is not None and line == lines.get((*path, last))
         sentence = _continued(entries[last], rest) if is_same_line else ""
         if sentence:
             entries[last] = sentence
         else:
-            entries[key] = _rejoined(entry, (*at, key), lines)
+            entries[key] = _rejoined(entry, (*path, key), lines)
             last = key
     return entries if isinstance(value, dict) else list(entries.values())
 

@@ -81,9 +81,9 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
         cells[text] = "\n".join(leaves(texts))
     known = {*head.short.keys, *(field.name for field in head.fields)}
     for key in [key for key in top.cells if key not in known and is_rule(key, top.cells[key], head)]:
-        at = sum(row.line <= top.lines[key] for row in rows)
-        role = "lead" if rows[at:] else "chapter"
-        rows.insert(at, passage(key, top.cells.pop(key), top.lines[key], schema, role))
+        position = sum(row.line <= top.lines[key] for row in rows)
+        role = "lead" if rows[position:] else "chapter"
+        rows.insert(position, passage(key, top.cells.pop(key), top.lines[key], schema, role))
 
 
 def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:
@@ -97,9 +97,10 @@ def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:
         return
     headings: list[str] = []
     for cells in rows:
-        only = next(iter(cells.values())) if len(cells) == 1 and cells is not rows[-1] else None
-        if isinstance(only, str) and (chapter in cells or (text in cells and CHAPTER.fullmatch(only))):
-            headings.append(only)
+        is_single_cell = len(cells) == 1 and cells is not rows[-1]
+        cell = next(iter(cells.values())) if is_single_cell else None
+        if isinstance(cell, str) and (chapter in cells or (text in cells and CHAPTER.fullmatch(cell))):
+            headings.append(cell)
             cells.clear()
         elif headings and isinstance(chapter_text := cells.get(chapter, ""), str):
             cells[chapter] = "\n".join(dict.fromkeys(filter(None, (*headings, chapter_text))))
@@ -115,22 +116,20 @@ def mark_unnumbered(rows: Sequence[KeyedRow], schema: TableSchema) -> Iterator[Y
     bare = [row for row in rows if not {number, label} & row.cells.keys()]
     bare = [row for row in bare if isinstance(row.cells.get(text), str)]
     labels = [read_label(row.cells[text]) for row in bare]
-    clear = [
-        written_label
-        for written_label in labels
-        if written_label and written_label.is_clear and written_label.is_set_apart
-    ]
+    clear = [written for written in filter(None, labels) if written.is_clear and written.is_set_apart]
     if len(clear) < 2 or all(entry_labels([row.cells[text] for row in bare])):
         return
     if _fills_gaps(labels):
         return
-    is_run = len({clear_label.style for clear_label in clear}) == 1 and all(
+    has_one_style = len({clear_label.style for clear_label in clear}) == 1
+    is_run = has_one_style and all(
         # A gap between other labels than 第一条 may be an article that was read as a chapter.
         after.style == NAMED or after.number in ((1,), (before.number[0] + 1,))
         for before, after in pairwise(clear)
     )
     for row, written_label in zip(bare, labels, strict=True):
-        if not (is_run and written_label and written_label.is_clear and written_label.is_set_apart):
+        is_clear = written_label and written_label.is_clear and written_label.is_set_apart
+        if not (is_run and is_clear):
             row.cells[label] = UNNUMBERED
     if not is_run:
         yield YamlProblem("numbering-unclear", bare[0].line)
@@ -171,29 +170,30 @@ def _take_numbers_from_texts(rows: Sequence[Cells], *, number: str, text: str, l
 def _number_across_chapters(rows: Sequence[Cells], *, number: str, chapter: str, label: str) -> None:
     """Fill in missing article numbers, and keep counting when a chapter restarts at 1."""
     last = 0
-    before = 0
+    # How far the "number" cell is ahead of the number that the text gives an article.
+    offset = 0
     heading = ""
-    counted = ""
+    counted_heading = ""
     for cells in rows:
         heading = cells.get(chapter, heading)
         if number not in cells and cells.get(label) == UNNUMBERED:
-            before += 1
-            cells[number] = str(before + last)
+            offset += 1
+            cells[number] = str(offset + last)
             continue
         stated = article_number(str(cells.setdefault(number, str(last + 1))))
-        if label and heading != counted:
-            counted = heading
-            before += last if stated == "1" else 0
+        if label and heading != counted_heading:
+            counted_heading = heading
+            offset += last if stated == "1" else 0
         if (
             stated == str(last)
             and (written_label := read_label(str(cells.get(label, ""))))
             and len(written_label.number) > 1
         ):
             # 第二条之一 (Article 2a) shares its number with the article above, but needs a row of its own.
-            before += 1
+            offset += 1
         last = int(stated or last + 1)
-        if before and stated:
+        if offset and stated:
             cells.setdefault(label, usual_label(last))
-            cells[number] = str(before + last)
+            cells[number] = str(offset + last)
         elif label in cells and cells[label] == usual_label(last):
             del cells[label]

@@ -39,7 +39,9 @@ def settle_dates(
     readings = date_readings(matches, span)
     if len(readings) > 1 and period:
         votes = [index for index, (_row, field) in enumerate(cells) if field.role == "date"]
-        readings = {days for days in readings if any(period.start <= days[at] <= period.end for at in votes)}
+        readings = {
+            days for days in readings if any(period.start <= days[vote] <= period.end for vote in votes)
+        }
     if len(readings) == 1:
         for (row, field), day in zip(cells, readings.pop(), strict=True):
             row.cells[field.name] = day.isoformat()

@@ -38,8 +38,8 @@ def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> 
     if language is None or not isinstance(written, dict):
         return text
     fields = ((key, outer_field(key, item.schema, item.parts)) for key in written)
-    own_keys = {field.name: key for key, field in fields if field}
-    cells = _changed_cells(item.schema, old, new, own_keys, language)
+    file_keys = {field.name: key for key, field in fields if field}
+    cells = _changed_cells(item.schema, old, new, file_keys, language)
     for part, schema in item.parts.items():
         before = rows_of(old, part)
         after = rows_of(new, part)
@@ -49,16 +49,16 @@ def edited_document(text: str, item: DisclosureItem, old: Cells, new: Cells) -> 
         if key is not None:
             text = _edited_list(text, key, schema, before, after, language)
         elif schema.short.in_head and len(before) <= len(after) == 1:
-            cells |= _changed_cells(schema, (*before, {})[0], after[0], own_keys, language)
+            cells |= _changed_cells(schema, (*before, {})[0], after[0], file_keys, language)
         elif not before:
-            own_fields = {name: cell for name, cell in new.items() if name.startswith(f"{part}.")}
-            added = document_text(item, own_fields, language=language)
+            list_fields = {name: cell for name, cell in new.items() if name.startswith(f"{part}.")}
+            added = document_text(item, list_fields, language=language)
             text = text.rstrip("\n") + "\n" + added.content.decode()
     return with_cells(text, cells)
 
 
 def _changed_cells(
-    schema: TableSchema, old: Cells, new: Cells, own_keys: Mapping[str, str], language: str
+    schema: TableSchema, old: Cells, new: Cells, file_keys: Mapping[str, str], language: str
 ) -> dict[str, str]:
     """Return the cells that differ, under the keys that the file has for them or would give them."""
     names = names_in(language, schema)
@@ -66,7 +66,7 @@ def _changed_cells(
     for field in schema.fields:
         cell = new.get(field.name, "")
         if standard_choice(field, cell) != standard_choice(field, old.get(field.name, "")):
-            cells[own_keys.get(field.name) or names.column(field.name)] = names.stored_cell(field, cell)
+            cells[file_keys.get(field.name) or names.column(field.name)] = names.stored_cell(field, cell)
     return cells
 
 
@@ -85,12 +85,12 @@ def _edited_list(
         return text
     entries = with_one_spelling(entries)
     keys = tuple(dict.fromkeys(written_key for entry in entries for written_key in entry))
-    own_keys = {field.name: written_key for written_key in keys if (field := field_for(written_key, schema))}
+    file_keys = {field.name: written_key for written_key in keys if (field := field_for(written_key, schema))}
     sheet = YamlSheet(text, YamlTable(document, key, keys, tuple(entries)), [schema.fields[0].name])
     heading, *stored = sheet.rows
     columns = {written_key: column for column, written_key in heading.cells.items()}
     # The reader fills in what all the stored entries leave out, such as the round of an election.
-    implied = {name: cell for row in before[:1] for name, cell in row.items() if name not in own_keys}
+    implied = {name: cell for row in before[:1] for name, cell in row.items() if name not in file_keys}
     pairs = paired_rows(schema, before, after)
     sheet.rows = [heading]
     for index, cells in enumerate(after):
@@ -101,7 +101,7 @@ def _edited_list(
             row = EditedRow({})
             former = {name: cell for name, cell in implied.items() if cells.get(name) == cell}
         sheet.rows.append(row)
-        for written_key, cell in _changed_cells(schema, former, cells, own_keys, language).items():
+        for written_key, cell in _changed_cells(schema, former, cells, file_keys, language).items():
             if written_key not in columns:
                 columns[written_key] = sheet.add_column(written_key, [heading], len(sheet.columns))
             row.cells[columns[written_key]] = cell

@@ -1,8 +1,8 @@
-"""Makes the totals and balances that a sheet states outside its entries follow those entries.
+"""Updates the totals and balances that a sheet states outside its entries, after those entries have changed.
 
 Each such number is matched with a sum or balance of the stored entries, and replaced by the same figure of
 the edited ones. The reader does not say where it found every figure that was right, such as a count in a
-title. Such a figure follows afterwards, when the reader reports that it no longer agrees with the rows.
+title. Such a figure is updated afterwards, when the reader reports that it no longer agrees with the rows.
 """
 
 from __future__ import annotations
@@ -244,8 +244,10 @@ class StatedTotals:
         if len(fields) > 1:
             choices += [self._net, dict.fromkeys(fields, 1)]
         # Cash and bank may have columns of their own.
-        own_books = {book for entry_list, book in self._listed_books if column in entry_list.columns.values()}
-        books = self._books if len(own_books) != 1 or len(self._books) == 1 else list(own_books)
+        column_books = {
+            book for entry_list, book in self._listed_books if column in entry_list.columns.values()
+        }
+        books = self._books if len(column_books) != 1 or len(self._books) == 1 else list(column_books)
         for book in books:
             for signs in choices:
                 yield _in_unit(_sum(span, signs, book), factor)

@@ -26,19 +26,20 @@ from generator.read.tables.table_reader import TableReader
 
 @dataclass(eq=False)
 class EntryList:
-    """One list of entries. A sheet has several if it keeps income and expense, or two accounts, apart.
-
-    ``columns`` are the ids of the sheet's columns by field, and ``span`` all the ids under the ``heading``.
-    A written number times its field's entry in ``factors`` is the value. If income and expense share a
-    column, they are told apart by their sign, by a word in the ``side_column``, or by captions.
-    """
+    """One list of entries. A sheet has several if it keeps income and expense, or two accounts, apart."""
 
     number: int
     heading: EditedRow
+    # The id of the sheet's column for each field.
     columns: dict[str, int]
+    # The ids of all the columns under the heading.
     span: list[int]
+    # By field, the factor that turns a written number into its value.
     factors: Mapping[str, Decimal] = field(default_factory=dict)
+    # The ids of the two columns of a date that is split.
     month_and_day: tuple[int, int] | None = None
+    # If income and expense share a column, they differ by their sign, by a word in the side column, or by
+    # the captions above them.
     is_signed: bool = False
     side_column: int | None = None
     has_captions: bool = False
@@ -67,19 +68,19 @@ class PlacedEntry:
 
 @dataclass
 class SheetLayout:
-    """A sheet as the reader sees it. ``is_canonical`` means that the sheet has nothing but the table.
-
-    ``totals`` are the rows that add up entries, and ``running_totals`` those that include earlier periods.
-    ``claims`` are the balances and counts that titles, notes and totals state.
-    """
+    """A sheet as the reader sees it."""
 
     table: Table
     findings: Sequence[Finding]
     lists: list[EntryList] = field(default_factory=list)
     entries: list[PlacedEntry] = field(default_factory=list)
+    # Whether the sheet has nothing but the table.
     is_canonical: bool = False
+    # The rows that add up entries.
     totals: set[EditedRow] = field(default_factory=set)
+    # The rows of totals that include earlier periods.
     running_totals: set[EditedRow] = field(default_factory=set)
+    # The balances and counts that titles, notes and totals state, each with its row and its column's id.
     claims: list[tuple[EditedRow, int, Claim]] = field(default_factory=list)
 
     @property
@@ -91,7 +92,9 @@ class SheetLayout:
     def language(self) -> str:
         """Return the language of the headings. The layout must have a list."""
         first = self.lists[0]
-        return language_of_headings({name: first.heading.cell(at) for name, at in first.columns.items()})
+        return language_of_headings(
+            {name: first.heading.cell(column) for name, column in first.columns.items()}
+        )
 
     @property
     def is_one_list(self) -> bool:
@@ -151,14 +154,16 @@ def _entry_list(number: int, sheet: Sheet, reading: TableReading, block: TableBl
     sides = ledger_sides(reading.schema) or ()
     if block.sides is not None and sides:
         shared = next((name for name in sides if name in columns), None)
-        for name in sides if shared else ():
-            columns.setdefault(name, columns[shared or ""])
-            stated_factors.setdefault(name, stated_factors[shared or ""])
-    factors = {
-        column.name: stated_factors.get(column.name) or reading.unit.factor or Decimal(1)
-        for column in reading.schema.fields
-        if is_money(column) or stated_factors.get(column.name)
-    }
+        if shared:
+            for name in sides:
+                columns.setdefault(name, columns[shared])
+                stated_factors.setdefault(name, stated_factors[shared])
+    factors = {}
+    for schema_field in reading.schema.fields:
+        if factor := stated_factors.get(schema_field.name):
+            factors[schema_field.name] = factor
+        elif is_money(schema_field):
+            factors[schema_field.name] = reading.unit.factor or Decimal(1)
     heading = sheet.rows[reading.table.heading.row]
     entry_list = EntryList(number, heading, columns, sheet.columns[block.first : block.last + 1], factors)
     entry_list.is_signed = block.sides == BY_SIGN

@@ -12,17 +12,16 @@ from generator.core.values.item import TableSchema
 
 @dataclass(frozen=True, slots=True)
 class NextVersion:
-    """The canonical ``rows`` that a file must read as, under the columns ``header``.
-
-    ``computed`` has the same rows with the derived cells that ``rows`` leave empty. Such a cell is written
-    only where the file has one. If the version ``keeps_closing``, the file's stated closing balance must
-    still hold; otherwise it follows the rows. If it ``must_be_valid``, the file may not keep its errors.
-    """
+    """The canonical ``rows`` that a file must read as, under the columns ``header``."""
 
     header: Sequence[str]
     rows: Sequence[Mapping[str, str]]
+    # The same rows, with the derived cells that ``rows`` leave empty. Such a cell is written only where the
+    # file has one.
     computed: Sequence[Mapping[str, str]] = ()
+    # Whether the file's stated closing balance must still hold. Otherwise it is updated to match the rows.
     keeps_closing: bool = False
+    # Whether the edit must also remove the errors that the file had before.
     must_be_valid: bool = False
 
     def full_rows(self, schema: TableSchema) -> Sequence[Mapping[str, str]]:
@@ -30,10 +29,11 @@ class NextVersion:
         if not self.computed:
             return self.rows
         names = [field.name for field in schema.fields if field.is_derived]
-        return [
-            {**row, **{name: row.get(name) or computed.get(name, "") for name in names}}
-            for row, computed in zip(self.rows, self.computed, strict=True)
-        ]
+        full_rows = []
+        for row, computed in zip(self.rows, self.computed, strict=True):
+            derived = {name: row.get(name) or computed.get(name, "") for name in names}
+            full_rows.append({**row, **derived})
+        return full_rows
 
 
 class EditError(SetupError):

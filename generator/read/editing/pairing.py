@@ -12,7 +12,7 @@ from generator.core.values.names import standard_choice
 from generator.read.formats.cells.own_notation import number_in
 
 Cells = Mapping[str, str]
-# Rows that neither their cells nor their keys pair are compared one by one, which takes quadratic time.
+# Rows without an equal row or an equal key are compared one by one, which takes quadratic time.
 _MOST_COMPARISONS = 40_000
 
 
@@ -32,20 +32,20 @@ def paired_rows(schema: TableSchema, old: Sequence[Cells], new: Sequence[Cells])
         pairs |= _equal_rows(fields, old, new, pairs)
     person = schema.name_of("person")
     if keys:
-        for now, was in _equal_rows(keys, old, new, pairs).items():
-            agreeing, differing = _compared(facts, old[was], new[now])
+        for new_index, old_index in _equal_rows(keys, old, new, pairs).items():
+            agreeing, differing = _compared(facts, old[old_index], new[new_index])
             if len(agreeing) >= len(differing) and (person not in differing or len(differing) == 1):
-                pairs[now] = was
-    left = sorted(set(range(len(old))) - set(pairs.values()))
-    unpaired = [now for now in range(len(new)) if now not in pairs]
-    if len(left) * len(unpaired) > _MOST_COMPARISONS:
+                pairs[new_index] = old_index
+    unpaired_old = sorted(set(range(len(old))) - set(pairs.values()))
+    unpaired_new = [new_index for new_index in range(len(new)) if new_index not in pairs]
+    if len(unpaired_old) * len(unpaired_new) > _MOST_COMPARISONS:
         return pairs
-    for now in unpaired:
-        for was in left:
-            agreeing, differing = _compared(facts, old[was], new[now])
+    for new_index in unpaired_new:
+        for old_index in unpaired_old:
+            agreeing, differing = _compared(facts, old[old_index], new[new_index])
             if len(differing) <= 1 < len(agreeing) and person not in differing:
-                pairs[now] = was
-                left.remove(was)
+                pairs[new_index] = old_index
+                unpaired_old.remove(old_index)
                 break
     return pairs
 
@@ -53,9 +53,9 @@ def paired_rows(schema: TableSchema, old: Sequence[Cells], new: Sequence[Cells])
 def rows_in_order(pairs: Mapping[int, int]) -> set[int]:
     """Return the new rows that need not move, because their old rows are in the same order."""
     order = sorted(pairs)
-    origins = [pairs[now] for now in order]
+    origins = [pairs[new_index] for new_index in order]
     blocks = SequenceMatcher(None, origins, sorted(origins), autojunk=False).get_matching_blocks()
-    return {now for start, _other, size in blocks for now in order[start : start + size]}
+    return {new_index for start, _other, size in blocks for new_index in order[start : start + size]}
 
 
 def _equal_rows(
@@ -68,13 +68,13 @@ def _equal_rows(
 
     taken = set(pairs.values())
     waiting: dict[tuple[object, ...], deque[int]] = {}
-    for was, row in enumerate(old):
-        if was not in taken:
-            waiting.setdefault(values(row), deque()).append(was)
+    for old_index, row in enumerate(old):
+        if old_index not in taken:
+            waiting.setdefault(values(row), deque()).append(old_index)
     equal = {}
-    for now, row in enumerate(new):
-        if now not in pairs and (candidates := waiting.get(values(row))):
-            equal[now] = candidates.popleft()
+    for new_index, row in enumerate(new):
+        if new_index not in pairs and (candidates := waiting.get(values(row))):
+            equal[new_index] = candidates.popleft()
     return equal
 
 
@@ -83,8 +83,8 @@ def _compared(fields: Sequence[Field], old: Cells, new: Cells) -> tuple[list[str
     agreeing: list[str] = []
     differing: list[str] = []
     for field in fields:
-        was = meaning(field, old.get(field.name, ""))
-        now = meaning(field, new.get(field.name, ""))
-        if was != "" and now != "":
-            (agreeing if was == now else differing).append(field.name)
+        old_value = meaning(field, old.get(field.name, ""))
+        new_value = meaning(field, new.get(field.name, ""))
+        if old_value != "" and new_value != "":
+            (agreeing if old_value == new_value else differing).append(field.name)
     return agreeing, differing

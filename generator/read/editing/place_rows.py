@@ -31,29 +31,39 @@ class RowPlacer:
         """Return the entry of each wanted row, with the stored entry that it continues."""
         stored = self._layout.entries
         pairs = paired_rows(self._schema, [entry.cells for entry in stored], self._wanted)
-        pairs = {now: was for now, was in pairs.items() if self._can_stay(stored[was], self._wanted[now])}
+        pairs = {
+            new_index: old_index
+            for new_index, old_index in pairs.items()
+            if self._can_stay(stored[old_index], self._wanted[new_index])
+        }
         staying = rows_in_order(pairs) if self._layout.is_one_list else set(pairs)
         entries = {
-            now: PlacedEntry(self._wanted[now], stored[was].row, stored[was].entry_list)
-            for now, was in pairs.items()
+            new_index: PlacedEntry(
+                self._wanted[new_index], stored[old_index].row, stored[old_index].entry_list
+            )
+            for new_index, old_index in pairs.items()
         }
-        anchors = {now: entries[now] for now in staying}
+        anchors = {new_index: entries[new_index] for new_index in staying}
         above: dict[EditedRow, list[EditedRow]] = {}
         below: dict[EditedRow, list[EditedRow]] = {}
-        for now, cells in enumerate(self._wanted):
-            if now in staying:
+        for new_index, cells in enumerate(self._wanted):
+            if new_index in staying:
                 continue
-            anchor, is_later = self._anchor(now, anchors)
+            anchor, is_later = self._anchor(new_index, anchors)
             entry_list = anchor.entry_list if anchor else self._layout.lists[0]
-            entries.setdefault(now, PlacedEntry(cells, _blank_row(entry_list), entry_list))
+            entries.setdefault(new_index, PlacedEntry(cells, _blank_row(entry_list), entry_list))
             if anchor is None:
-                below.setdefault(self._layout.lists[0].heading, []).append(entries[now].row)
-            elif not self._is_newest_first:
-                (below if is_later else above).setdefault(anchor.row, []).append(entries[now].row)
+                below.setdefault(self._layout.lists[0].heading, []).append(entries[new_index].row)
+            elif self._is_newest_first:
+                neighbours = above if is_later else below
+                neighbours.setdefault(anchor.row, []).insert(0, entries[new_index].row)
             else:
-                (above if is_later else below).setdefault(anchor.row, []).insert(0, entries[now].row)
-        gone = self._vacate([stored[was] for was in set(range(len(stored))) - set(pairs.values())], entries)
-        gone |= {entries[now].row for now in pairs.keys() - staying}
+                neighbours = below if is_later else above
+                neighbours.setdefault(anchor.row, []).append(entries[new_index].row)
+        gone = self._vacate(
+            [stored[old_index] for old_index in set(range(len(stored))) - set(pairs.values())], entries
+        )
+        gone |= {entries[new_index].row for new_index in pairs.keys() - staying}
         rows: list[EditedRow] = []
         for row in self._sheet.rows:
             rows += above.get(row, ())
@@ -62,7 +72,8 @@ class RowPlacer:
             rows += below.get(row, ())
         self._sheet.rows = rows
         return [
-            (entries[now], stored[pairs[now]] if now in pairs else None) for now in range(len(self._wanted))
+            (entries[new_index], stored[pairs[new_index]] if new_index in pairs else None)
+            for new_index in range(len(self._wanted))
         ]
 
     def _can_stay(self, entry: PlacedEntry, cells: Cells) -> bool:
@@ -74,7 +85,10 @@ class RowPlacer:
         # A row with both an income and an expense is two entries, which share their words.
         words = [field for field in self._schema.fields if not field.is_numeric]
         words = [field for field in words if field.name != self._schema.rows.counter]
-        return all(meaning(f, entry.cell(f.name)) == meaning(f, cells.get(f.name, "")) for f in words)
+        return all(
+            meaning(field, entry.cell(field.name)) == meaning(field, cells.get(field.name, ""))
+            for field in words
+        )
 
     def _is_side_by_side(self, entry_list: EntryList) -> bool:
         return any(other.span != entry_list.span for other in self._layout.lists)
@@ -95,11 +109,11 @@ class RowPlacer:
         columns = self._schema.ledger_columns
         return columns.income in entry_list.columns and columns.expense in entry_list.columns
 
-    def _anchor(self, now: int, anchors: Mapping[int, PlacedEntry]) -> tuple[PlacedEntry | None, bool]:
+    def _anchor(self, new_index: int, anchors: Mapping[int, PlacedEntry]) -> tuple[PlacedEntry | None, bool]:
         """Return the entry next to which a row goes, and whether the row comes later than that entry."""
-        kind = self._kind(self._wanted[now])
-        earlier = (anchors[index] for index in range(now - 1, -1, -1) if index in anchors)
-        later = (anchors[index] for index in range(now + 1, len(self._wanted)) if index in anchors)
+        kind = self._kind(self._wanted[new_index])
+        earlier = (anchors[index] for index in range(new_index - 1, -1, -1) if index in anchors)
+        later = (anchors[index] for index in range(new_index + 1, len(self._wanted)) if index in anchors)
         neighbours = [(next(earlier, None), True), (next(later, None), False)]
         candidates = list(neighbours)
         if not self._layout.is_one_list:

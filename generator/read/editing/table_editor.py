@@ -1,6 +1,6 @@
 """Turns a sheet into the next version of its table, and proves the result by reading it back.
 
-The first pass changes as few cells as it can. A sheet leaves much unsaid, such as row numbers and repeated
+The first pass changes as few cells as it can. A sheet omits many values, such as row numbers and repeated
 dates, so each further pass writes out the cells that the reader did not infer correctly.
 """
 
@@ -59,10 +59,10 @@ class TableEditor:
         self._placed = RowPlacer(self._sheet, self._layout, self._schema, self._version.rows).place()
         edited = SheetVersion(self._sheet.rows, [entry for entry, _stored in self._placed], self._new)
         totals = StatedTotals(self._schema, self._layout, stored, edited, self._writer.notation)
-        if self._version.keeps_closing and (
-            closing := totals.changed_closing() or self._changed_last_balance()
-        ):
-            raise self._closing_error(*closing)
+        if self._version.keeps_closing:
+            closing = totals.changed_closing() or self._changed_last_balance()
+            if closing:
+                raise self._closing_error(*closing)
         for index in range(len(self._placed)):
             self._write_entry(index)
         totals.follow()
@@ -87,7 +87,9 @@ class TableEditor:
 
     def _changed_last_balance(self) -> tuple[Decimal, Decimal] | None:
         """Return a last entry's balance that no longer holds, unless it ends a column of running balances."""
-        for book in () if self._old.column in self._filled else self._closed_books:
+        if self._old.column in self._filled:
+            return None
+        for book in self._closed_books:
             stated = self._old.closings.get(book)
             computed = self._new.closings.get(book)
             if stated is not None and computed is not None and stated != computed:
@@ -108,16 +110,18 @@ class TableEditor:
         name = field.name
         cell = entry.cell(name)
         has_cell = stored is not None and self._writer.column_of(stored, name) is not None
-        if field.is_derived and not cell and (has_cell or (stored is None and name in self._filled)):
+        is_new_in_filled_column = stored is None and name in self._filled
+        if field.is_derived and not cell and (has_cell or is_new_in_filled_column):
             cell = self._derived_cell(index, field)
         if _says(stored, field, cell):
             return None
         has_column = self._writer.has_column(entry.entry_list, name)
         if name == self._old.column and not has_cell:
-            # A balance that the file states in a title or in a row of its own follows with the totals.
-            is_stated_elsewhere = stored is not None and bool(self._layout.claims)
+            if stored is not None and self._layout.claims:
+                # A balance that the file states in a title or in a row of its own is updated with the totals.
+                return None
             is_opening = not self._old.sides_of(entry.cells)
-            return cell if not is_stated_elsewhere and (has_column or is_opening) else None
+            return cell if has_column or is_opening else None
         if has_cell or has_column:
             return cell
         may_be_inferred = name == self._schema.rows.counter or cell in self._schema.rows.openings

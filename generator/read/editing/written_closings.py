@@ -14,14 +14,13 @@ from generator.read.tables.table_reader import TableReader
 
 
 class WrittenClosings(NamedTuple):
-    """A ledger's closing balances, by where they are written.
+    """A ledger's closing balances, by where they are written."""
 
-    ``apart`` are in rows, titles or notes of their own. The others are each book's last balance beside an
-    entry: ``running`` if all the book's entries have a balance, and otherwise ``lone``.
-    """
-
+    # The balances in rows, titles or notes of their own.
     apart: list[Decimal]
+    # The last balance beside an entry, of each book in which some entries have no balance.
     lone: dict[Book, Decimal]
+    # The last balance of each book in which all entries have one.
     running: dict[Book, Decimal]
 
 

@@ -63,23 +63,22 @@ FolderEntries = dict[str, list[os.DirEntry[str]]]
 
 @dataclass(frozen=True, slots=True)
 class VillageFiles:
-    """The files of one village. ``findings`` are about its folder layout, not about file contents.
+    """The files of one village."""
 
-    ``commitments`` are the salted hashes of its lists of persons, and their salts. ``village_file`` is its
-    village.yaml. ``parties`` name the payees, handlers and approvers of ledger entries. ``bank`` holds the
-    private bank files and the public list of reconciled months.
-
-    ``folders`` keeps the folder listings, so that the privacy scan, which also reads files that are not
-    records, need not list the folders again.
-    """
-
+    # The files of its records.
     files: tuple[SourceFile, ...]
     publications: SourceFile | None
+    # The findings about the layout of its folders, and not about the contents of files.
     findings: tuple[Finding, ...] = ()
+    # The salted hashes of its lists of persons, and their salts.
     commitments: tuple[SourceFile, ...] = ()
+    # Its village.yaml.
     village_file: SourceFile | None = None
+    # The folder listings are kept for the privacy scan, which also reads files that are not records.
     folders: FolderEntries = field(default_factory=dict, compare=False, repr=False)
+    # The private files that name the payees, handlers and approvers of ledger entries.
     parties: tuple[SourceFile, ...] = ()
+    # The private bank files, and the public list of reconciled months.
     bank: tuple[SourceFile, ...] = ()
     invoices: tuple[SourceFile, ...] = ()
     links: SourceFile | None = None
@@ -189,7 +188,8 @@ def _walk_township(
     if isinstance(township, Finding):
         findings.append(township)
         township = last_readable(path / "township.yaml", partial(read_township, path, config))
-        stand_ins += [config.display_path(path / "township.yaml")] if township else []
+        if township:
+            stand_ins.append(config.display_path(path / "township.yaml"))
     if township is None:
         return
     if not _FOLDER.fullmatch(path.name) or _is_reserved(path.name, config):
@@ -219,7 +219,8 @@ def _walk_township(
         if isinstance(village, Finding):
             findings.append(village)
             village = last_readable(Path(entry.path, "village.yaml"), read)
-            stand_ins += [config.display_path(Path(entry.path, "village.yaml"))] if village else []
+            if village:
+                stand_ins.append(config.display_path(Path(entry.path, "village.yaml")))
         if village is not None:
             villages.append(village)
 
@@ -228,9 +229,9 @@ def _read_village(
     folder: Path, config: CountyConfig, township: str, content: bytes | None
 ) -> Village | Finding:
     village = read_village(folder, config, township, content)
-    if isinstance(village, Finding) or (
-        _FOLDER.fullmatch(village.slug) and not _is_reserved(village.slug, config)
-    ):
+    if isinstance(village, Finding):
+        return village
+    if _FOLDER.fullmatch(village.slug) and not _is_reserved(village.slug, config):
         return village
     return Finding.of(
         "folder-name", Place(config.display_path(folder / "village.yaml"), 1, "slug"), name=village.slug
@@ -351,9 +352,8 @@ def _split_item_files(
     commitments = tuple(file for file in files if file.is_commitment)
     versions = config.catalogue.versions
     parties = tuple(file for file in files if file.is_private and not versions[file.item][-1].is_private)
-    records = tuple(
-        file for file in files if not file.is_commitment and not (file.is_private and file in parties)
-    )
+    others = (file for file in files if not file.is_commitment)
+    records = tuple(file for file in others if not (file.is_private and file in parties))
     return records, commitments, parties
 
 
@@ -391,10 +391,10 @@ def _item_files(
     if versions[-1].is_private != is_private:
         if versions[-1].is_private or item == LEDGER:
             suffix = PARTIES_SUFFIX if is_private else COMMITMENT_SUFFIX
-            for entry in (e for e in entries if e.name.endswith(suffix)):
-                yield SourceFile(
-                    entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, is_private
-                )
+            for entry in entries:
+                if entry.name.endswith(suffix):
+                    path = f"{display_path}/{printable(entry.name)}"
+                    yield SourceFile(entry.path, path, item, entry.name, is_private)
             if all(entry.name.endswith(suffix) for entry in entries):
                 return
         if is_private:
@@ -403,12 +403,10 @@ def _item_files(
             findings += _list_folder_findings(entries, item, display_path, config)
         return
     shown = ShownFiles(config.root / LOG)
-    # Use the folder in the county's root: the commit hook reads copies, beside which there is no log.
-    books = (
-        further_books(config.root / display_path, [folder_entry.name for folder_entry in entries])
-        if item == LEDGER
-        else {}
-    )
+    books = {}
+    if item == LEDGER:
+        # Use the folder in the county's root: the commit hook reads copies, beside which there is no log.
+        books = further_books(config.root / display_path, [entry.name for entry in entries])
     for entry in entries:
         if entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
@@ -479,9 +477,10 @@ def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfi
     The table may be in the folder of another item whose schema says that it ``also_holds`` this one.
     """
     versions = config.catalogue.versions
-    for host in (
-        item_versions[-1] for item_versions in versions.values() if item_versions[-1].also_holds == item
-    ):
+    for item_versions in versions.values():
+        host = item_versions[-1]
+        if host.also_holds != item:
+            continue
         path = stored_file(village_folder / host.name, stem)
         if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
             return path

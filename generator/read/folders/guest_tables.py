@@ -49,7 +49,7 @@ def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: 
     of_guest = Vocabulary(guest.schema)
     for index, cells in enumerate(rows):
         named = [of_host.field_called(cell) for cell in cells if not cell.endswith((":", "："))]
-        if sum(map(bool, named)) > 1 and any(field and field.role in _SINGLE_ROLES for field in named):
+        if sum(map(bool, named)) > 1 and any(field.role in _SINGLE_ROLES for field in filter(None, named)):
             return False
         known = [field.name for field in map(of_guest.field_called, cells) if field]
         if len(set(known)) > 1 or len(known) > 2 or (known and max(map(len, rows)) == len(cells) == 2):

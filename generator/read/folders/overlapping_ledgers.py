@@ -57,9 +57,8 @@ def without_overlaps(
     findings = []
 
     def rank(resource: Resource) -> tuple[bool, bool, int]:
-        return *precedence(resource.path, is_online=bool(online(resource.unique_path))), len(
-            resource.period.months
-        )
+        is_online = bool(online(resource.unique_path))
+        return *precedence(resource.path, is_online=is_online), len(resource.period.months)
 
     for resource in sorted(resources, key=rank):
         if finding := overlap_finding(resource, kept):

@@ -15,8 +15,8 @@ from generator.read.folders.find_files import RESERVED_SLUGS, County
 def require_free_addresses(config: CountyConfig, county: County) -> None:
     """Raise SetupError if the URL of a custom page, or of a file that it links to, is already taken."""
     mkdocs_file = MkDocsFile(config.root)
-    ours = (*(RESERVED_SLUGS - {"assets"}), *PORTAL_FILES, *config.settings.languages)
-    owners = dict.fromkeys(ours, _("the program's own pages"))
+    built_in = (*(RESERVED_SLUGS - {"assets"}), *PORTAL_FILES, *config.settings.languages)
+    owners = dict.fromkeys(built_in, _("the program's own pages"))
     owners |= {township.folder: township.name for township in county.townships}
     owners |= {village.slug: village.name for village in county.villages}
     for name, address in _addresses(mkdocs_file).items():

@@ -32,7 +32,9 @@ def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
 def _entities(resource: Resource) -> set[str]:
     schema = resource.table.schema
     name = schema.name_of("entity")
-    if name and schema.book_fields:
+    if not name:
+        return set()
+    if schema.book_fields:
         return set(resource.table.texts[name])
-    allowed = schema.field_named(name).constraints.get("enum", ()) if name else ()
-    return {cell if cell in allowed else "" for cell in resource.table.values.get(name or "", ())}
+    allowed = schema.field_named(name).constraints.get("enum", ())
+    return {cell if cell in allowed else "" for cell in resource.table.values.get(name, ())}

@@ -25,21 +25,17 @@ from generator.read.folders.stored_files import canonical_path, record_key
 
 
 class _Shown(NamedTuple):
-    """An index of the published versions in the publication log.
+    """An index of the published versions in the publication log."""
 
-    ``ever`` maps (name, SHA-256) of every published version to the edition of the readers that first
-    published it. ``newest`` holds that key for each record's last published version, unless the record is
-    now held back.
-
-    ``last`` maps a path to the hash of its last published version. ``offline`` maps the path of a record that
-    is now off the site to the hash of its file, or to None if the file was deleted. ``unsealed`` are the
-    lists that were last shown without a commitment, even if an outage has taken them offline since.
-    """
-
+    # By the (name, SHA-256) of every published version, the edition of the readers that first published it.
     ever: dict[tuple[str, str], str]
+    # The (name, SHA-256) of each record's last published version, unless the record is now held back.
     newest: set[tuple[str, str]]
+    # By path, the hash of a record's last published version.
     last: dict[str, str]
+    # By the path of a record that is now off the site, the hash of its file, or None if the file was deleted.
     offline: dict[str, str | None]
+    # The lists that were last shown without a commitment, even if an outage has taken them offline since.
     unsealed: set[str]
     # For each table that was ever read with a mapping: that mapping's digest, by log entry.
     mappings: dict[str, dict[int, str]]
@@ -186,10 +182,9 @@ def _shown(log: Path, *_version: int) -> _Shown:
     mappings: dict[str, dict[int, str]] = {}
     stateless: set[tuple[str, str]] = set()
     for entry in read_log(log.read_bytes())[0]:
-        changed = {
-            f"{folder}/{name}": text for folder, of in entry.shown.items() for name, text in of.items()
-        }
+        changed: dict[str, str | None] = {}
         for folder, records in entry.shown.items():
+            changed |= {f"{folder}/{name}": text for name, text in records.items()}
             if village := records.get(VILLAGE):
                 of_village = read_aspects(village)
                 editions[folder] = of_village.get(READER, "")

@@ -82,7 +82,9 @@ def logged_paths(root: Path, paths: Iterable[str]) -> dict[str, str]:
         for path, logged_path in logged.items()
         if logged_path != path and book_in_name(path)
     }
-    for path in logged if folders else ():
+    if not folders:
+        return logged
+    for path in logged:
         folder, _slash, name = path.rpartition("/")
         if folder in folders:
             folders[folder].append(name)

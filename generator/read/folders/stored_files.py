@@ -87,7 +87,9 @@ def _read_name(name: str) -> tuple[str, str]:
     special_suffix = next(
         (suffix for suffix in (COMMITMENT_SUFFIX, SALT_SUFFIX) if name.endswith(suffix)), ""
     )
-    written = name.removesuffix(special_suffix) if special_suffix else name.rpartition(".")[0] or name
+    written = name.rpartition(".")[0] or name
+    if special_suffix:
+        written = name.removesuffix(special_suffix)
     suffix = name.removeprefix(written)
     with suppress(ValueError):
         return stem_of(*read_stem(written)), suffix

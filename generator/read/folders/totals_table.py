@@ -51,8 +51,12 @@ def totals_rows(
         for position, label in enumerate(labels[: len(row)]):
             if label in of_officers:
                 row[position] = ""
-    paired = (zip_longest(fields if number >= start else (), row) for number, row in enumerate(rows))
-    return [[(field, cell.strip()) for field, cell in row if cell and cell.strip()] for row in paired]
+    filled_rows = []
+    for number, row in enumerate(rows):
+        # The titles above the header belong to no column.
+        cells = zip_longest(fields if number >= start else (), row)
+        filled_rows.append([(field, cell.strip()) for field, cell in cells if cell and cell.strip()])
+    return filled_rows
 
 
 def headed_rows(content: bytes) -> tuple[list[list[str]], int]:

@@ -155,12 +155,10 @@ def neighbour_findings(villages: Sequence[Village], config: CountyConfig) -> Ite
 
 def _coexisted(first: Village, second: Village) -> bool:
     """Return whether the two villages ever existed at the same time."""
-    ends = [village.valid_to for village in (first, second)]
-    starts = [village.valid_from for village in (first, second)]
-    return all(
-        start is None or end is None or start <= end
-        for start, end in ((starts[0], ends[1]), (starts[1], ends[0]))
-    )
+    for village, other in ((first, second), (second, first)):
+        if village.valid_from and other.valid_to and village.valid_from > other.valid_to:
+            return False
+    return True
 
 
 def _place(village: Village, config: CountyConfig, key: str) -> Place:

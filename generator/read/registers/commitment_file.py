@@ -92,12 +92,10 @@ def _inverted(names: Mapping[str, str]) -> dict[str, str]:
 def _renamed(
     commitment: ListCommitment, columns: Mapping[str, str], units: Mapping[str, str]
 ) -> ListCommitment:
-    return replace(
-        commitment,
-        totals={columns.get(name, name): total for name, total in commitment.totals.items()},
-        standard={units.get(unit, unit): rate for unit, rate in commitment.standard.items()},
-        rates={units.get(unit, unit): rates for unit, rates in commitment.rates.items()},
-    )
+    totals = {columns.get(name, name): total for name, total in commitment.totals.items()}
+    standard = {units.get(unit, unit): rate for unit, rate in commitment.standard.items()}
+    rates = {units.get(unit, unit): unit_rates for unit, unit_rates in commitment.rates.items()}
+    return replace(commitment, totals=totals, standard=standard, rates=rates)
 
 
 def _sums(entry: object) -> dict[str, Decimal] | None:
@@ -143,29 +141,22 @@ def commitment_text(
     """Return the text of a ``.sealed.yaml`` file in a county of ``language``; ``schema`` is the list's."""
     if schema is not None:
         commitment = _renamed(commitment, *_names_of(schema, language))
-    return "".join(
-        (
-            _ENGLISH_COMMENT if language == ENGLISH else _COMMENT,
-            f'\nrows: "{commitment.rows}"\n',
-            _block("totals", commitment.totals) or "totals: {}\n",
-            # A rate without a unit has an empty key, which needs quotes.
-            _block("standard", {unit or '""': rate for unit, rate in commitment.standard.items()}),
-            # Quoted, because a clerk's group names may hold characters that are special in YAML.
-            _block(
-                "groups",
-                {json.dumps(name, ensure_ascii=False): total for name, total in commitment.groups.items()},
-            ),
-            _rates_line(commitment.rates),
-            f"warnings: {json.dumps(commitment.warnings)}\n" if commitment.warnings else "",
-            f"root: {commitment.root}\n",
-        )
-    )
+    # A rate without a unit has an empty key, which needs quotes.
+    standard = {unit or '""': rate for unit, rate in commitment.standard.items()}
+    # The names of groups are quoted, because a clerk may use characters that are special in YAML.
+    groups = {json.dumps(name, ensure_ascii=False): total for name, total in commitment.groups.items()}
+    text = _ENGLISH_COMMENT if language == ENGLISH else _COMMENT
+    text += f'\nrows: "{commitment.rows}"\n'
+    text += _block("totals", commitment.totals) or "totals: {}\n"
+    text += _block("standard", standard)
+    text += _block("groups", groups)
+    if commitment.rates:
+        text += f"rates: {json.dumps(commitment.rates, ensure_ascii=False, default=str)}\n"
+    if commitment.warnings:
+        text += f"warnings: {json.dumps(commitment.warnings)}\n"
+    return text + f"root: {commitment.root}\n"
 
 
 def _block(title: str, sums: Mapping[str, Decimal]) -> str:
     lines = "".join(f'  {name}: "{amount}"\n' for name, amount in sums.items())
     return f"{title}:\n{lines}" if lines else ""
-
-
-def _rates_line(rates: Mapping[str, tuple[Decimal, ...]]) -> str:
-    return f"rates: {json.dumps(rates, ensure_ascii=False, default=str)}\n" if rates else ""

@@ -81,13 +81,11 @@ def with_invoices_noted(
         return {}
     path = root / folder / INVOICES / f"{item}-{stem}.csv"
     old = _read([path], config)
-    # Never replace data with less complete data. Reading a stored receipt again yields less than the XML
-    # invoice that originally came with it.
-    better = {
-        d: invoices
-        for d, invoices in new.items()
-        if _fullness(invoices) >= _fullness(old.get(d, ())) and invoices != old.get(d)
-    }
+    better = {}
+    for digest, invoices in new.items():
+        # Reading a stored receipt again yields less than the XML invoice that originally came with it.
+        if _fullness(invoices) >= _fullness(old.get(digest, ())) and invoices != old.get(digest):
+            better[digest] = invoices
     if not better:
         return {}
     stored = path.read_bytes() if path.is_file() else None
@@ -111,6 +109,7 @@ def erase_invoices(config: CountyConfig, digests: Collection[str]) -> list[Path]
 
 
 def _fullness(invoices: Iterable[Invoice]) -> int:
+    """Return a score of how much is known about invoices: 1 for each filled field, and 2 for each doubt."""
     return sum(
         bool(getattr(invoice, name)) + 2 * (name in invoice.doubts) for invoice in invoices for name in FIELDS
     )

@@ -60,7 +60,9 @@ def _is_heading(row: list[str]) -> bool:
 
 def _rows(content: bytes) -> list[list[str]]:
     headed = headed_rows(content, _is_heading)
-    return [[cell.strip() for cell in row] for row in headed[0]] if headed else []
+    if headed is None:
+        return []
+    return [[cell.strip() for cell in row] for row in headed[0]]
 
 
 def _lines(content: bytes) -> Iterator[tuple[int, LinkedEntry | None, list[str]]]:

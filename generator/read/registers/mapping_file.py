@@ -149,14 +149,15 @@ def keeps_shared_answers(
     wanted: bytes | None, current: bytes | None, items: Mapping[str, tuple[DisclosureItem, ...]]
 ) -> bool:
     """Return whether the ``current`` mappings.yaml has the currency and optional cells of ``wanted``."""
-    ours, theirs = (read_mappings(content, "", items) if content else {} for content in (wanted, current))
-    if isinstance(ours, Finding) or isinstance(theirs, Finding):
+    wanted_mappings = read_mappings(wanted, "", items) if wanted else {}
+    current_mappings = read_mappings(current, "", items) if current else {}
+    if isinstance(wanted_mappings, Finding) or isinstance(current_mappings, Finding):
         return False
-    pairs = ((mappings, theirs.get(item, ())) for item, mappings in ours.items())
-    return all(
-        shared_answers([*village_mappings, *other]) == shared_answers(other)
-        for village_mappings, other in pairs
-    )
+    for item, mappings in wanted_mappings.items():
+        existing = current_mappings.get(item, ())
+        if shared_answers([*mappings, *existing]) != shared_answers(existing):
+            return False
+    return True
 
 
 def _read_item(section: Section, name: str, versions: Sequence[DisclosureItem]) -> tuple[ColumnMapping, ...]:
@@ -314,11 +315,10 @@ def _named(mapping: ColumnMapping, versions: Sequence[DisclosureItem], language:
         is_named = name in fields and names.column(name) != name
         return names.stored_cell(fields[name], word) if is_named else word
 
-    return ColumnMapping(
-        {heading: names.column(name) for heading, name in mapping.columns.items()},
-        {(names.column(name), text): cell(name, word) for (name, text), word in mapping.values.items()},
-        {names.column(name): cell(name, word) for name, word in mapping.constants.items()},
-    )
+    columns = {heading: names.column(name) for heading, name in mapping.columns.items()}
+    values = {(names.column(name), text): cell(name, word) for (name, text), word in mapping.values.items()}
+    constants = {names.column(name): cell(name, word) for name, word in mapping.constants.items()}
+    return ColumnMapping(columns, values, constants)
 
 
 def _section_lines(confirmed: ColumnMapping) -> Iterator[str]:

@@ -16,17 +16,15 @@ HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账", "靠�
 
 
 class Mark(NamedTuple):
-    """States that an entity's ledger for ``month`` was reconciled with the bank on ``day``.
-
-    ``digest`` is the hash of the ledger's rows at that time. ``explained`` counts the transactions that were
-    explained instead of matched; it is None in older files, which lack that column.
-    """
+    """States that an entity's ledger for ``month`` was reconciled with the bank on ``day``."""
 
     month: str
     entity: str
     day: date
+    # The hash of the ledger's rows at that time.
     digest: str
     later: str
+    # How many transactions were explained instead of matched. Older files lack that column.
     explained: int | None = None
 
 

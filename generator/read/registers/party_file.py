@@ -99,10 +99,10 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
         return None
     rows, top = headed
     headings = _headings(rows[top])
-    named = sorted((party, at) for at, cell in enumerate(rows[top]) if (party := party_headed(cell)))
+    named = sorted((party, index) for index, cell in enumerate(rows[top]) if (party := party_headed(cell)))
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
     kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
-    columns += [[at for (_rank, party), at in named if party in kind_parties] for kind_parties in kinds]
+    columns += [[index for (_rank, party), index in named if party in kind_parties] for kind_parties in kinds]
     columns += [[headings.index(name)] if name in headings else [] for name in _FORMER]
     body = enumerate(rows[top + 1 :], start=top + 2)
     return [_line(cells, columns, line, year) for line, cells in body if any(map(str.strip, cells))]
@@ -117,11 +117,11 @@ def _headings(row: Sequence[str]) -> list[str]:
 
 
 def _line(cells: Sequence[str], columns: Sequence[Sequence[int]], line: int, year: int) -> PartyLine:
-    texts = [[cells[at].strip() for at in places if at < len(cells)] for places in columns]
+    texts = [[cells[index].strip() for index in places if index < len(cells)] for places in columns]
     number, written, summary, money = map("".join, texts[:4])
     payee, handler, approver, payer = (
-        joined_names(at, map(party_name, party_texts))
-        for at, party_texts in zip(PLACES[:4], texts[4:8], strict=True)
+        joined_names(index, map(party_name, party_texts))
+        for index, party_texts in zip(PLACES[:4], texts[4:8], strict=True)
     )
     try:
         day = read_stored_day(written, year)
@@ -172,7 +172,9 @@ def party_content(lines: Iterable[PartyLine], stored: bytes, county_language: st
 
 def former_lines(lines: Sequence[PartyLine]) -> list[PartyLine]:
     """Return ``lines`` with the former names in place of the current ones; [] if no name was replaced."""
-    return [PartyLine(x.key, x.former, x.line) for x in lines] if any(any(x.former) for x in lines) else []
+    if not any(any(line.former) for line in lines):
+        return []
+    return [PartyLine(line.key, line.former, line.line) for line in lines]
 
 
 def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine], language: str) -> bytes:
@@ -182,7 +184,7 @@ def with_party_columns(ledger: bytes, table: Table, lines: Sequence[PartyLine], 
     """
     named = fit_lines(lines, entry_keys(table))[0]
     head, *rows = filter(None, csv.reader(io.StringIO(ledger.decode("utf-8-sig"), newline="")))
-    body = ((*row, *named.get(at, Parties())) for at, row in enumerate(rows))
+    body = ((*row, *named.get(index, Parties())) for index, row in enumerate(rows))
     return format_csv([(*head, *names_in(language).columns(HEADER[4:])), *body]).encode()
 
 
@@ -191,12 +193,12 @@ def entry_keys(table: Table) -> list[EntryKey]:
     schema = table.schema
     empty = [None] * len(table)
     names = (*(schema.primary_key[:1] or [""]), *map(schema.name_of, ("date", "lead", "income", "expense")))
-    return [
-        EntryKey(str(number or ""), day, summary or "", income or expense or None)
-        for number, day, summary, income, expense in zip(
-            *(table.values.get(name or "", empty) for name in names), strict=True
-        )
-    ]
+    columns = [table.values.get(name or "", empty) for name in names]
+    keys = []
+    for number, day, summary, income, expense in zip(*columns, strict=True):
+        amount = income or expense or None
+        keys.append(EntryKey(str(number or ""), day, summary or "", amount))
+    return keys
 
 
 def fit_lines(lines: Sequence[PartyLine], keys: Sequence[EntryKey]) -> tuple[dict[int, Parties], list[int]]:

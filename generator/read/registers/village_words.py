@@ -40,16 +40,17 @@ def _resolved(line: WordLine, catalogue: Catalogue) -> WordLine:
 def is_usable(line: WordLine, catalogue: Catalogue) -> bool:
     """Return whether a row maps a non-standard term to one of the standard terms of its column."""
     is_account = any(is_chart_category(line.standard, side) for side in ("income", "expense"))
-    return any(
-        line.word not in ("", field.default, *field.words)
-        and (line.standard in field.words or (field is item.schema.chart_field and is_account))
+    for item in catalogue.versions.get(line.item, ()):
         # No term may map to an opening balance. The table reader must be able to distinguish opening balances
         # from entries without words.csv.
-        and line.standard not in item.schema.rows.openings
-        for item in catalogue.versions.get(line.item, ())
-        for field in item.all_fields
-        if field.name == line.column
-    )
+        if line.standard in item.schema.rows.openings:
+            continue
+        for field in item.all_fields:
+            if field.name != line.column or line.word in ("", field.default, *field.words):
+                continue
+            if line.standard in field.words or (field is item.schema.chart_field and is_account):
+                return True
+    return False
 
 
 def word_findings(content: bytes, file: str, catalogue: Catalogue) -> Iterator[Finding]:

@@ -64,12 +64,12 @@ def _stored_digest(ledger: Resource, shown: ShownFiles) -> str:
 
 
 def _marked(resources: Sequence[Resource], paths: Collection[str]) -> list[Resource]:
-    return [
-        resource
-        if resource.is_kept_apart == (resource.path in paths)
-        else replace(resource, is_kept_apart=resource.path in paths)
-        for resource in resources
-    ]
+    marked = list(resources)
+    for index, resource in enumerate(resources):
+        is_apart = resource.path in paths
+        if resource.is_kept_apart != is_apart:
+            marked[index] = replace(resource, is_kept_apart=is_apart)
+    return marked
 
 
 def _unconnected(ledgers: Sequence[Resource], unchanged: Collection[str]) -> set[str]:

@@ -95,7 +95,9 @@ def _written_changes(
     if not keys and not article_keys:
         keys = [key for key in unknown if _is_explanation(key, record[key])]
     listed = [key for key in article_keys if not _is_read_as_usual(key, record[key], schema)]
-    keys = [key for key in unknown if key in keys or key in (article_keys if keys else listed)]
+    # Beside a list of changes, every list of articles is a part of the amendment.
+    included = article_keys if keys else listed
+    keys = [key for key in unknown if key in keys or key in included]
     changes: list[WrittenChange] = []
     for key in keys:
         role = key_role(key)
@@ -135,11 +137,9 @@ def _as_prose(document: YamlText, key: str, schema: TableSchema) -> Iterator[Wri
     """Yield as passages the running text that accompanies a list of changes."""
     value = document.value[key]
     for index, row in enumerate(value if isinstance(value, list) else [value]):
-        cells = (
-            [row[name] for name in row if role_for(name, schema) != "number"]
-            if isinstance(row, dict)
-            else row
-        )
+        cells = row
+        if isinstance(row, dict):
+            cells = [row[name] for name in row if role_for(name, schema) != "number"]
         text = "\n".join(cell for cell in leaves(cells) if cell and cell != UNNUMBERED)
         yield WrittenChange(document.line_of(key, index), key, texts={KeyRole.TEXT: text})
 
@@ -150,7 +150,8 @@ def _is_read_as_usual(key: str, value: object, schema: TableSchema) -> bool:
         return not read_number(key)
     rows = [row for row in value if isinstance(row, dict)] if isinstance(value, list) else []
     cells = [(role_for(name, schema), str(cell)) for row in rows for name, cell in row.items()]
-    return any(role == "label" or (role == "text" and has_mark(cell)) for role, cell in cells)
+    has_labels = any(role == "label" for role, _cell in cells)
+    return has_labels or any(has_mark(cell) for role, cell in cells if role == "text")
 
 
 def _is_date(change: WrittenChange) -> bool:
@@ -186,8 +187,10 @@ def _with_start(document: YamlText, head: TableSchema) -> YamlText:
     lines = dict(document.lines)
     doubts = list(document.doubts)
     adopted = _adoption(record, head) or date.min
-    has_start = any((field := field_for(key, head)) and field.name == START for key in record)
-    for key in [key for key in record if not has_start and not field_for(key, head)]:
+    fields = {key: field_for(key, head) for key in record}
+    has_start = any(field.name == START for field in filter(None, fields.values()))
+    unknown = [] if has_start else [key for key in record if not fields[key]]
+    for key in unknown:
         day = day_in(str(record[key]), None)
         if key_role(key) is KeyRole.START:
             record[START] = record.pop(key)
@@ -212,14 +215,20 @@ def _with_rows(
     """Return ``document`` with a row for each change in the list ``name``."""
     numbers = [read_number(change.number) for change in changes]
     are_plain = all(len(number) == 1 for number in numbers) and len(set(numbers)) == len(numbers)
-    # Rows need distinct numbers. If the articles' own do not serve, they go into the column of labels.
+    # Rows need distinct whole numbers. Any other numbers of articles go into the column of labels.
     has_own_numbers = are_plain and not any(KeyRole.SECTION in change.texts for change in changes)
     lines = {path: line for path, line in document.lines.items() if path[:1] != (name,)}
     rows = []
     for index, change in enumerate(changes):
+        if has_own_numbers:
+            row_number = numbers[index][0]
+            label = ""
+        else:
+            row_number = index + 1
+            label = change.number.replace("_", " ") or UNNUMBERED
         cells = {
-            "number": str(numbers[index][0] if has_own_numbers else index + 1),
-            "label": "" if has_own_numbers else change.number.replace("_", " ") or UNNUMBERED,
+            "number": str(row_number),
+            "label": label,
             "chapter": change.texts.get(KeyRole.SECTION, ""),
             "lead": change.texts.get(KeyRole.TITLE, ""),
             "text": _marked_text(change),

@@ -98,15 +98,16 @@ def read_link(paragraph: str) -> tuple[KeyRole, str] | None:
 def linked_text(paragraphs: Iterable[str], role: KeyRole) -> str:
     """Return the words by which ``paragraphs`` name the text that they amend or replace, or ""."""
     links = filter(None, map(read_link, paragraphs))
-    return next((value for own_role, value in links if own_role is role), "")
+    return next((value for link_role, value in links if link_role is role), "")
 
 
 def read_number(text: str) -> ArticleNumber:
     """Return the number in a text that only cites an article; () for any other text."""
     label = read_label(text.replace("_", " ").strip())
-    if label is None or not (
-        label.style == NAMED or {"1", "一"} & set(label.style) or not label.style.isascii()
-    ):
+    if label is None:
+        return ()
+    has_numerals = label.style == NAMED or "1" in label.style or not label.style.isascii()
+    if not has_numerals:
         return ()
     if not label.rest:
         return label.number

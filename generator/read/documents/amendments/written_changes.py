@@ -30,12 +30,10 @@ _TEXTS = (KeyRole.TEXT, KeyRole.WAS, KeyRole.AFTER, KeyRole.SECTION, KeyRole.TIT
 
 @dataclass(frozen=True)
 class WrittenChange:
-    """One entry of an amendment. Without an ``action`` and a ``number``, it is a passage of prose.
-
-    ``key`` is a key that the author used, and gives the language of the marks.
-    """
+    """One entry of an amendment. Without an ``action`` and a ``number``, it is a passage of prose."""
 
     line: int
+    # A key that the author used. It gives the language of the marks.
     key: str
     action: KeyRole = KeyRole.UNKNOWN
     number: str = ""
@@ -65,34 +63,34 @@ class ChangeFinder:
         self._document = document
         self._head = head
 
-    def changes(self, at: YamlPath, value: Any, outer: WrittenChange) -> Iterator[WrittenChange]:
-        """Yield the entries in ``value``, whose path is ``at``. ``outer`` has what the keys above it say."""
-        outer = replace(outer, line=self._document.line_of(*at))
+    def changes(self, path: YamlPath, value: Any, outer: WrittenChange) -> Iterator[WrittenChange]:
+        """Yield the entries in ``value``, which is at ``path``. ``outer`` has what the keys above it say."""
+        outer = replace(outer, line=self._document.line_of(*path))
         if isinstance(value, dict):
-            yield from self._in_mapping(at, value, outer)
+            yield from self._in_mapping(path, value, outer)
         elif isinstance(value, list) and not outer.number:
             for index, entry in enumerate(value):
-                yield from self.changes((*at, index), entry, outer)
-        elif at in self._document.nulls:
+                yield from self.changes((*path, index), entry, outer)
+        elif path in self._document.nulls:
             yield _prose("", outer)
         elif text := _text_of(value):
             yield from _in_text(text, outer)
 
     def _in_mapping(
-        self, at: YamlPath, entry: dict[str, Any], outer: WrittenChange
+        self, path: YamlPath, entry: dict[str, Any], outer: WrittenChange
     ) -> Iterator[WrittenChange]:
         if _is_one_change(entry):
-            stated = {key: entry[key] for key in entry if (*at, key) not in self._document.nulls}
+            stated = {key: entry[key] for key in entry if (*path, key) not in self._document.nulls}
             yield self._change(stated, outer)
             return
         for key, value in entry.items():
             role = key_role(key)
             if read_number(key) and not outer.number:
-                yield from self.changes((*at, key), value, replace(outer, number=key))
+                yield from self.changes((*path, key), value, replace(outer, number=key))
             elif role in ACTIONS:
-                yield from self.changes((*at, key), value, replace(outer, action=role, key=key))
+                yield from self.changes((*path, key), value, replace(outer, action=role, key=key))
             elif role in (KeyRole.CHANGES, KeyRole.ARTICLE) and not outer.number:
-                yield from self.changes((*at, key), value, outer)
+                yield from self.changes((*path, key), value, outer)
             else:
                 yield self._quoted({key: value}, outer)
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import takewhile
 from typing import NamedTuple
 
 from generator.core.values.item import TableSchema
@@ -41,8 +40,11 @@ def find_breakdown(grid: Grid, block: TallyBlock, schema: TableSchema) -> Breakd
             continue
         if not _is_caption(texts[caption]):
             continue
-        numbered = takewhile(lambda place: _is_entry(texts[place[1]], place[0]), enumerate(below))
-        rows = [index for _number, index in numbered]
+        rows = []
+        for number, index in enumerate(below):
+            if not _is_entry(texts[index], number):
+                break
+            rows.append(index)
         computed = sum(int(texts[index][-1]) for index in rows)
         for index in below[len(rows) :][:1]:
             if is_total_label(texts[index][0]) and COUNT.fullmatch(texts[index][-1]):

@@ -208,10 +208,11 @@ def _label_sums(
             if is_sum and entry is last[race] and label_kind(name) is not LabelKind.NAME:
                 yield count_question(entry.row, name)
         kind = _kind_in_total(entry.label, head, parts)
-        for scope in scopes if kind else ():
-            sums[scope][kind] += votes
-            if not entry.label:
-                highest[scope] = max(highest[scope], votes)
+        if kind:
+            for scope in scopes:
+                sums[scope][kind] += votes
+                if not entry.label:
+                    highest[scope] = max(highest[scope], votes)
         if cell_of(entry.row, "outcome", schema).startswith(ELECTED):
             decided.add(race)
 
@@ -251,8 +252,8 @@ def _wrong_totals(entries: Sequence[_Entry], head: TableSchema, parts: _Parts) -
         elif kind := _kind_in_total(entry.label, head, parts):
             for scope in scopes:
                 sums[scope][kind] += int(entry.votes)
-    for total, own_scopes in totals:
-        possible = (figure for scope in own_scopes for figure in _possible_totals(sums[scope]))
+    for total, total_scopes in totals:
+        possible = (figure for scope in total_scopes for figure in _possible_totals(sums[scope]))
         stated = int(total.votes)
         gap, computed = min((abs(stated - figure), figure) for figure in possible)
         if gap:

@@ -75,7 +75,7 @@ def complete_election(
     members = _take_groups(candidates, schema)
     _add_groups_to_names(_namesakes(members), schema)
     yield from take_winner_column(candidates, schema)
-    yield from _spread(top, lists, head, parts)
+    yield from _move_shared_values(top, lists, head, parts)
     _take_seats_by_post(top, lists, head, parts)
     yield from (doubt for doubt in summary_doubts(top, lists, parts) if doubt not in problems)
     _quote_posts_without_seats(top, lists, head, parts)
@@ -158,8 +158,10 @@ def _seats(lists: _Lists, parts: _Parts) -> Seats:
     """Return the number of seats that the record states for each round and post."""
     seats = {}
     for part, rows in lists.items():
+        if not parts[part].name_of("seats"):
+            continue
         names = [parts[part].name_of(role) or "" for role in ("round", "post", "seats")]
-        for row in rows if parts[part].name_of("seats") else ():
+        for row in rows:
             voting_round, post, count = (str(row.cells.get(name)) for name in names)
             seats[voting_round, post] = count
     return seats
@@ -214,7 +216,9 @@ def _fill_posts(top: KeyedRow, candidates: list[KeyedRow], schema: TableSchema) 
             row.cells.setdefault(column, (posts or named)[0])
 
 
-def _spread(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> Iterator[YamlProblem]:
+def _move_shared_values(
+    top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts
+) -> Iterator[YamlProblem]:
     """Move values that describe a round, a post or the whole election out of the candidates' rows.
 
     For example, a tally may repeat the number of voters in every row. If the rows disagree about a value, it
@@ -227,15 +231,15 @@ def _spread(top: KeyedRow, lists: _Lists, head: TableSchema, parts: _Parts) -> I
     for row in lists[main]:
         for key in [key for key, cell in row.cells.items() if cell and not field_for(key, schema)]:
             part = next((name for name in owners if field_for(key, parts[name])), "")
-            about = row_about(row, lists[part], parts[part]) if part else None
-            if about is None and not field_for(key, head):
+            owner = row_about(row, lists[part], parts[part]) if part else None
+            if owner is None and not field_for(key, head):
                 continue
-            moved = row_of({key: row.cells.pop(key)}, row.lines, row.line, parts[part] if about else head)
-            about = about or top
+            moved = row_of({key: row.cells.pop(key)}, row.lines, row.line, parts[part] if owner else head)
+            owner = owner or top
             for name, cell in moved.cells.items():
-                about.lines.setdefault(name, moved.lines[name])
-                if about.cells.setdefault(name, cell) != cell:
-                    varied.append((about, name, row.line))
-    for about, name, line in varied:
-        if about.cells.pop(name, None):
+                owner.lines.setdefault(name, moved.lines[name])
+                if owner.cells.setdefault(name, cell) != cell:
+                    varied.append((owner, name, row.line))
+    for owner, name, line in varied:
+        if owner.cells.pop(name, None):
             yield YamlProblem("value-varies", line, {"key": name})

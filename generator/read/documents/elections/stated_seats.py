@@ -108,9 +108,10 @@ def _seats_in(text: str, posts: set[str]) -> dict[str, int]:
 
 def _spellings(posts: set[str]) -> dict[str, str]:
     """Map each name that a line may use for a post to the name in the candidates' rows."""
-    by_standard = {
-        re.sub("^(?:村民委员会|村委会|村)", "", standard_post(simplified(x))): x for x in sorted(posts)
-    }
+    by_standard = {}
+    for post in sorted(posts):
+        standard_name = re.sub("^(?:村民委员会|村委会|村)", "", standard_post(simplified(post)))
+        by_standard[standard_name] = post
     statutory = (*STATUTORY_POSTS, *_ENGLISH_POSTS)
     spellings = {name: by_standard.get(standard_post(name), name.capitalize()) for name in statutory}
     return spellings | {simplified(post).lower(): post for post in sorted(posts)}

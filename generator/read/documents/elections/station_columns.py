@@ -37,10 +37,9 @@ def add_station_columns(rows: Sequence[KeyedRow], head: TableSchema, parts: _Par
     figures = [key for key in keys if any(str(row.cells.get(key))[:1].isdigit() for row in rows)]
     named = list(filter(is_station_heading, figures if votes in keys else keys))
     stations = _without_subtotals(named, counts)
+    other_figures = (key for key in figures if key not in named)
     unknown = [
-        key
-        for key in figures
-        if key not in named and not field_for(key, schema) and key.lower() not in schema.unshown
+        key for key in other_figures if not field_for(key, schema) and key.lower() not in schema.unshown
     ]
     if len(stations) < 2:
         return
@@ -103,9 +102,8 @@ def _wrong_last_column(
 ) -> Iterator[YamlProblem]:
     """Yield the wrong sums in a last column such as "All stations", which would otherwise be added."""
     *others, last = stations
-    if not ends_with_wrong_total(
-        last, [[row_counts.get(key, 0) for row_counts in counts] for key in stations]
-    ):
+    by_station = [[row_counts.get(key, 0) for row_counts in counts] for key in stations]
+    if not ends_with_wrong_total(last, by_station):
         return
     for row, row_counts in zip(rows, counts, strict=True):
         computed = _sum(row_counts, others)

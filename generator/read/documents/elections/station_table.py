@@ -95,9 +95,9 @@ def _sums(
 ) -> Iterator[KeyedRow | YamlProblem]:
     """Yield a row for each column of counts. Percentages follow from the counts, and are left out."""
     schema = parts[main_list(parts)]
-    label = next(index for index, text in enumerate(headings) if is_station_heading(text))
+    label_column = next(index for index, text in enumerate(headings) if is_station_heading(text))
     columns = []
-    for index in range(label + 1, len(headings)):
+    for index in range(label_column + 1, len(headings)):
         texts = [cells[index] for cells, _line in body if cells[index]]
         heading = simplified(headings[index]).lower()
         is_share = heading.endswith("率") or "%" in heading or all("%" in text for text in texts)
@@ -107,12 +107,13 @@ def _sums(
             raise TextProblem("tally-layout", line)
         columns.append(index)
     # A row that names an area but no station is that area's total.
-    has_areas = any(map(is_area_heading, headings[:label]))
-    fallback = label if has_areas and any(cells[label] for cells, _line in body) else 0
-    rows = [
-        _Station(cells[label] or cells[fallback], [_count(cells[index], at, schema) for index in columns], at)
-        for cells, at in body
-    ]
+    has_areas = any(map(is_area_heading, headings[:label_column]))
+    names_stations = any(cells[label_column] for cells, _line in body)
+    fallback_column = label_column if has_areas and names_stations else 0
+    rows = []
+    for cells, row_line in body:
+        row_counts = [_count(cells[index], row_line, schema) for index in columns]
+        rows.append(_Station(cells[label_column] or cells[fallback_column], row_counts, row_line))
     stations = _checked_stations(rows)
     is_unproved = bool(stations) and stations[-1] is rows[-1]
     if is_unproved and ends_with_wrong_total(rows[-1].label, [station.counts for station in stations]):
@@ -124,7 +125,8 @@ def _sums(
         entry.cells[schema.name_of("votes") or ""] = str(sum(counts))
         counted.append(StationFigures(headings[columns[position]], _kind(entry, head, parts), counts))
     areas = [figures for figures in counted if is_area_heading(figures.heading)]
-    if doubtful := areas or doubtful_columns(counted, [station.label for station in stations]):
+    doubtful = areas or doubtful_columns(counted, [station.label for station in stations])
+    if doubtful:
         names = _(", ").join(column.heading for column in doubtful)
         yield YamlProblem("candidate-column", line, {"names": names})
     yield from entries
@@ -135,13 +137,10 @@ def _entry(heading: str, line: int, schema: TableSchema) -> KeyedRow:
     name = schema.name_of("candidate") or ""
     outcome = schema.name_of("outcome")
     match = _WITH_BRACKETS.fullmatch(heading)
-    if (
-        match
-        and outcome
-        and len(match[2]) > 1
-        and (result := listed_word(match[2], schema.field_named(outcome)))
-    ):
-        return KeyedRow({name: match[1], outcome: result}, {}, line)
+    if match and outcome and len(match[2]) > 1:
+        result = listed_word(match[2], schema.field_named(outcome))
+        if result:
+            return KeyedRow({name: match[1], outcome: result}, {}, line)
     return KeyedRow({name: heading}, {}, line)
 
 

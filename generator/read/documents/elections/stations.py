@@ -87,9 +87,8 @@ def add_station_rows(rows: list[KeyedRow], column: str, schema: TableSchema) -> 
     total = _total_station(groups, column, schema)
     sums = []
     for group in groups:
-        total_row = _sum_of(
-            [row for row in group if str(row.cells[column]) == total] or group, column, schema
-        )
+        stated_totals = [row for row in group if str(row.cells[column]) == total]
+        total_row = _sum_of(stated_totals or group, column, schema)
         if total_row is None:
             return
         sums.append(total_row)
@@ -149,7 +148,9 @@ def _sum_of(rows: Sequence[KeyedRow], column: str, schema: TableSchema) -> Keyed
 
 def drop_part_counts(rows: list[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
     """Drop, with a warning, adjacent columns that add up to the votes, such as the counts per ballot box."""
-    counts = [{key: int(x) for key, x in row.cells.items() if COUNT.fullmatch(str(x))} for row in rows]
+    counts = []
+    for row in rows:
+        counts.append({key: int(cell) for key, cell in row.cells.items() if COUNT.fullmatch(str(cell))})
     votes = schema.name_of("votes") or ""
     keys = [key for key in max(counts, key=len) if key != votes and role_for(key, schema) in (None, "votes")]
     dropped: set[str] = set()

@@ -24,20 +24,17 @@ _Lists = Mapping[str, Sequence[KeyedRow]]
 
 
 class _Race(NamedTuple):
-    """The candidates for one post in one round, and the numbers that the record states for that round.
-
-    ``ballots`` count those who voted, and ``limits`` also those who could have voted.
-    """
+    """The candidates for one post in one round, and the numbers that the record states for that round."""
 
     names: list[str]
     votes: list[int]
     has_winner: bool
-    ballots: list[int]
-    limits: list[int]
+    ballots: list[int]  # the counts of those who voted
+    limits: list[int]  # the same, and the counts of those who could have voted
 
 
 def summary_doubts(top: KeyedRow, lists: _Lists, parts: _Parts) -> Iterator[YamlProblem]:
-    """Yield a problem for each such row, unless the record gives it a result or mentions its name."""
+    """Ask about each row that may be a count, unless the record gives it a result or mentions its name."""
     main = main_list(parts)
     schema = parts[main]
     stated = " ".join(leaves(top.cells))
@@ -116,12 +113,9 @@ def _summaries(votes: Sequence[int], ballots: Sequence[int]) -> Iterator[tuple[i
     whole = sum(votes)
     if 2 * votes[0] == whole and votes[0] in ballots:
         yield 0, "candidate-or-count"
-    if (
-        votes[-1]
-        and whole - votes[-1] in ballots
-        and 2 * votes[-1] != whole
-        and votes[-1] != _lead(votes[:-1])
-    ):
+    last = votes[-1]
+    is_sum_or_margin = 2 * last == whole or last == _lead(votes[:-1])
+    if last and whole - last in ballots and not is_sum_or_margin:
         # The rows above have used up the ballots, so the last row may count the blank or spoilt ones.
         yield len(votes) - 1, "candidate-or-count"
     second, first = sorted(votes[:2])
@@ -147,12 +141,12 @@ def _lead(votes: Sequence[int]) -> int:
 
 def _ballot_counts(voting_round: str, lists: _Lists, parts: _Parts, roles: Sequence[str]) -> list[int]:
     """Return the numbers of voters or ballots with ``roles`` that the record states for a round."""
-    cells = (
-        cell_of(row, role, parts[name])
-        for name, rows in lists.items()
-        if parts[name].short.in_head
-        for row in rows
-        if cell_of(row, "round", parts[name]) == voting_round
-        for role in roles
-    )
+    cells: list[str] = []
+    for name, rows in lists.items():
+        schema = parts[name]
+        if not schema.short.in_head:
+            continue
+        for row in rows:
+            if cell_of(row, "round", schema) == voting_round:
+                cells += (cell_of(row, role, schema) for role in roles)
     return [int(cell) for cell in cells if COUNT.fullmatch(cell)]

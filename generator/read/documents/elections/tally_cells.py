@@ -130,7 +130,10 @@ def counted_post(heading: str, schema: TableSchema) -> str:
     """Return the post in a heading such as 主任票 (votes for director), or "" for any other heading."""
     post = leading_post(heading)
     rest = heading.removeprefix(post)
-    return post if is_bare_post(post) and (rest == "票" or role_for(rest, schema) == "votes") else ""
+    if not is_bare_post(post):
+        return ""
+    counts_votes = rest == "票" or role_for(rest, schema) == "votes"
+    return post if counts_votes else ""
 
 
 def split_by_post(rows: list[KeyedRow], schema: TableSchema) -> Iterator[YamlProblem]:
@@ -146,7 +149,8 @@ def split_by_post(rows: list[KeyedRow], schema: TableSchema) -> Iterator[YamlPro
     by_column: dict[str, list[KeyedRow]] = {key: [] for key in posts}
     without_votes = []
     for row in rows:
-        filled = [key for key in posts if row.cells.get(key) and not is_nothing(str(row.cells[key]))]
+        written = (key for key in posts if row.cells.get(key))
+        filled = [key for key in written if not is_nothing(str(row.cells[key]))]
         if not filled:
             without_votes.append(row)
             continue

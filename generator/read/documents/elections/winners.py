@@ -33,9 +33,9 @@ _RESULT = lazy_regex(
 )
 
 
-# The number of seats as written, by round and post.
 # The name of a body between the word "elected" and a post, as in 当选村务监督委员会主任.
 _BODY = lazy_regex("(?<=当选)为?[^，、]{0,6}?[委员事监]会")
+# The number of seats as written, by round and post.
 Seats = Mapping[tuple[str, str], str]
 
 
@@ -201,9 +201,10 @@ def _stated_in_rows(
             text = str(value)
             says_won = "won" in _results_in(key + text)
             is_marked = says_won or listed_word(text, outcome) == ELECTED
+            names_candidate = key != name and str(row.cells[name]) in text
             if key == REMARKS and says_won:
                 yield f"{row.cells[name]}{text}", row.line
-            elif is_open and (is_marked or (key != name and str(row.cells[name]) in text)):
+            elif is_open and (is_marked or names_candidate):
                 yield "", row.line
 
 
@@ -211,10 +212,8 @@ def _named_rows(
     text: str, rows: Sequence[KeyedRow], field: Field, head: TableSchema, schema: TableSchema
 ) -> list[KeyedRow]:
     """Return the last row of each candidate named in a list of winners; [] if ``text`` says anything else."""
-    names, posts = (
-        [folded(str(row.cells.get(schema.name_of(role) or "", ""))) for row in rows]
-        for role in ("candidate", "post")
-    )
+    names = [folded(str(row.cells.get(schema.name_of("candidate") or "", ""))) for row in rows]
+    posts = [folded(str(row.cells.get(schema.name_of("post") or "", ""))) for row in rows]
     if not any("会" in post for post in posts):
         text = _BODY.sub("", text)
     known = sorted({*names, *posts} - {""}, key=len, reverse=True)
@@ -222,16 +221,21 @@ def _named_rows(
     words = pieces[1::2]
     others = re.findall(r"[^\W\d]+", " ".join(pieces[::2]))
     fillers = (*field.fillers, *keys_of(field, head))
-    if not words or not all("" in cores(word, fillers) or field_for(word, schema) for word in others):
+    if not words:
+        return []
+    if not all("" in cores(word, fillers) or field_for(word, schema) for word in others):
         return []
     named: list[KeyedRow] = []
     post = ""
     # A post may be written before or after its winners. Iterate so that the post comes first.
     for word in words if words[0] in posts else reversed(words):
-        positions = [at for at, name in enumerate(names) if name == word]
-        positions = [at for at in positions if posts[at] == post] or positions
-        if len({posts[at] for at in positions}) > 1 or (positions and post and posts[positions[0]] != post):
+        indexes = [index for index, name in enumerate(names) if name == word]
+        if not indexes:
+            post = word
+            continue
+        indexes = [index for index in indexes if posts[index] == post] or indexes
+        is_ambiguous = len({posts[index] for index in indexes}) > 1
+        if is_ambiguous or (post and posts[indexes[0]] != post):
             return []
-        named += (rows[at] for at in positions[-1:])
-        post = post if positions else word
+        named.append(rows[indexes[-1]])
     return named

@@ -101,11 +101,13 @@ def article_rows(articles: Sequence[WrittenArticle], schema: TableSchema) -> Ite
         last = article.number if is_in_step else last + 1
         label = article.label or usual_label(article.number)
         title, text = article.titled
+        if needs_title and not title:
+            title = usual_label(article.number or last)
         cells = {
             "number": str(last),
             "label": "" if label == usual_label(last) else label,
             "chapter": "\n".join(article.headings.values()),
-            "lead": title or (usual_label(article.number or last) if needs_title else ""),
+            "lead": title,
             "text": text,
         }
         yield {name: cell for role, cell in cells.items() if (name := schema.name_of(role))}

@@ -113,7 +113,9 @@ def named_days(text: str, head: TableSchema, signed: date | None) -> Iterator[tu
                 name = named[0] if len(days) == len(named) == 1 else ""
                 day = day_in(words, signed if name == main else None)
                 # A notice cannot announce a date earlier than its signature, so such a date gets no field.
-                yield "" if main == ISSUED and signed and day and day < signed else name, day
+                if main == ISSUED and signed and day and day < signed:
+                    name = ""
+                yield name, day
 
 
 def _is_cited(sentence: str, clause: str, words: str) -> bool:

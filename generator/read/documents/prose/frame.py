@@ -71,28 +71,16 @@ def read_masthead(lines: Iterable[tuple[int, Paragraph]]) -> Masthead:
     If a clear title follows the reference number, the lines above the number are not taken as the title.
     """
     head = list(takewhile(lambda numbered_line: _is_display(numbered_line[1]), lines))[:_MOST_LINES]
-    head = [
-        numbered_line
-        for numbered_line in head
-        if not _ANNEX.fullmatch(normalise_label(numbered_line[1].text))
-    ]
-    at = next(
-        (
-            n
-            for n, numbered_line in enumerate(head)
-            if _FILE_NUMBER.fullmatch(normalise_label(numbered_line[1].text))
-        ),
-        -1,
+    head = [(index, line) for index, line in head if not _ANNEX.fullmatch(normalise_label(line.text))]
+    texts = [normalise_label(line.text) for _index, line in head]
+    number_position = next(
+        (position for position, text in enumerate(texts) if _FILE_NUMBER.fullmatch(text)), -1
     )
-    letterhead = [
-        numbered_line
-        for numbered_line in head[: max(at, 1)]
-        if normalise_label(numbered_line[1].text).endswith("文件")
-    ]
-    above, below = (
-        [numbered_line for numbered_line in part if numbered_line not in letterhead]
-        for part in (head[: at + 1], head[at + 1 :])
-    )
+    first_texts = texts[: max(number_position, 1)]
+    letterhead = [head[position] for position, text in enumerate(first_texts) if text.endswith("文件")]
+    # ``above`` ends with the reference number, and is empty if there is none.
+    above = [entry for entry in head[: number_position + 1] if entry not in letterhead]
+    below = [entry for entry in head[number_position + 1 :] if entry not in letterhead]
     first = _title_in(above[:-1])
     second = _title_in(below)
     is_below = not first.title or (second.is_sure and ends_title(second.text))
@@ -106,18 +94,14 @@ def is_annex(text: str) -> bool:
 
 
 def _is_display(line: Paragraph) -> bool:
-    if (
-        line.cells
-        or line.is_numbered
-        or line.is_section
-        or is_article(line.text)
-        or len(line.text) > _LINE_LENGTH
-    ):
+    """Return whether a line may belong to the masthead, because it is short and is not a sentence."""
+    if line.cells or line.is_numbered or line.is_section:
+        return False
+    if is_article(line.text) or len(line.text) > _LINE_LENGTH:
         return False
     words = normalise_label(line.text)
-    return bool(_ANNEX.fullmatch(words)) or not re.search(
-        "[。;]|:$" if line.is_heading else "[。;:!]|,$", words
-    )
+    sentence_signs = "[。;]|:$" if line.is_heading else "[。;:!]|,$"
+    return bool(_ANNEX.fullmatch(words)) or not re.search(sentence_signs, words)
 
 
 def ends_title(text: str) -> bool:
@@ -126,8 +110,10 @@ def ends_title(text: str) -> bool:
 
 
 def _title_in(lines: Lines) -> Masthead:
-    ends = [n + 1 for n, (_index, line) in enumerate(lines) if ends_title(line.text)]
-    about = next((n for n, (_index, line) in enumerate(lines) if "关于" in line.text), len(lines))
+    ends = [position + 1 for position, (_index, line) in enumerate(lines) if ends_title(line.text)]
+    about = next(
+        (position for position, (_index, line) in enumerate(lines) if "关于" in line.text), len(lines)
+    )
     if ends:
         # A title with 关于 (concerning) may span several lines that each look like the end of a title, as in
         # 关于印发用水办法 / 的通知 (notice concerning the water rules). Take the last of them.
@@ -161,7 +147,9 @@ def _signers(line: Paragraph, text: str) -> list[str] | None:
     """Return the organisations that sign in ``text``; [] if only persons sign, and None for body text."""
     if is_signers(text) or not _SEAL.sub("", normalise_label(text)):
         return []
-    return None if line.is_numbered or is_article(text) else organisations(text) or None
+    if line.is_numbered or is_article(text):
+        return None
+    return organisations(text) or None
 
 
 def read_sign_off(lines: Lines) -> SignOff | None:
@@ -171,17 +159,19 @@ def read_sign_off(lines: Lines) -> SignOff | None:
     that, a date near the title or the signers at the very end are used.
     """
     lines = [numbered_line for numbered_line in lines if numbered_line[1].text]
-    start = next((n for n, (_index, line) in enumerate(lines) if not _is_display(line)), len(lines))
+    start = next((offset for offset, (_index, line) in enumerate(lines) if not _is_display(line)), len(lines))
     sign_off = None
     for position, (index, line) in enumerate(lines):
         words = DAY.search(line.text)
-        if not position or line.cells or words is None or line.text[words.end() :].strip():
+        if not position or line.cells:
+            continue
+        if words is None or line.text[words.end() :].strip():
             continue
         line_signers = _signers(line, _DAY_LABEL.sub("", line.text[: words.start()]))
         day = day_in(words[0], None)
         if line_signers is None or (day is None and position + 1 < len(lines)):
             continue
-        signers = _signers_in(lines[n] for n in range(position - 1, 0, -1))
+        signers = _signers_in(lines[offset] for offset in range(position - 1, 0, -1))
         # A date without a year is left in the body text, and the clerk is asked for the full date.
         signers |= {index: line_signers} if day else {}
         below = _signers_in(lines[position + 1 : position + _MOST_LINES])

@@ -75,7 +75,8 @@ def add_dates(
             document.value[field.name] = text
         if document.value.get(field.name) == text:
             document.lines[field.name,] = line
-    stated = {head_field.name for key in document.value if (head_field := field_for(key, head))}
+    head_fields = filter(None, (field_for(key, head) for key in document.value))
+    stated = {head_field.name for head_field in head_fields}
     for field, text, line in opening:
         if field.role == "date" and not text and field.name not in stated:
             document.value[field.name] = ""
@@ -88,8 +89,10 @@ def add_vote(
     """Add the counts of the vote on the rules, unless the front matter has a vote of its own."""
     for key, value in document.value.items():
         known = outer_field(key, head, parts)
+        if known and known.is_numeric:
+            return
         is_list = any(names_list(key, name, head) for name in parts if parts[name].short.in_head)
-        if (known and known.is_numeric) or (is_list and not isinstance(value, str)):
+        if is_list and not isinstance(value, str):
             return
     for field, text, line in counts:
         document.value[field.name] = text

@@ -8,7 +8,7 @@ from generator.read.formats.cells.article_numbers import BARE, CHAPTER, NAMED, L
 from generator.read.formats.office.text_blocks import Paragraph
 
 SENTENCE_ENDS = tuple("。！？；：.!?;:…")
-# After 第三条 (Article 3), these words suggest a reference to that article. The count has the last word.
+# After 第三条 (Article 3), these words suggest a reference to that article. The sequence of numbers decides.
 _REFERRING = ("规定", "規定", "所列", "所称", "的", "中", "第", "至")
 # An unclear label, such as the 5 of "5 扫路", may be this far from the number next to it.
 _LARGEST_STEP = 3
@@ -31,7 +31,9 @@ def find_labels(lines: Sequence[Paragraph]) -> Labels:
     candidates = {position: label for position, line in enumerate(lines) if (label := _candidate(line))}
     _separate_figures(candidates, lines)
     candidates = {
-        at: candidate for at, candidate in candidates.items() if not _is_wrapped_decimal(candidate, at, lines)
+        index: candidate
+        for index, candidate in candidates.items()
+        if not _is_wrapped_decimal(candidate, index, lines)
     }
     styles: dict[str, Labels] = {}
     for position, label in candidates.items():
@@ -58,8 +60,8 @@ def _candidate(line: Paragraph) -> Label | None:
 def _separate_figures(candidates: Labels, lines: Sequence[Paragraph]) -> None:
     """Read "4.70岁" as article 4 about 70-year-olds where the count expects a 4, and not as point 4.70."""
     positions = [
-        at
-        for at, candidate in candidates.items()
+        index
+        for index, candidate in candidates.items()
         if candidate.style in ("1", "1.1") and candidate.is_set_apart
     ]
     last = 0
@@ -92,7 +94,7 @@ def _filling_gaps(labels: Labels, lines: Sequence[Paragraph]) -> Iterator[tuple[
     positions = list(labels)
     for before, position, after in zip(positions, positions[1:], positions[2:], strict=False):
         number = labels[position].number[0]
-        neighbours = [labels[at].number for at in (before, after) if labels[at].is_clear]
+        neighbours = [labels[index].number for index in (before, after) if labels[index].is_clear]
         if neighbours == [(number - 1,), (number + 1,)] and lines[position - 1].text.endswith(("。", "；")):
             yield position, labels[position]
 

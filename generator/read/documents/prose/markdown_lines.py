@@ -34,14 +34,12 @@ def markdown_lines(lines: Sequence[str]) -> list[tuple[int, Paragraph]]:
 
     _count_equal_items(tokens)
     text_lines = [(number, line) for number, line in _lines_of(tokens, read) if line.text.strip("-=*_|: ")]
-    if (
-        text_lines
-        and text_lines[0][1].is_section
-        and not lines[text_lines[0][0] - 1].lstrip().startswith("##")
-    ):
+    if not text_lines:
+        return []
+    number, first = text_lines[0]
+    if first.is_section and not lines[number - 1].lstrip().startswith("##"):
         # A top-level heading on the first line is the document's title.
-        number, title = text_lines[0]
-        text_lines[0] = number, title._replace(is_section=False)
+        text_lines[0] = number, first._replace(is_section=False)
     return text_lines
 
 

@@ -50,14 +50,16 @@ class _BrokenCountError(Exception):
 def read_outline(lines: _Lines) -> Outline:
     """Return the outline of a text without its title."""
     labels = _outside_bullets(find_labels(lines), lines)
-    headings = {at for at, line in enumerate(lines) if at not in labels and _is_marked_heading(line)}
+    headings = {index for index, line in enumerate(lines) if index not in labels and _is_marked_heading(line)}
     style = _outermost_style(labels, lines)
     while chapters := _numbered_chapters(style, labels, lines):
         headings |= chapters
-        labels = {at: label for at, label in labels.items() if at not in chapters}
+        labels = {index: label for index, label in labels.items() if index not in chapters}
         style = _outermost_style(labels, lines)
-    of_style = {at: label for at, label in labels.items() if label.style == style}
-    headings |= {at for at in labels if at not in of_style and lines[at].is_section and style == NAMED}
+    of_style = {index: label for index, label in labels.items() if label.style == style}
+    headings |= {
+        index for index in labels if index not in of_style and lines[index].is_section and style == NAMED
+    }
     headings |= _bare_headings(lines, labels, of_style, headings)
     headings |= section_headings(lines, labels, of_style)
     headings -= _table_of_contents(lines, headings, min(of_style, default=0))
@@ -65,11 +67,10 @@ def read_outline(lines: _Lines) -> Outline:
         if not labels:
             _require_no_count(lines, headings)
             return _unnumbered(lines, headings)
-        articles = (
-            _count_named(of_style, headings)
-            if style == NAMED
-            else _count(lines, labels, min(of_style), headings)
-        )
+        if style == NAMED:
+            articles = _count_named(of_style, headings)
+        else:
+            articles = _count(lines, labels, min(of_style), headings)
         _require_texts(lines, articles, headings)
     except _BrokenCountError as error:
         position = error.args[0]
@@ -80,27 +81,29 @@ def read_outline(lines: _Lines) -> Outline:
 
 def _require_texts(lines: _Lines, articles: Labels, headings: set[int]) -> None:
     """Raise if a label is a heading directly above another heading, and so has no text of its own."""
-    for at, label in articles.items():
-        if not label.rest and lines[at].is_section and at + 1 in headings and at + 2 < len(lines):
-            raise _BrokenCountError(at)
+    for index, label in articles.items():
+        if not label.rest and lines[index].is_section and index + 1 in headings and index + 2 < len(lines):
+            raise _BrokenCountError(index)
 
 
 def _closing_passage(lines: _Lines, labels: Labels, articles: Labels, headings: set[int]) -> set[int]:
     """Return where the dates and signatures below the main text's last sentence begin, if there are any."""
     first = min(articles, default=0)
-    end = min((at for at in headings if at > first and is_annex(lines[at].text)), default=len(lines))
+    end = min(
+        (index for index in headings if index > first and is_annex(lines[index].text)), default=len(lines)
+    )
     start: set[int] = set()
-    for at in range(end - 1, first, -1):
-        if at in labels or lines[at].is_numbered or not _is_sign_off(lines[at].text):
+    for index in range(end - 1, first, -1):
+        if index in labels or lines[index].is_numbered or not _is_sign_off(lines[index].text):
             break
-        if lines[at - 1].text.endswith("。"):
-            start = {at}
+        if lines[index - 1].text.endswith("。"):
+            start = {index}
     return start
 
 
 def _outside_bullets(labels: Labels, lines: _Lines) -> Labels:
     """Return ``labels``, or none if they all number the points below bullets that are sentences."""
-    if any(label.style == NAMED or not lines[at].level for at, label in labels.items()):
+    if any(label.style == NAMED or not lines[index].level for index, label in labels.items()):
         return labels
     has_bullets = any(line.label == BULLET and not line.level and ends_sentence(line.text) for line in lines)
     return {} if has_bullets else labels
@@ -126,7 +129,7 @@ def _outermost_style(labels: Labels, lines: _Lines) -> str:
     style = next(iter(firsts), "")
     # A preamble may have a list of its own, which ends before 一、 begins.
     start = firsts.get("一", 0)
-    has_ended = all(at < start for at, label in labels.items() if label.style == style)
+    has_ended = all(index < start for index, label in labels.items() if label.style == style)
     if start and has_ended and labels[start].number == (1,) and lines[start - 1].text.endswith("。"):
         return "一"
     return style
@@ -134,20 +137,24 @@ def _outermost_style(labels: Labels, lines: _Lines) -> str:
 
 def _numbered_chapters(style: str, labels: Labels, lines: _Lines) -> set[int]:
     """Return the positions of the labels in ``style`` if they only head other labels, as 一、卫生 may."""
-    positions = [at for at, label in labels.items() if label.style == style]
+    positions = [index for index, label in labels.items() if label.style == style]
     if style == NAMED or not positions:
         return set()
-    marked = [at for at in positions if lines[at].is_section]
-    positions = marked or [at for at in positions if lines[at].level <= lines[positions[0]].level]
+    marked = [index for index in positions if lines[index].is_section]
+    positions = marked or [index for index in positions if lines[index].level <= lines[positions[0]].level]
     sections = [range(start + 1, end) for start, end in pairwise([*positions, len(lines)])]
-    with_labels = sum(any(at in labels for at in section) for section in sections)
-    are_titles = all(_may_be_heading(labels[at].rest.rstrip("：:")) for at in positions)
-    are_chapters = (marked or (are_titles and all(sections))) and 2 * with_labels >= len(positions)
-    return set(positions) if are_chapters else set()
+    with_labels = sum(any(index in labels for index in section) for section in sections)
+    are_titles = all(_may_be_heading(labels[index].rest.rstrip("：:")) for index in positions)
+    look_like_headings = marked or (are_titles and all(sections))
+    if look_like_headings and 2 * with_labels >= len(positions):
+        return set(positions)
+    return set()
 
 
 def _may_be_heading(text: str) -> bool:
-    return len(text) <= _LONGEST_HEADING and not ends_sentence(text) and not any(x in text for x in "，,。")
+    if len(text) > _LONGEST_HEADING or ends_sentence(text):
+        return False
+    return not any(sign in text for sign in "，,。")
 
 
 def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[int]) -> set[int]:
@@ -155,42 +162,48 @@ def _bare_headings(lines: _Lines, labels: Labels, articles: Labels, marked: set[
     headings = set()
     with_colon = set()
     first = min(articles, default=0)
-    for at, (line, below) in enumerate(pairwise(lines)):
-        text = labels[at].rest if at in labels else line.text
-        if at in articles or line.cells or line.label == BULLET or not _may_be_heading(text.rstrip("：:")):
+    for index, (line, below) in enumerate(pairwise(lines)):
+        text = labels[index].rest if index in labels else line.text
+        if index in articles or line.cells or line.label == BULLET or not _may_be_heading(text.rstrip("：:")):
             continue
         # A short point at the end of an article is not a heading, unless its style began before the articles.
-        if at in labels and (first - 1 not in labels or labels[first - 1].style != labels[at].style):
+        if index in labels and (first - 1 not in labels or labels[first - 1].style != labels[index].style):
             continue
-        if _leads_into_list(at, lines, labels):
+        if _leads_into_list(index, lines, labels):
             continue
-        opens = at + 1 in articles if articles else below.label == BULLET or not BARE.fullmatch(below.text)
+        opens = index + 1 in articles
+        if not articles:
+            opens = below.label == BULLET or not BARE.fullmatch(below.text)
         if not opens or _is_sign_off(text) or (not articles and _is_sign_off(below.text)):
             continue
-        restarts = at + 1 in articles and articles[at + 1].number == (1,)
-        above = lines[at - 1].text if at else "。"
-        follows_end = above.endswith(tuple("。.！!；;）)")) or at < first or is_date_line(above)
+        restarts = index + 1 in articles and articles[index + 1].number == (1,)
+        above = lines[index - 1].text if index else "。"
+        follows_end = above.endswith(tuple("。.！!；;）)")) or index < first or is_date_line(above)
         if text.endswith(_COLONS):
             if restarts:
-                with_colon.add(at)
-        elif (restarts and at > first) or (
-            BARE.fullmatch(text) and follows_end and at - 1 not in marked and not any(map(str.isdigit, text))
-        ):
-            headings.add(at)
+                with_colon.add(index)
+        elif restarts and index > first:
+            headings.add(index)
+        elif BARE.fullmatch(text) and follows_end:
+            has_digits = any(map(str.isdigit, text))
+            if index - 1 not in marked and not has_digits:
+                headings.add(index)
     # Words before a colon usually introduce points. They are headings if the first article follows some too.
-    return headings | with_colon if first - 1 in with_colon and len(with_colon) > 1 else headings
+    if first - 1 in with_colon and len(with_colon) > 1:
+        return headings | with_colon
+    return headings
 
 
-def _leads_into_list(at: int, lines: _Lines, labels: Labels) -> bool:
+def _leads_into_list(index: int, lines: _Lines, labels: Labels) -> bool:
     """Return whether the last line of a paragraph begins a sentence that the point below continues."""
-    is_in_paragraph = lines[at].follows_soft_break and at - 1 not in labels
-    return is_in_paragraph and at + 1 in labels and labels[at + 1].rest[:1].islower()
+    is_in_paragraph = lines[index].follows_soft_break and index - 1 not in labels
+    return is_in_paragraph and index + 1 in labels and labels[index + 1].rest[:1].islower()
 
 
 def _table_of_contents(lines: _Lines, headings: set[int], first_article: int) -> set[int]:
     """Return the headings above the first article that only list the chapters."""
     seen = set()
-    for position in sorted(at for at in headings if at < first_article):
+    for position in sorted(index for index in headings if index < first_article):
         text = normalise_label(lines[position].text).rstrip("0123456789.…·")
         if text in seen and not any(sign in text for sign in "节節"):
             return set(range(position))
@@ -219,29 +232,29 @@ def _count(lines: _Lines, labels: Labels, first: int, headings: set[int]) -> Lab
     style = labels[first].style
     # The last point of each style in the current article.
     points: dict[str, Label] = {}
-    positions = [at for at in labels if at >= first]
-    for order, (before, at) in enumerate(pairwise(positions), 2):
-        label = labels[at]
+    positions = [index for index in labels if index >= first]
+    for order, (before, index) in enumerate(pairwise(positions), 2):
+        label = labels[index]
         article = labels[current]
         following = labels[positions[order]] if order < len(positions) else None
-        if not headings.isdisjoint(range(before, at)):
+        if not headings.isdisjoint(range(before, index)):
             if label.number[-1] != 1 and label.number <= article.number:
-                raise _BrokenCountError(at)
+                raise _BrokenCountError(index)
             style = label.style
-        elif lines[at].level > lines[current].level:
+        elif lines[index].level > lines[current].level:
             continue
         elif label.style != style:
             # An author may change the style in the middle of a count: 一、 二、 3、.
             if label.style in points or label.number != (article.number[0] + 1,):
                 points[label.style] = label
                 continue
-        elif _is_point(label, article, points.get(style), following, lines[at - 1].text):
+        elif _is_point(label, article, points.get(style), following, lines[index - 1].text):
             points[style] = label
             continue
         elif label.number <= article.number:
-            raise _BrokenCountError(at)
-        articles[at] = label
-        current = at
+            raise _BrokenCountError(index)
+        articles[index] = label
+        current = index
         points = {}
     return articles
 
@@ -266,16 +279,18 @@ def _unnumbered(lines: _Lines, headings: set[int]) -> Outline:
 
     Each passage gets an anchor, so a different division would move published anchors.
     """
-    if bullets := [at for at, line in enumerate(lines) if line.is_numbered]:
-        top = min(lines[at].level for at in bullets)
-        return Outline(headings, {}, {at for at in bullets if lines[at].level == top}, was_numbered=True)
-    chapters = [at for at in headings if not is_annex(lines[at].text)]
+    if bullets := [index for index, line in enumerate(lines) if line.is_numbered]:
+        top = min(lines[index].level for index in bullets)
+        return Outline(
+            headings, {}, {index for index in bullets if lines[index].level == top}, was_numbered=True
+        )
+    chapters = [index for index in headings if not is_annex(lines[index].text)]
     first = min(chapters, default=1 if _has_subtitle(lines) else 0)
-    starts = [at for at in range(first, len(lines)) if at not in headings and not lines[at].cells]
+    starts = [index for index in range(first, len(lines)) if index not in headings and not lines[index].cells]
     if not chapters:
-        starts = list(dropwhile(lambda at: _is_opening(lines[at].text), starts))
+        starts = list(dropwhile(lambda index: _is_opening(lines[index].text), starts))
     sign_off = set(_sign_off_lines(lines))
-    paragraphs = [lines[at].text for at in starts if at not in sign_off]
+    paragraphs = [lines[index].text for index in starts if index not in sign_off]
     if _are_alike(paragraphs):
         return Outline(headings, {}, set(starts), was_numbered=bool(paragraphs))
     return Outline(headings, {}, set(range(starts[0], len(lines))) - headings)
@@ -291,14 +306,14 @@ def _are_alike(paragraphs: Sequence[str]) -> bool:
 
 def _sign_off_lines(lines: _Lines) -> Iterator[int]:
     """Yield the positions of the date lines, and of a text's closing signatures and note of adoption."""
-    yield from (at for at, line in enumerate(lines) if is_date_line(line.text))
+    yield from (index for index, line in enumerate(lines) if is_date_line(line.text))
     has_sentences = any(line.text.endswith("。") for line in lines)
-    for at in reversed(range(len(lines))):
-        text = lines[at].text
+    for index in reversed(range(len(lines))):
+        text = lines[index].text
         is_closing = _is_sign_off(text) or mentions_adoption(text)
         if not is_closing and not (has_sentences and _may_be_heading(text)):
             return
-        yield at
+        yield index
 
 
 def _is_opening(text: str) -> bool:

@@ -18,7 +18,7 @@ def with_piped_tables(lines: Sequence[str]) -> Iterator[str]:
 
     Lines above the first numbered article are unchanged, because the rules themselves may be in a table.
     """
-    start = next((at for at, line in enumerate(lines) if is_article(line.strip())), len(lines))
+    start = next((index for index, line in enumerate(lines) if is_article(line.strip())), len(lines))
     yield from lines[:start]
     for has_cells, group in groupby(lines[start:], key=_may_be_row):
         run = list(group)

@@ -80,16 +80,24 @@ def _amendments(sentence: str) -> Iterator[Amendment]:
         earlier = [year for year in years if year.start() < verbs[-1].start()]
         year = earlier[-1] if earlier else years[0]
         exact = DAY.match(clause, year.start())
-        if day := day_in(exact[0] if exact else f"{year[1]}年{year[2] or 1}月1日", None):
-            kind = "month" if year[2] else "year"
-            yield Amendment(day, bool(exact), Period.holding(day, "day" if exact else kind))
+        if exact:
+            written = exact[0]
+            precision = "day"
+        else:
+            written = f"{year[1]}年{year[2] or 1}月1日"
+            precision = "month" if year[2] else "year"
+        if day := day_in(written, None):
+            yield Amendment(day, bool(exact), Period.holding(day, precision))
 
 
 def take_dates_before(day: date, fields: dict[str, Any], head: TableSchema) -> Iterator[str]:
     """Remove the dates before ``day`` from ``fields``, and yield them as lines of text."""
     for key in list(fields):
         field = field_for(key, head)
-        if field and field.type == "date" and (day_in(str(fields[key]), None) or day) < day:
+        if not field or field.type != "date":
+            continue
+        stated = day_in(str(fields[key]), None)
+        if stated and stated < day:
             yield f"{field.name}：{fields.pop(key)}"
 
 
@@ -102,8 +110,11 @@ def date_by_amendment(top: KeyedRow, head: TableSchema) -> bool:
     adoption = head.name_of("date")
     preamble = head.name_of("text")
     keys = [key for key in top.cells if _AMENDED.match(key) and not field_for(key, head)]
-    written = {key: str(top.cells[key]) for key in keys}
-    days = {key: day for key, text in written.items() if DAY.fullmatch(text) and (day := day_in(text, None))}
+    days = {}
+    for key in keys:
+        text = str(top.cells[key])
+        if DAY.fullmatch(text) and (day := day_in(text, None)):
+            days[key] = day
     if not days or not adoption or not preamble:
         return False
     latest = max(days.values())
@@ -170,4 +181,5 @@ def newly_read_dates(
     since = amendment.day if amendment else date.min
     if any(clause.field == ADOPTION and clause.day and clause.day >= since for clause in clauses):
         return ()
-    return (START,) if any(_mentions_vote(clause.text) and not clause.field for clause in clauses) else ()
+    has_unread_vote = any(_mentions_vote(clause.text) and not clause.field for clause in clauses)
+    return (START,) if has_unread_vote else ()

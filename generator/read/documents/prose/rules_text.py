@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise, takewhile
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -65,9 +65,8 @@ def rules_document(
     if not articles:
         return YamlText(None, {}, ())
     document.value[name] = list(article_rows(articles, parts[name]))
-    document.lines.update(
-        {(name, index): min(written_article.texts) for index, written_article in enumerate(articles)}
-    )
+    for index, article in enumerate(articles):
+        document.lines[name, index] = min(article.texts)
     doubts = [*document.doubts, *_unclosed_comments(text)]
     if body.broken_at is not None:
         doubts.append(YamlProblem("numbering-unclear", body.broken_at))
@@ -82,15 +81,12 @@ def rules_document(
 
 
 class RunningText(NamedTuple):
-    """The line and the cells of each article, and their anchors' ``positions`` if those may be out of step.
+    """The articles of a text without a title or a sign-off."""
 
-    The other fields are as in ``RulesBody``.
-    """
-
-    rows: list[tuple[int, dict[str, str]]]
-    positions: tuple[int, ...]
-    broken_at: int | None
-    was_numbered: bool
+    rows: list[tuple[int, dict[str, str]]]  # the line and the cells of each article
+    positions: tuple[int, ...]  # the positions of the published anchors, if they may differ from the rows'
+    broken_at: int | None  # the line at which the numbering fails
+    was_numbered: bool  # whether version 0.5 gave the passages numbers of its own
 
 
 def articles_in(value: str | Sequence[str], schema: TableSchema) -> RunningText:
@@ -123,10 +119,10 @@ def _conflict_line(text: str) -> int | None:
     """Return the number of the first line that is one of git's conflict markers, or None."""
     lines = text.split("\n")
     # Git's divider is also how Markdown underlines a heading.
-    without_underlines = (
-        "" if line.startswith("=") and _may_be_underlined(above.strip(), number) else line
-        for number, (above, line) in enumerate(pairwise(["", *lines]))
-    )
+    without_underlines = []
+    for number, (above, line) in enumerate(pairwise(["", *lines])):
+        is_underline = line.startswith("=") and _may_be_underlined(above.strip(), number)
+        without_underlines.append("" if is_underline else line)
     return marker_line("\n".join(without_underlines))
 
 
@@ -137,14 +133,18 @@ def _unclosed_comments(text: str) -> Iterator[YamlProblem]:
 
 
 def _may_be_underlined(line: str, number: int) -> bool:
-    is_title = BARE.fullmatch(line) or CHAPTER.fullmatch(line) or (number == 1 and line.isalnum())
-    return bool(is_title) and not style_of(line) and not line.startswith(("#", "- "))
+    if style_of(line) or line.startswith(("#", "- ")):
+        return False
+    is_first_word = number == 1 and line.isalnum()
+    return bool(BARE.fullmatch(line) or CHAPTER.fullmatch(line) or is_first_word)
 
 
 def _split_front_matter(text: str) -> tuple[YamlText, str]:
     """Return the YAML at the top of ``text``, and the text with empty lines in its place."""
-    if (front := _FRONT_MATTER.match(text)) and isinstance((stated := read_yaml(front[1])).value, dict):
-        return stated, "\n" * front[0].count("\n") + text[front.end() :]
+    if front := _FRONT_MATTER.match(text):
+        stated = read_yaml(front[1])
+        if isinstance(stated.value, dict):
+            return stated, "\n" * front[0].count("\n") + text[front.end() :]
     return YamlText({}, {}, ()), text
 
 
@@ -173,11 +173,8 @@ def _read_into(
     _name, title_notes = without_brackets(title)
     texts = [*title_notes, *other_keys, *dating]
     stated = stated_dates(texts, head, amendment)
-    newly_read = tuple(
-        name
-        for name in newly_read_dates(texts, stated, amendment)
-        if name not in head_values and keys.get(name) not in record
-    )
+    new_dates = newly_read_dates(texts, stated, amendment)
+    newly_read = tuple(name for name in new_dates if name not in head_values and keys.get(name) not in record)
     head_values = stated | head_values
     record |= {key: cell for key, cell in head_values.items() if cell and keys.get(key) not in record}
     # Version 0.5 read no further values. They could change or hold back a text that it published.
@@ -197,13 +194,14 @@ def dating_texts(body: RulesBody) -> list[str]:
     Dates in other articles, or in an annex, refer to other matters.
     """
     main = body.articles[:1]
-    main += takewhile(
-        lambda written_article: not any(map(is_annex, written_article.headings.values())), body.articles[1:]
-    )
+    for article in body.articles[1:]:
+        if any(map(is_annex, article.headings.values())):
+            break
+        main.append(article)
     texts = list(body.preamble.values())
-    for article in takewhile(
-        lambda written_article: written_article.label == UNNUMBERED and written_article.headings, main
-    ):
+    for article in main:
+        if article.label != UNNUMBERED or not article.headings:
+            break
         texts += filter(is_date_line, (article.headings | article.texts).values())
     for article in reversed(main[-_MOST_CLOSING_PASSAGES:]):
         texts += article.texts.values()
@@ -231,11 +229,14 @@ def _frame(lines: Lines, head: TableSchema, written: Mapping[str, Any]) -> tuple
         pair = LABELLED.fullmatch(line.text)
         field = field_for(pair[1], head) if pair and pair[2] else None
         is_free = field and field.name not in (*head_values, *written) and field.role != "text"
-        if pair and field and is_free and field.type == "date" and (day := day_in(pair[2], None)):
-            head_values[field.name] = day.isoformat()
-        elif pair and field and is_free and field.type == "string" and not body:
-            head_values[field.name] = pair[2]
-        elif (number, line) not in masthead.title:
+        if pair and field and is_free:
+            if field.type == "date" and (day := day_in(pair[2], None)):
+                head_values[field.name] = day.isoformat()
+                continue
+            if field.type == "string" and not body:
+                head_values[field.name] = pair[2]
+                continue
+        if (number, line) not in masthead.title:
             body.append((number, line))
     lead = head.name_of("lead") or ""
     if masthead.text not in str(written.get(lead) or head_values.setdefault(lead, masthead.text)):

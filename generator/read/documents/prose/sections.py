@@ -32,8 +32,8 @@ def _numbered_headings(lines: Sequence[Paragraph], gaps: Sequence[range]) -> set
     """Return a line from each of the ``gaps`` between articles, if those lines have rising numbers."""
     numbers: dict[int, int] = {}
     for gap in gaps:
-        short = [at for at in gap if len(lines[at].text) <= _LONGEST_HEADING]
-        numbered = [at for at in short if section_number(lines[at].text)]
+        short = [index for index in gap if len(lines[index].text) <= _LONGEST_HEADING]
+        numbered = [index for index in short if section_number(lines[index].text)]
         if not numbered:
             return set()
         numbers[numbered[-1]] = section_number(lines[numbered[-1]].text)
@@ -44,8 +44,8 @@ def _numbered_headings(lines: Sequence[Paragraph], gaps: Sequence[range]) -> set
 def _topic_headings(lines: Sequence[Paragraph], gaps: Sequence[range]) -> set[int]:
     """Return the last line of each of the ``gaps``, if all list topics, as "Noise, lights" does."""
     headings = [gap[-1] for gap in gaps]
-    follow_articles = all(ends_sentence(lines[at - 1].text) for at in headings[1:])
-    are_topics = all(_lists_topics(lines[at]) for at in headings)
+    follow_articles = all(ends_sentence(lines[index - 1].text) for index in headings[1:])
+    are_topics = all(_lists_topics(lines[index]) for index in headings)
     return set(headings) if follow_articles and are_topics else set()
 
 

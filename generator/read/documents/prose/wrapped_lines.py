@@ -33,21 +33,23 @@ def join_wrapped(lines: Lines, *, is_markdown: bool) -> list[tuple[int, Paragrap
     title = {number for number, _line in masthead.title if masthead.is_sure}
     wrapped: set[int] = set()
     for block in _blocks(paragraphs, labels):
-        ends = [at for at in block if ends_sentence(paragraphs[at].text)]
+        ends = [index for index in block if ends_sentence(paragraphs[index].text)]
         if _ends_in_lead_in(block, paragraphs, labels):
             ends.append(block[-1])
         # The lines after the last sentence are headings, signatures or verses.
         inner = range(block.start, max(ends, default=0))
         broken = {
-            at
-            for at in inner
-            if lines[at][0] not in title
-            if _breaks_sentence(paragraphs[at].text, paragraphs[at + 1].text, labels.get(at), titled)
+            index
+            for index in inner
+            if lines[index][0] not in title
+            if _breaks_sentence(paragraphs[index].text, paragraphs[index + 1].text, labels.get(index), titled)
         }
         wrapped |= broken
         if is_markdown and broken:
-            wrapped.update(at for at in ends[:-1] if at + 1 in broken or ends_sentence(lines[at + 1][1].text))
-    starts = [at for at in range(len(lines) + 1) if at - 1 not in wrapped]
+            wrapped.update(
+                index for index in ends[:-1] if index + 1 in broken or ends_sentence(lines[index + 1][1].text)
+            )
+    starts = [index for index in range(len(lines) + 1) if index - 1 not in wrapped]
     return [(lines[start][0], _joined(paragraphs[start:end])) for start, end in pairwise(starts)]
 
 
