@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator, Sequence
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, join_list, translate_message
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 from generator.read.documents.amendments.change_marks import KeyRole, linked_text
@@ -63,9 +63,7 @@ def _amendment_errors(records: Sequence[Resource]) -> Iterator[Finding]:
     for amendment in amendments:
         if amended_edition(amendment.resource, records) is None:
             stems = [record.stem for record in records if not is_amendment(record) and not is_draft(record)]
-            yield Finding.of(
-                "edition-unknown", Place(amendment.resource.path), known=_(", ").join(stems) or "-"
-            )
+            yield Finding.of("edition-unknown", Place(amendment.resource.path), known=join_list(stems) or "-")
     for edition in filter(None, map(read_edition, records)):
         yield from _errors_against(edition, amendments_to(edition.resource, records))
 

@@ -21,7 +21,7 @@ from generator.check.options import (
     require_references,
     require_written,
 )
-from generator.core.language import _
+from generator.core.language import _, as_aside, join_list
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
@@ -131,8 +131,8 @@ class Rule(Check):
 
         ``default`` is the name to use if the rule checks the main table and not a part.
         """
-        words = _(", ").join(word for words in self.where.values() for word in words)
-        return (self.part or default) + _(" ({place})").format(place=words) if words else self.part or default
+        words = join_list(word for words in self.where.values() for word in words)
+        return (self.part or default) + as_aside(words) if words else self.part or default
 
     @classmethod
     def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:

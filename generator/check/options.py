@@ -10,7 +10,7 @@ from functools import cache
 from typing import Annotated, Any, NamedTuple, TypeGuard, get_args, get_origin, get_type_hints
 
 from generator.check.check_context import possible_cells
-from generator.core.language import WordedError, _
+from generator.core.language import WordedError, _, join_list
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.village import KINDS
 
@@ -185,7 +185,7 @@ def read_options(options: Mapping[str, Option], written: Mapping[str, object]) -
     for key in written:
         if key not in options:
             problem = _("Unknown key “{key}”; the allowed keys are: {allowed}")
-            raise OptionError(problem.format(key=key, allowed=_(", ").join(options)))
+            raise OptionError(problem.format(key=key, allowed=join_list(options)))
     for key, option in options.items():
         if option.is_required:
             require_written(written, key)

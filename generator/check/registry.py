@@ -76,7 +76,7 @@ from generator.check.options import OptionError
 from generator.check.stored import newer_checks
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Package, Resource
@@ -320,7 +320,7 @@ def _check_errors(item: DisclosureItem, catalogue: Catalogue, *, across: bool) -
             if name not in CHECK_BY_NAME:
                 problem = _("There is no such rule; allowed: {names}")
                 with setup_errors(item, name):
-                    raise OptionError(problem.format(names=_(", ").join(CHECK_BY_NAME)))
+                    raise OptionError(problem.format(names=join_list(CHECK_BY_NAME)))
             if CHECK_BY_NAME[name].looks_across is across:
                 CHECK_BY_NAME[name].validate(item, catalogue.versions)
     return errors

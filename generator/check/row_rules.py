@@ -22,7 +22,7 @@ from generator.check.options import (
     Text,
 )
 from generator.check.serial_numbers import Gap, SharedSeries, gaps_in, serial_numbers
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.core.values.entry_mark import REMARKS, has_mark
 from generator.core.values.finding import Finding
 from generator.core.values.resource import WAIVED, Resource
@@ -98,7 +98,7 @@ class Requires(Rule):
                 column=self.over, value=value, limit=money(limit)
             )
         cells = (table.column(name)[index] for name in self.where or _row_name_columns(table))
-        return _(", ").join(str(cell) for cell in cells if cell is not None) or _("This row")
+        return join_list(str(cell) for cell in cells if cell is not None) or _("This row")
 
 
 def _row_name_columns(table: Table) -> list[str]:
@@ -178,7 +178,7 @@ class Repeated(Rule):
         """
         table, name = rows.table, self.columns[-1]
         for index, first, is_waived in self._repeats(table, self._candidates(rows)):
-            message_args = {"columns": _(", ").join(self.columns), "line": table.line_of(first, name)}
+            message_args = {"columns": join_list(self.columns), "line": table.line_of(first, name)}
             if is_waived:
                 message_args[WAIVED] = "yes"
             yield Finding.of("repeated", rows.place(index, name), **message_args)

@@ -9,7 +9,7 @@ from generator.check.arithmetic.balances import unknown_series
 from generator.check.arithmetic.continuity import Continuity, carried_flows
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
 from generator.core.values.resource import Package, Resource
@@ -63,7 +63,7 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
         )
         opening = sum((balance.opening or ZERO for tables in first for balance in _accounts(tables)), ZERO)
         if closing != opening:
-            names = _(", ").join(package.village.name for package in closed)
+            names = join_list(package.village.name for package in closed)
             message_args = {"villages": names, "opening": money(opening), "closing": money(closing)}
             yield Finding.of("balance-handed-on", Place(first[0][0].path), **message_args)
 
@@ -134,7 +134,7 @@ def ending_text(village: Village, county: County) -> str:
 def _full_names(villages: Sequence[Village], county: County) -> str:
     """Join the villages' names, each with its township: a village may keep its name in a new township."""
     townships = {township.folder: township.name for township in county.townships}
-    return _(", ").join(
+    return join_list(
         village.name if village.kind == "township" else townships.get(village.township, "") + village.name
         for village in villages
     )

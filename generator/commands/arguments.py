@@ -5,7 +5,7 @@ from __future__ import annotations
 import click
 
 from generator.core.config.catalogue.schemas import Catalogue
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem
 from generator.core.values.village import Village
@@ -32,7 +32,7 @@ def resolve_township(county: County, name: str) -> str:
     if name not in folders:
         raise click.UsageError(
             _("Township “{township}” not found; choose from: {known}").format(
-                township=name, known=_(", ").join(folders)
+                township=name, known=join_list(folders)
             )
         )
     return folders[name]
@@ -50,7 +50,7 @@ def resolve_item(catalogue: Catalogue, wanted: str, covered: Period | None = Non
     if name in versions:
         item = catalogue.governing(name, covered) if covered else versions[name][-1]
     if item is None:
-        names = _(", ").join(sorted(versions))
+        names = join_list(sorted(versions))
         raise click.UsageError(
             _("There is no disclosure item “{item}”; choose from: {known}").format(item=wanted, known=names)
         )

@@ -16,7 +16,7 @@ from generator.check.calendar.obligations import nil_lines
 from generator.check.row_rules import Ascending
 from generator.compare.changes.rows.row_updates import are_updates
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, ngettext, npgettext, translate_term
+from generator.core.language import _, join_list, join_statements, ngettext, npgettext, translate_term
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import DisclosureItem, Field
@@ -222,7 +222,7 @@ def _taken_key(draft: RowDraft, rows: Sequence[Mapping[str, str]], index: int) -
     if draft.key or not names or not any(keys[index]) or keys.count(keys[index]) == 1:
         return None
     text = _("The table already has a row with this {column}").format(
-        column=_(", ").join(map(translate_term, names))
+        column=join_list(map(translate_term, names))
     )
     hint = _(
         "For a new row, choose another; "
@@ -336,7 +336,7 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
     if changes.removed or not all(are_updates(item, cells) for cells in rows):
         return ""
     columns = list(dict.fromkeys(cell.column for cells in rows for cell in cells))
-    listed = _(", ").join(map(translate_term, columns[:_NAMED_COLUMNS]))
+    listed = join_list(map(translate_term, columns[:_NAMED_COLUMNS]))
     if len(columns) > _NAMED_COLUMNS:
         listed += "…"
     phrases = []
@@ -350,4 +350,4 @@ def update_text(item: DisclosureItem, before: bytes | None, after: bytes | None,
                 count=len(rows), columns=listed
             )
         )
-    return _("; ").join(phrases)
+    return join_statements(phrases)

@@ -8,7 +8,7 @@ from datetime import date
 
 from generator.check.books.village_books import Books
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
@@ -237,7 +237,7 @@ def _difference(draft: ParsedTable, other: ParsedTable) -> str:
     public_words = [
         word for word in differing_words(draft, other) if not any(name in word for name in persons)
     ]
-    words = _(", ").join(public_words)
+    words = join_list(public_words)
     if not words or detect(words):
         return ""
     return _(" (their titles or names differ by “{words}”)").format(words=words)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.permissions import BANK_MARKS
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_period, with_term
 from generator.core.values.batch_name import BatchName
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import TABLE_FORMATS, DisclosureItem, TableSchema
@@ -111,7 +111,7 @@ def record_title(item: DisclosureItem, stem: str) -> str:
         what = item.batch_title(slug)
     else:
         what = with_kind(translate_term(item.scheme_named(slug)) or item.shown_title, item, slug)
-    return _("{what}, {period}").format(period=period.title, what=what)
+    return with_period(what, period.title)
 
 
 def with_kind(title: str, item: DisclosureItem, slug: str) -> str:
@@ -125,7 +125,7 @@ def numbered_subject(item: DisclosureItem, slug: str) -> str:
         return item.batch_title(slug)
     if not slug.isdecimal():
         return item.scheme_named(slug) or item.title
-    return _("{name} ({unit})").format(name=item.title, unit=_("no. {number}").format(number=slug))
+    return with_term(item.title, _("no. {number}").format(number=slug))
 
 
 def parse_record_path(path: str, config: CountyConfig) -> RecordPath:

@@ -13,7 +13,7 @@ from pathlib import Path
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.file_versions import committed_names
 from generator.core.git.run_git import git_lines, git_output, try_git
-from generator.core.language import N_, _, pgettext, translate_message
+from generator.core.language import N_, _, join_clauses, translate_message
 from generator.core.values.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.shown_records import VILLAGE, ShownState, read_aspects, shown_after
@@ -94,7 +94,7 @@ def _last_aspects(entries: Sequence[LogEntry]) -> dict[str, tuple[str, LogEntry]
 
 def _with_log_line(subject: str, entry: LogEntry, key: str) -> str:
     pushers = [name.partition(":")[2] for name in entry.by.get(key, "").split(",") if ":" in name]
-    when = pgettext("clauses", ", ").join((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
+    when = join_clauses((f"{entry.moment.astimezone(CHINA):%Y-%m-%d %H:%M}", *pushers))
     return _("{what}: log entry {number} ({when})").format(what=subject, number=entry.number, when=when)
 
 

@@ -29,7 +29,7 @@ from generator.core.git.remote.passwords import without_password
 from generator.core.git.remote.receipt_refs import RECEIPTS
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import SetupError
 from generator.privacy.purge.erased_history import prune
 from generator.publish.storage.release_folders import open_target
@@ -47,7 +47,7 @@ def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSn
             "backup {damaged} in {place} is damaged, and may be the newest. "
             "Choose an undamaged one with --snapshot: {names}"
         )
-        raise SetupError(text.format(damaged=_(", ").join(name[:8] for name in damaged), **facts))
+        raise SetupError(text.format(damaged=join_list(name[:8] for name in damaged), **facts))
     if not named:
         raise SetupError(_("There is no such backup at {place}. Available backups: {names}").format(**facts))
     if named[-1].tags["erasures"] != snapshots[-1].tags["erasures"]:
@@ -175,7 +175,7 @@ def _restore_waiting(state: ServerState, stage: Path) -> Iterator[str]:
             "These lists awaiting review were not restored, "
             "because the lists they would replace have changed; submit them again: {paths}"
         )
-        yield text.format(paths=_(", ").join(paths))
+        yield text.format(paths=join_list(paths))
 
 
 def _restore_receipts(state: ServerState, folder: Path, erased: set[str]) -> None:

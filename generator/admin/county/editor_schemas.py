@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from generator.admin.county.template_files import template_text
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.languages import SOURCE
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.read.documents.document_keys import main_list
@@ -120,7 +120,7 @@ def _value(field: Field) -> _Json:
         value["description"] = field.description
     if words and not field.words:
         pattern = _any_of([*words, *dict(field.spellings), ""])
-        problem = _("Only these are allowed: {allowed}").format(allowed=_(", ").join(words))
+        problem = _("Only these are allowed: {allowed}").format(allowed=join_list(words))
     elif field.type == "date":
         pattern = _DAY
         problem = _("Write dates like 2026-01-31")

@@ -26,7 +26,7 @@ from generator.admin.county.village_list import (
     plain_text,
 )
 from generator.core.config.settings import Settings
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.village import Township, Village
 from generator.read.folders.find_files import RESERVED_SLUGS, County
 from generator.read.folders.own_addresses import own_folders
@@ -331,7 +331,7 @@ def _township_code(
             "{name} has several codes: {codes}. Correct the wrong one; for a merged township, write "
             "today's code in a column “township code”"
         )
-        problems.append(odd.problem("code", text.format(name=name, codes=_(", ").join([code, *rest]))))
+        problems.append(odd.problem("code", text.format(name=name, codes=join_list([code, *rest]))))
     elif other := next((township for township in others if township.code == code), None):
         text = _(
             "{name} and {other} both have the code {code}. Correct the name, or write each one's code in "
@@ -437,12 +437,12 @@ def _notes(
         slugs.setdefault(added.name, []).append(added.slug)
     for name in dict.fromkeys(village.name for village in villages if len(slugs[village.name]) > 1):
         yield _("There is more than one {name}; their slugs are {slugs}").format(
-            name=name, slugs=_(", ").join(slugs[name])
+            name=name, slugs=join_list(slugs[name])
         )
     codes = {row.code for row in rows}
     absent = [village.name for village in running if codes.isdisjoint((village.code, *village.former_codes))]
     if absent:
-        names = _(", ").join(absent[:5]) + ("…" if absent[5:] else "")
+        names = join_list(absent[:5]) + ("…" if absent[5:] else "")
         yield ngettext(
             "{count} existing village is not in the list and was left unchanged: {names}",
             "{count} existing villages are not in the list and were left unchanged: {names}",

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator.admin.county.init_answers import AnswerError
-from generator.core.language import _, join_texts
+from generator.core.language import _, join_texts, with_hint
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
 from generator.read.folders.source_file import read_bytes
@@ -92,13 +92,13 @@ def read_village_list(path: Path) -> list[ListRow]:
     file = printable(path.name)
     content = read_bytes(str(path), file)
     if isinstance(content, Finding):
-        raise ListError([file + _(": ") + content.message + _(". ") + content.hint])
+        raise ListError([file + _(": ") + with_hint(content.message, content.hint)])
     # Most counties are created without a list, and need not wait for the readers of workbooks.
     from generator.importer.workbooks.open_file import open_workbook
 
     workbook, findings = open_workbook(content, file)
     errors = [located.finding for located in findings if located.finding.is_error]
-    problems = [file + _(": ") + error.message + _(". ") + error.hint for error in errors]
+    problems = [file + _(": ") + with_hint(error.message, error.hint) for error in errors]
     if any(grid.seen for grid in workbook.grids):
         problems.append(
             _("{file}: codes in a photograph may be misread. Use a spreadsheet").format(file=file)

@@ -11,7 +11,7 @@ from pathlib import Path
 from generator.admin.health.server_health import Health, HealthReading, ServerPaths
 from generator.compare.versions.county_erasures import county_erasures
 from generator.core.config.settings import lists_folder
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
@@ -31,7 +31,7 @@ def examine_erasures(places: ServerPaths) -> Iterator[HealthReading]:
         return
     if left:
         message = _("These places still hold a site from before a purge: {places}").format(
-            places=_(", ").join(left)
+            places=join_list(left)
         )
         advice = _(
             "Delete a folder that is no longer used; "

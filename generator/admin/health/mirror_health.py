@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from generator.admin.health.server_health import Health, HealthReading
-from generator.core.language import _
+from generator.core.language import _, with_label
 from generator.core.values.finding import SetupError
 from generator.publish.mirrors.bucket_keys import environment_keys
 from generator.publish.mirrors.known_mirrors import KnownMirror, known_mirrors, known_targets
@@ -56,7 +56,7 @@ def _keys_reading(root: Path, target: Path, mirror: KnownMirror) -> Iterator[Hea
     try:
         problem = missing_keys(root, target, mirror)
     except SetupError as error:
-        problem = _("{where}: {problem}").format(where=mirror.name, problem=error)
+        problem = with_label(mirror.name, error)
     if problem:
         # The nightly job may be given the same variables as this shell.
         state = Health.DOUBTFUL if mirror.bucket and environment_keys() else Health.BAD

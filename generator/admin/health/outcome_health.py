@@ -16,7 +16,7 @@ from generator.admin.health.server_health import Health, HealthReading, ServerPa
 from generator.admin.health.size_health import examine_size
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.git.run_git import git_output, try_git
-from generator.core.language import _, translate_message
+from generator.core.language import _, join_list, translate_message
 from generator.core.language.findings.record_findings import RENEW_COMMITMENT
 from generator.core.system.packed_paths import PackedPaths
 from generator.core.values.finding import SetupError
@@ -96,7 +96,7 @@ def examine_named_files(places: ServerPaths, config: CountyConfig, today: date) 
 
 
 def _count_and_paths(paths: Sequence[str]) -> dict[str, object]:
-    listed = _(", ").join(paths[:_MAX_PATHS_LISTED])
+    listed = join_list(paths[:_MAX_PATHS_LISTED])
     if len(paths) > _MAX_PATHS_LISTED:
         listed += "……"
     return {"count": len(paths), "paths": listed}

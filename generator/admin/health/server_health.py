@@ -21,7 +21,7 @@ from generator.core.config.config_reader import load_section
 from generator.core.config.engine_version import engine_of, is_older, release_of
 from generator.core.git.remote.push_outcome import read_outcome
 from generator.core.git.run_git import git_output
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.file_lock import LockTimeoutError, file_lock
 from generator.core.system.windows import IS_WINDOWS
 from generator.core.values.publication_log import NAME as LOG
@@ -99,7 +99,7 @@ def _programs() -> HealthReading:
         "path",
         Health.BAD if "git" in missing else Health.DOUBTFUL,
         _("{names} cannot be found; PATH is {path}").format(
-            names=_(", ").join(missing), path=os.environ.get("PATH", "")
+            names=join_list(missing), path=os.environ.get("PATH", "")
         ),
         _("Install them, or put their folder into PATH"),
     )
@@ -148,7 +148,7 @@ def _owner(server_paths: ServerPaths) -> HealthReading:
     return HealthReading(
         "owner",
         Health.BAD,
-        _("Belongs to another user: {folders}").format(folders=_(", ").join(map(str, foreign))),
+        _("Belongs to another user: {folders}").format(folders=join_list(map(str, foreign))),
         _("Run cunwu install-server again as root, with --user and the user that receives pushes"),
     )
 

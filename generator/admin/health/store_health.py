@@ -22,7 +22,7 @@ from generator.core.git.hooks.hook_templates import (
 )
 from generator.core.git.queries import stored_setting
 from generator.core.git.run_git import git_output, try_git
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.run_program import run_program
 from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.privacy.purge.purge_record import ALLOWED
@@ -112,11 +112,11 @@ def _check_hooks(state: ServerState, publish: Path) -> HealthReading:
     if inactive := [str(hook) for hook, text in installed.items() if not _can_run(text)]:
         message = _(
             "Hooks are missing or cannot run, so a push is not checked or not published: {files}"
-        ).format(files=_(", ").join(inactive))
+        ).format(files=join_list(inactive))
         return HealthReading("hooks", Health.BAD, message, advice)
     if other := [str(hook) for hook, text in installed.items() if text != texts[hook]]:
         message = _("Hooks were changed, or not installed by this program: {files}").format(
-            files=_(", ").join(other)
+            files=join_list(other)
         )
         return HealthReading("hooks", Health.DOUBTFUL, message, advice)
     return HealthReading("hooks", Health.GOOD, _("All hooks can run"))

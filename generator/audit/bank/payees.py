@@ -26,7 +26,7 @@ from generator.check.books.parties import is_ours, party_files
 from generator.check.books.sameness import same_party
 from generator.check.books.village_books import Books
 from generator.check.phrases.wording import firm_of
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.read.registers.invoice_file import village_invoices
 
 ASKED_FROM = Decimal(2_000)
@@ -117,7 +117,7 @@ def _differing(row: MoneyLine, line: MoneyLine) -> tuple[str, bool] | None:
     paid = line.outsider
     is_to_company = not names and row.amount < 0 and _COMPANY in row.text
     is_own_cash = row.kind is LineKind.CASH and not (row.outsider or is_to_company)
-    written = _(", ").join(names) or row.text
+    written = join_list(names) or row.text
     if row.cell("category") == _TRANSFER or is_own_cash:
         # According to the ledger, the money stayed within the village's own accounts.
         return (written, True) if paid and not line.is_cash else None

@@ -17,7 +17,7 @@ from generator.check.bank_marks.lines import Match, MoneyLine
 from generator.check.books.named_party import is_business, is_go_between
 from generator.check.figures import money
 from generator.check.reports.report_html import render_report
-from generator.core.language import N_, _, ngettext, translate_message
+from generator.core.language import N_, _, join_list, join_statements, ngettext, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.table import ZERO
 from generator.privacy.detectors.masking import masked_text
@@ -72,7 +72,7 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
         "{accounts}; {bank} lines at the bank, {book} in the ledger; as of {day}; in yuan",
         at_bank,
     ).format(
-        accounts=_(", ").join(statement.account.title for statement in result.statements),
+        accounts=join_list(statement.account.title for statement in result.statements),
         bank=at_bank,
         book=len(result.ledger.lines),
         day=result.month.end,
@@ -157,12 +157,12 @@ def _faults(result: Reconciliation) -> Iterator[str]:
 
 def _verdict(result: Reconciliation, faults: Sequence[str], mark: Mark | None) -> str:
     if result.lacking:
-        accounts = _(", ").join(account.title for account in result.lacking)
+        accounts = join_list(account.title for account in result.lacking)
         return _("The statement for {account} is missing, so this month cannot be reconciled.").format(
             account=accounts
         )
     if faults:
-        return _("Not reconciled: {reasons}.").format(reasons=_("; ").join(faults))
+        return _("Not reconciled: {reasons}.").format(reasons=join_statements(faults))
     if result.open_items:
         return ngettext(
             "{count} entry may be in transit, pending next month's ledger and statement.",
@@ -245,7 +245,7 @@ def _cells(line: MoneyLine) -> tuple[str, str, str, str]:
         words = translate_message(line.shown_kind.value)
     else:
         words = ""
-    party = line.party or _(", ").join(line.sellers)
+    party = line.party or join_list(line.sellers)
     is_shown = party in words or _ORGANISATION.fullmatch(party) or is_go_between(party)
     # Mask the start of a shop's name too, because it may be its owner's name.
     masked = f"**{party[3:][-3:]}" if party[4:].isalpha() and is_business(party) else f"{party[:1]}**"

@@ -16,7 +16,7 @@ from generator.audit.flags.flagged_rows import without_leaks
 from generator.audit.flags.stored.change_days import ChangeDays
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import in_county_language
-from generator.core.language import N_, WordedError, _, join_texts, translate_message
+from generator.core.language import N_, WordedError, _, join_list, join_texts, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.english_names import choice_in_english
 from generator.core.values.flag import EDITION, Flag
@@ -222,7 +222,7 @@ class GoneFlag(NamedTuple):
         )
         successors = ""
         if self.successors and not self.is_unsure:
-            successors = sentence.format(ids=_(", ").join(self.successors))
+            successors = sentence.format(ids=join_list(self.successors))
         if known := self.standing + successors + unfit:
             return _("{said}. {standing}").format(said=self._said_of_state, standing=known)
         return self._said_of_state
@@ -557,7 +557,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     if not name:
         return "编号", _("Write the flag's id")
     if kind is None:
-        return "步骤", _("Write one of {words}").format(words=_(", ").join(StepKind))
+        return "步骤", _("Write one of {words}").format(words=join_list(StepKind))
     if not text and kind in _REPLIES:
         return "内容", _("Give the text of the answer, or the reason for closing the flag")
     try:

@@ -16,7 +16,7 @@ from generator.audit.flags.flag_log import STATE_TITLES, FlagState, FlagStatus, 
 from generator.audit.flags.ordered_notes import ordered_notes, said_of_gaps
 from generator.audit.flags.read_flags import CountyFlags
 from generator.check.figures import money
-from generator.core.language import N_, NP_, _, join_texts, ngettext, translate_message
+from generator.core.language import N_, NP_, _, as_aside, join_texts, ngettext, translate_message
 from generator.core.language.json_wording import worded_json
 from generator.core.language.report_lines import lines_text, one_line
 from generator.core.system.shown_names import mask_digits
@@ -296,7 +296,7 @@ class FlagReport:
         for sentence, rules in sentences.items():
             titles = join_texts(N_("; "), (translate_message(red_flags[name].title) for name in rules))
             line = "  " + one_line(sentence)
-            yield line + _(" ({place})").format(place=titles) if titles else line
+            yield line + as_aside(titles) if titles else line
 
     def _not_compared_in_county(self, names: dict[str, str]) -> Iterator[str]:
         """Yield the largest amounts that were not compared, and the most common other reasons."""

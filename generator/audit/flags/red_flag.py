@@ -19,7 +19,7 @@ from generator.audit.flags.flagged_rows import (
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, translate_message
+from generator.core.language import _, join_list, translate_message
 from generator.core.values.flag import Flag, NotCompared, in_file_order
 from generator.core.values.spoken_references import row_keys
 from generator.subjects.finance.rows import Row
@@ -170,8 +170,8 @@ def title_of_rows(rows: Sequence[Row], most: int = _MOST_NAMED) -> str:
     titles = []
     for table, numbers in tables.items():
         form = _("no. {number} of “{table}”") if numbers else _("“{table}”")
-        titles.append(form.format(table=table, number=_(", ").join(numbers)))
-    title = _(", ").join(titles)
+        titles.append(form.format(table=table, number=join_list(numbers)))
+    title = join_list(titles)
     if len(rows) > most:
         return _("{rows} and others, {count} in total").format(rows=title, count=len(rows))
     return title

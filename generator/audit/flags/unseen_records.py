@@ -11,7 +11,7 @@ from generator.audit.flags.red_flag import RedFlag
 from generator.check.books.parties import party_files
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.calendar.obligations import missing_periods
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, join_statements, translate_term
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag
 from generator.core.values.period import Period
@@ -20,7 +20,7 @@ from generator.core.values.resource import only_held_back
 
 def months_named(months: Iterable[Period]) -> str:
     """Return how a sentence names ``months``."""
-    return _(", ").join(month.text for month in months)
+    return join_list(month.text for month in months)
 
 
 def missing_tables(books: Books, red_flags: Iterable[RedFlag]) -> dict[str, str]:
@@ -89,7 +89,7 @@ class Unseen(NamedTuple):
         if not sentences:
             return flag
         caveat = _("{unseen}, so this flag and its amount may be wrong.").format(
-            unseen=_("; ").join(sentences)
+            unseen=join_statements(sentences)
         )
         return flag._replace(message=flag.message + caveat, is_likely=True, caveat=caveat)
 

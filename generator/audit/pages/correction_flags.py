@@ -16,7 +16,7 @@ from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.record_corrections import Correction
 from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, pgettext, translate_message
+from generator.core.language import _, join_list, join_statements, pgettext, translate_message
 from generator.core.language.languages import SOURCE
 from generator.core.language.translate import current_language
 from generator.core.values.period import Period
@@ -54,7 +54,7 @@ def correction_facts(village_data: VillageData, *, is_complete: bool = False) ->
         flags = [kind.key for kind in CORRECTION_FLAGS if kind().marks(case)]
         if flags or is_complete:
             view = correction_view(village_data, correction, _FIRST_ROWS)
-            source = _("; ").join(
+            source = join_statements(
                 filter(None, (*_accounts(correction), view.source, _unpublished(correction)))
             )
             money = moved_money(correction)
@@ -91,7 +91,7 @@ def _accounts(correction: Correction) -> Iterator[str]:
     """Yield who made a correction as far as the log proves it, and the reviewer's key that it names."""
     if author := author_text(correction):
         yield _("Publication log: {author}").format(author=author)
-    if accounts := redact_text(_(", ").join(ACCOUNT.findall(correction.reviewed))):
+    if accounts := redact_text(join_list(ACCOUNT.findall(correction.reviewed))):
         yield _("Reviewer named in the commit: {account}").format(account=accounts)
 
 

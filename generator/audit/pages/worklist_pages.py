@@ -26,7 +26,7 @@ from generator.audit.pages.worklist_views import (
     VisitView,
     WorklistView,
 )
-from generator.core.language import _, ngettext, pgettext, translate_message
+from generator.core.language import _, join_list, ngettext, pgettext, translate_message
 from generator.core.values.site import Page
 from generator.core.values.village import Village
 from generator.render.renderer import Renderer
@@ -288,7 +288,7 @@ class WorklistPages:
             spot_check = examined.found.spot_check
             notes = (*examined.found.not_compared, *worklist.county_notes[village.slug])
             for sentence, names in ordered_notes(notes, page_text).items():
-                rule_titles = _(", ").join(translate_message(worklist.rules[name].title) for name in names)
+                rule_titles = join_list(translate_message(worklist.rules[name].title) for name in names)
                 not_compared.append((page_text(sentence), rule_titles))
         view = VillageView(
             heading=_("Questions about {village}").format(village=worklist.names[village.slug]),

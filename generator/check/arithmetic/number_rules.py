@@ -20,7 +20,7 @@ from generator.check.options import (
     Text,
 )
 from generator.check.phrases.tender_sides import hints_at_letting, said_to_let
-from generator.core.language import N_, pgettext
+from generator.core.language import N_, join_clauses
 from generator.core.values.finding import Finding
 from generator.core.values.table import OF_WHICH
 from generator.read.formats.cells.numerals import read_sum
@@ -181,7 +181,7 @@ class Budget(Rule):
 
     def _is_let(self, rows: CheckedRows, index: int) -> bool:
         name, *others = [str(rows.table.values[column][index] or "") for column in self.unless_let] or [""]
-        is_let = said_to_let(name, method := pgettext("clauses", ", ").join(others))
+        is_let = said_to_let(name, method := join_clauses(others))
         return hints_at_letting(name, method) if is_let is None else is_let
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Container, Iterator, Mapping, Sequence
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.book_names import book_name
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource, in_order_of_parts
@@ -83,7 +83,7 @@ class _EarlierBooks:
         return Finding.of(
             "book-numbered",
             Place(ledger.path, ledger.table.lines[number.row], number.column),
-            books=_(", ").join(names),
+            books=join_list(names),
         )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator.core.language import _, translate_term
+from generator.core.language import join_list, translate_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 from generator.subjects.subsidies.batch import TOTALS
@@ -21,4 +21,4 @@ def repeated_totals(resource: Resource) -> Iterator[Finding]:
         first = first_lines.setdefault(cells, line)
         if first != line:
             filled = [translate_term(name) for name, cell in zip(names, cells, strict=True) if cell]
-            yield Finding.of("repeated", Place(resource.path, line), columns=_(", ").join(filled), line=first)
+            yield Finding.of("repeated", Place(resource.path, line), columns=join_list(filled), line=first)

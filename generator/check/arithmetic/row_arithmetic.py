@@ -20,7 +20,7 @@ from generator.check.options import (
     NumberColumns,
     Texts,
 )
-from generator.core.language import N_, _
+from generator.core.language import N_, join_list
 from generator.core.values.credit_code import has_credit_check
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
@@ -215,4 +215,4 @@ class CreditCode(Rule):
             if not has_credit_check(code):
                 yield Finding.of("credit-code", place, value=code)
             elif self.prefixes and not code.startswith(self.prefixes):
-                yield Finding.of("credit-code-kind", place, value=code, allowed=_(", ").join(self.prefixes))
+                yield Finding.of("credit-code-kind", place, value=code, allowed=join_list(self.prefixes))

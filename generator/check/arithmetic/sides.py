@@ -14,7 +14,7 @@ from generator.check.check import Rule
 from generator.check.check_context import CheckedRows, rows_where
 from generator.check.figures import money
 from generator.check.options import Columns, NumberColumn, Texts, Where
-from generator.core.language import N_, _
+from generator.core.language import N_, join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import WAIVED, Resource
@@ -126,7 +126,7 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
 
 
 def _category(resource: Resource, where: Where, index: int) -> str:
-    return _(", ").join(str(resource.table.column(name)[index]) for name in where)
+    return join_list(str(resource.table.column(name)[index]) for name in where)
 
 
 def carried_lines(resource: Resource) -> frozenset[int]:
@@ -166,7 +166,7 @@ class Reversals(Rule):
             explanation = "".join(str(rows.table.column(name)[index] or "") for name in self.told_in)
             is_linked = any(rows.table.column(name)[index] for name in self.unless)
             if not is_linked and not any(word.lower() in explanation.lower() for word in self.words):
-                message_args = {"amount": money(amounts[index]), "told_in": _(", ").join(self.told_in)}
+                message_args = {"amount": money(amounts[index]), "told_in": join_list(self.told_in)}
                 yield Finding.of(
                     "reversal-untold", rows.place(index, self.column), column=self.column, **message_args
                 )

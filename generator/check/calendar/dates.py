@@ -18,7 +18,7 @@ from generator.check.options import (
     Part,
     Texts,
 )
-from generator.core.language import N_, _, translate_term
+from generator.core.language import N_, join_list, translate_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
@@ -280,7 +280,7 @@ class Stages(Check):
 
     def all_missing(self, resource: Resource) -> Finding:
         """Return the warning that a record shows none of the stages."""
-        stages = _(", ").join(map(translate_term, self.order))
+        stages = join_list(map(translate_term, self.order))
         return Finding.of("stages-missing", Place(resource.path, 1), stages=stages)
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:

@@ -13,7 +13,7 @@ from generator.check.check import Check
 from generator.check.check_context import CheckedRows
 from generator.check.elections.quorum import BODIES
 from generator.check.options import OptionError, Part, Text, column_with_role
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.core.language.translate import join_texts
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, Field
@@ -190,7 +190,7 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
             if total > row["voted"] or (is_whole and total != row["voted"]):
                 place = Place(resource.path, line, names[stated_roles[0]])
                 message_args = {
-                    "names": _(", ").join(names[role] for role in stated_roles),
+                    "names": join_list(names[role] for role in stated_roles),
                     "sum": total,
                     "voted": row["voted"],
                 }
@@ -244,7 +244,7 @@ def seat_findings(
     """Yield findings where the candidates for ``seats`` have too many winners, or too many votes."""
     resource = election.resource
     names = role_names(resource.parts[check.results])
-    post = _(", ").join(dict.fromkeys(candidate.post.written for candidate in candidates))
+    post = join_list(dict.fromkeys(candidate.post.written for candidate in candidates))
     for poll in election.rounds:
         running = [candidate for candidate in candidates if candidate.round_name == poll.name]
         votes = sum(candidate.counted for candidate in running)

@@ -10,7 +10,7 @@ from generator.check.check_context import CheckedRows, cited
 from generator.check.elections.quorum import BODIES
 from generator.check.options import Articles, Column, DateColumn
 from generator.check.phrases.named_times import days_named
-from generator.core.language import N_, _
+from generator.core.language import N_, join_list
 from generator.core.values.finding import Finding
 
 
@@ -58,5 +58,5 @@ class Deciders(Rule):
                         place = rows.place(steps[-1][0], self.column)
                         basis = cited(article.citation)
                         yield Finding.of(
-                            "decided-by", place, named=_(", ").join(named), allowed=allowed[0], basis=basis
+                            "decided-by", place, named=join_list(named), allowed=allowed[0], basis=basis
                         )

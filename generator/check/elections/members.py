@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from generator.check.check import Rule
 from generator.check.check_context import CheckedRows, cited
 from generator.check.options import Articles, Column, NumberColumn, Share, Text, Texts
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 
@@ -171,7 +171,7 @@ class Includes(Rule):
                     "size": len(cells),
                     "held": matching,
                 }
-                message_args |= {"words": _(", ").join(self.words), "basis": cited(article.citation)}
+                message_args |= {"words": join_list(self.words), "basis": cited(article.citation)}
                 least = (
                     _("at least {share}").format(share=article.share) if article.share else _("at least 1")
                 )

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, side_by_side, translate_term
 from generator.core.language.report_lines import with_continuations
 from generator.core.values.finding import Finding, Place
 
@@ -26,9 +26,7 @@ def where_of(finding: Finding) -> str:
     )
     line = _("row {line}").format(line=place.line) if place.line else ""
     start = place.label or line
-    return (
-        _("{first} {second}").format(first=start, second=column) if start and column else start + column
-    ).strip()
+    return (side_by_side(start, column) if start and column else start + column).strip()
 
 
 def finding_line(finding: Finding) -> str:

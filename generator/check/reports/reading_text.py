@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from generator.check.reports.finding_text import finding_lines
-from generator.core.language import N_, _, join_texts, ngettext
+from generator.core.language import N_, _, join_texts, ngettext, side_by_side, with_title
 from generator.core.language.report_lines import one_line
 from generator.core.values.reading import MOST_WORDS, Reading, unmapped_sentence
 from generator.core.values.resource import WORDS
@@ -52,7 +52,7 @@ def _period_of(reading: Reading) -> tuple[str, str]:
 
 def reading_lines(reading: Reading) -> Iterator[str]:
     """Yield the line of a reading and, indented, its details."""
-    yield one_line(_("{title}: {text}").format(title=reading.title, text=reading.sentence))
+    yield one_line(with_title(reading.title, reading.sentence))
     yield from detail_lines(reading)
 
 
@@ -68,7 +68,7 @@ def advice_lines(readings: Sequence[Reading]) -> Iterator[str]:
     """Yield each piece of advice once, however many of the ``readings`` call for it."""
     if titles := [reading.title for reading in readings if reading.stays_public]:
         reminder = _("The whole table stays public, both on the site and in the git history.")
-        yield one_line(_("{title}: {text}").format(title=_some_titles(titles), text=reminder))
+        yield one_line(with_title(_some_titles(titles), reminder))
     yield from _unmapped_lines(readings)
 
 
@@ -93,7 +93,7 @@ def _unmapped_lines(readings: Sequence[Reading]) -> Iterator[str]:
         "To map them, add these lines to the village's words.csv (header: "
         "“item,column,word,standard”), each with a standard category at its end:"
     )
-    yield _("{first} {second}").format(first=unmapped_sentence(words), second=advice)
+    yield side_by_side(unmapped_sentence(words), advice)
     for file, lines in lines_by_file.items():
         yield "  " + file
         for line in islice(lines.values(), MOST_WORDS):

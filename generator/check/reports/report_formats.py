@@ -11,7 +11,7 @@ from xml.etree import ElementTree
 
 from generator.check.reports.finding_text import by_file, severity_word, where_of
 from generator.check.reports.report_html import html_report, printable_text
-from generator.core.language import _
+from generator.core.language import _, with_hint
 from generator.core.values.finding import Finding
 
 Findings = Collection[Finding]
@@ -55,7 +55,7 @@ def markdown_findings(findings: Findings, room: int) -> list[str]:
             entry += ["", f"### {quoted(file)}", ""]
         where = quoted(where_of(finding))
         word = f"**{severity_word(finding)}**"
-        text = quoted(finding.message + _(". ") + finding.hint)
+        text = quoted(with_hint(finding.message, finding.hint))
         entry.append(f"- {word} {where} {text} `{finding.code}`")
         length += sum(len(line) + 1 for line in entry)
         if length > room:
@@ -85,7 +85,7 @@ def gitlab_report(findings: Findings, title: str, summary: str) -> str:
         seen[identity] += 1
         issues.append(
             {
-                "description": printable_text(finding.message + _(". ") + finding.hint),
+                "description": printable_text(with_hint(finding.message, finding.hint)),
                 "check_name": finding.code,
                 "fingerprint": digest,
                 "severity": _GITLAB_SEVERITIES[finding.severity],

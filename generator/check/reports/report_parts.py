@@ -14,7 +14,7 @@ from generator.check.reports.finding_store import FindingStore
 from generator.check.reports.finding_text import SHOWN_ALIKE, by_file, finding_lines
 from generator.check.reports.report_formats import REPORTS
 from generator.core.config.staff_language import staff_language
-from generator.core.language import _, for_user, translate_term
+from generator.core.language import _, for_user, translate_term, with_hint
 from generator.core.values.finding import Finding
 
 if TYPE_CHECKING:
@@ -104,7 +104,7 @@ def annotation(finding: Finding) -> str:
         location += f",line={finding.place.line}"
     column = finding.place.heading or for_user(translate_term(finding.place.column or ""))
     title = _escaped(f"{column} {finding.code}".strip(), ":,")
-    text = _escaped(for_user(finding.message + _(". ") + finding.hint))
+    text = _escaped(for_user(with_hint(finding.message, finding.hint)))
     return f"::{finding.severity} {location},title={title}::{text}"
 
 

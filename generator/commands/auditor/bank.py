@@ -38,7 +38,7 @@ from generator.commands.common_options import (
 )
 from generator.commands.terminal import say, warn
 from generator.core.config.permissions import BANK_MARKS
-from generator.core.language import N_, _, for_user, in_user_language, translate_message
+from generator.core.language import N_, _, for_user, in_user_language, join_list, translate_message
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.shown_names import mask_digits
@@ -89,10 +89,8 @@ def _books(root: Path, village: str, as_of: date | None) -> Iterator[Books]:
                 "\nCurrent column mapping: {read}\nTo correct it, use --map HEADING=COLUMN; "
                 "the mapping is remembered. The columns are: {names}"
             ).format(
-                read=_(", ").join(
-                    f"{heading}={names.column(name)}" for heading, name in error.columns.items()
-                ),
-                names=_(", ").join(names.columns(COLUMN_NAMES)),
+                read=join_list(f"{heading}={names.column(name)}" for heading, name in error.columns.items()),
+                names=join_list(names.columns(COLUMN_NAMES)),
             )
         warn(
             _("Nothing was changed: {problem}.").format(problem=for_user(str(error)).rstrip("。. ")) + advice

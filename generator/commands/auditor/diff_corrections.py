@@ -16,7 +16,7 @@ from generator.compare.corrections.corrections_report import (
 )
 from generator.compare.corrections.county_corrections import CountyCorrections, read_county_corrections
 from generator.core.config.staff_language import staff_language
-from generator.core.language import _, in_user_language
+from generator.core.language import _, in_user_language, join_list
 from generator.publish.builder.config_cache import load_county
 
 _FORMATS = ("text", "json", "html", "csv")
@@ -28,7 +28,7 @@ def corrections_report(root: Path, names: tuple[str, ...], form: str) -> str:
     """Return the report on the period and the paths in ``names``; raises UsageError for another ``form``."""
     if form not in _FORMATS:
         message = _("--corrections supports these formats: {names}")
-        raise click.UsageError(message.format(names=_(", ").join(_FORMATS)))
+        raise click.UsageError(message.format(names=join_list(_FORMATS)))
     corrections = _corrections(root, names)
     if form == "json":
         return corrections_json(corrections, staff_language(root))

@@ -15,7 +15,7 @@ from generator.commands.common_options import (
     settings_without_lists,
 )
 from generator.commands.terminal import draw_progress, say, warn
-from generator.core.language import N_, _, ngettext
+from generator.core.language import N_, _, join_list, ngettext
 
 _FORMATS = ("sqlite", "datapackage", "csv", "parquet")
 
@@ -71,6 +71,6 @@ def export(target: Path, form: str, root: Path, as_of: date | None) -> None:
             _(
                 "Not exported, because these contain personal information that must not be disclosed: "
                 "{villages}. Run cunwu check first"
-            ).format(villages=_(", ").join(result.withheld))
+            ).format(villages=join_list(result.withheld))
         )
         raise SystemExit(1)

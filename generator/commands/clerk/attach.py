@@ -18,6 +18,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import (
     N_,
     _,
+    join_list,
     join_texts,
     ngettext,
     stored_word,
@@ -403,7 +404,7 @@ def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> No
             "This receipt is attached to no. {keys}; "
             "use --row to choose the row to detach it from, such as --row {key}"
         )
-        raise click.UsageError(problem.format(keys=_(", ").join(keys), key=keys[0]))
+        raise click.UsageError(problem.format(keys=join_list(keys), key=keys[0]))
 
 
 def _print_receipts(

@@ -15,7 +15,7 @@ from generator.commands.arguments import resolve_village
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
 from generator.compare.changes.later_changes import ClosingKind, LaterChange
-from generator.core.language import N_, _, for_user, ngettext
+from generator.core.language import N_, _, for_user, join_list, ngettext
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
@@ -109,7 +109,7 @@ def _has_consent(changes: Sequence[LaterChange], *, is_confirmed: bool) -> bool:
     replaced = [change for change in changes if change.closing is not None]
     if not replaced:
         return True
-    titles = _(", ").join(change.resource.title for change in replaced)
+    titles = join_list(change.resource.title for change in replaced)
     text = _(
         "This replaces the closing balance written in: {titles}. "
         "Compare the new balances with the passbook before you commit"

@@ -16,7 +16,17 @@ from generator.check.arithmetic.continuity import Continuity
 from generator.check.reports.reading_text import MOST_READINGS, readings_report
 from generator.commands.clerk.private_commit import commit_payees
 from generator.commands.terminal import show_progress, warn
-from generator.core.language import N_, _, ngettext, translate_message, translate_term
+from generator.core.language import (
+    N_,
+    _,
+    join_list,
+    ngettext,
+    side_by_side,
+    translate_message,
+    translate_term,
+    with_label,
+    with_note,
+)
 from generator.core.values.finding import Finding
 from generator.core.values.period import Period
 from generator.core.values.reading import Reading
@@ -255,8 +265,8 @@ def _by_series(tables: Sequence[ImportedTable]) -> Mapping[str, list[ImportedTab
     series: dict[str, list[ImportedTable]] = {}
     for table in sorted(tables, key=lambda table: (table.draft.village.folder, table.draft.item.name)):
         village = table.draft.village
-        place = _("{place} ({words})").format(place=village.name, words=village.slug)
-        title = _("{first} {second}").format(first=place, second=translate_term(table.draft.item.title))
+        place = with_note(village.name, village.slug)
+        title = side_by_side(place, translate_term(table.draft.item.title))
         series.setdefault(title, []).append(table)
     return series
 
@@ -289,7 +299,7 @@ def _gap_lines(report: ImportReport) -> Iterator[str]:
             if period not in known and not stored_file(folder, period.text).exists():
                 missing.append(period)
         if missing:
-            yield _("{title}: {periods}").format(title=title, periods=_period_ranges(missing))
+            yield with_label(title, _period_ranges(missing))
 
 
 def _period_ranges(periods: Sequence[Period]) -> str:
@@ -300,4 +310,4 @@ def _period_ranges(periods: Sequence[Period]) -> str:
             runs[-1][1:] = [period]
         else:
             runs.append([period])
-    return _(", ").join("～".join(period.text for period in run) for run in runs)
+    return join_list("～".join(period.text for period in run) for run in runs)

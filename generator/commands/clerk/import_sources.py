@@ -11,7 +11,7 @@ import click
 
 from generator.commands.terminal import warn
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext, with_note
 from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.village import Village
 from generator.importer.folders.sort_files import FolderFile
@@ -71,7 +71,7 @@ def unread_in(paths: Sequence[Path], files: Sequence[Path]) -> list[str]:
 
 def _with_reason(name: str, reason: str) -> str:
     name = mask_digits(printable(name))
-    return _("{name} ({reason})").format(name=name, reason=reason) if reason else name
+    return with_note(name, reason) if reason else name
 
 
 def _importable_files(folder: Path) -> list[Path]:
@@ -98,7 +98,7 @@ def _importable_files(folder: Path) -> list[Path]:
             "name a file explicitly to import it",
             len(others),
         )
-        names = _(", ").join(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
+        names = join_list(others[:_MAX_NAMES_LISTED]) + ("…" if len(others) > _MAX_NAMES_LISTED else "")
         warn(text.format(path=printable(str(folder)), count=len(others), names=names))
     return imported
 

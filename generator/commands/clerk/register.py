@@ -16,7 +16,7 @@ from generator.commands.arguments import (
 )
 from generator.commands.common_options import DateParam, root_option
 from generator.commands.terminal import say
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.period import stem_of
@@ -141,6 +141,6 @@ def _record_meant(package: Package, item: str, stem: str, kind: str) -> str:
         )
     if len(stems) > 1 and stem not in stems:
         raise click.UsageError(
-            _("This period has several records; choose one: {names}").format(names=_(", ").join(stems))
+            _("This period has several records; choose one: {names}").format(names=join_list(stems))
         )
     return stems[0] if len(stems) == 1 else stem

@@ -10,7 +10,7 @@ from generator.commands.common_options import china_now, root_option
 from generator.commands.terminal import say, warn
 from generator.core.config.people import EVERYWHERE
 from generator.core.git.repository import GitRefusedError
-from generator.core.language import N_, _, for_user
+from generator.core.language import N_, _, for_user, join_list
 from generator.desk.admission.by_administrator import AdmittedAt, admit_as_administrator
 from generator.desk.submissions.admission_request import read_request
 from generator.desk.submissions.record_roots import RecordRoots
@@ -40,7 +40,7 @@ def admit(code: str, root: Path, is_confirmed: bool, is_offline: bool) -> None:
         county = walk_county(record_roots.open())
         titles = {place.folder: place.name for place in county.townships}
         titles |= {place.folder: place.name for place in county.villages} | {EVERYWHERE: _("Whole county")}
-        places = _(", ").join(titles.get(place, place) for place in request.person.places)
+        places = join_list(titles.get(place, place) for place in request.person.places)
         text = _("{role} has applied to be a reviewer for {places}; the check number is {number}")
         say(text.format(role=request.person.role, places=places, number=request.check_number))
         if not is_confirmed and not click.confirm(

@@ -20,7 +20,7 @@ from generator.commands.arguments import resolve_township, resolve_village
 from generator.commands.common_options import DateParam, root_option
 from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list, with_hint
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 
@@ -147,7 +147,7 @@ def _replace_villages(
     except ChangeError as error:
         raise click.UsageError(str(error)) from None
     _write(config, files)
-    names = _(", ").join([*(new.name for new in new_villages), *(village.name for village in existing)])
+    names = join_list([*(new.name for new in new_villages), *(village.name for village in existing)])
     for village in closing:
         message = _(
             "{old} ({slug}/) is succeeded by {names} from {day}. "
@@ -171,7 +171,7 @@ def _write(config: CountyConfig, files: Mapping[Path, bytes]) -> None:
     if errors:
         raise click.UsageError(
             _("Nothing was changed, because the change would cause an error: {problem}").format(
-                problem=errors[0].message + _(". ") + errors[0].hint
+                problem=with_hint(errors[0].message, errors[0].hint)
             )
         )
     for path in files:

@@ -11,7 +11,7 @@ from generator.core.config.settings import Settings
 from generator.core.git.hooks.install_hooks import add_missing_hooks, lacks_hooks
 from generator.core.git.remote.receipt_refs import GATE
 from generator.core.git.run_git import git_output
-from generator.core.language import _
+from generator.core.language import _, join_list
 
 
 def ensure_hooks(root: Path, settings: Settings) -> None:
@@ -35,6 +35,6 @@ def ensure_hooks(root: Path, settings: Settings) -> None:
             "were kept and do not scan for personal data: {names}. "
             "To run both, use cunwu privacy install-hook"
         )
-        warn(message.format(names=_(", ").join(foreign)))
+        warn(message.format(names=join_list(foreign)))
     else:
         warn(_("Installed the git hooks that scan this clone's commits and pushes for personal data"))

@@ -15,7 +15,7 @@ import click
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import N_, _, for_user, ngettext, pgettext, translate_term
+from generator.core.language import N_, _, for_user, join_list, ngettext, pgettext, translate_term, with_note
 from generator.core.values.item import DisclosureItem
 from generator.core.values.names import names_in
 from generator.publish.builder.config_cache import current_config
@@ -40,16 +40,12 @@ def items(root: Path, form: str) -> None:
         say(json.dumps(named, ensure_ascii=False, indent=1))
         return
     for entry in entries:
-        rows = _(", ").join(map(str, entry["institutions"]))
+        rows = join_list(map(str, entry["institutions"]))
         extra = _(", covers governance practice no. {rows}").format(rows=rows) if rows else ""
         if entry["name"] == config.catalogue.register.name:
             extra += _("; the register, not counted as an item")
         words = entry["category"] + pgettext("clauses", ", ") + entry["cadence"] + extra
-        say(
-            entry["name"]
-            + "  "
-            + _("{place} ({words})").format(place=translate_term(entry["title"]), words=words)
-        )
+        say(entry["name"] + "  " + with_note(translate_term(entry["title"]), words))
     say(
         ngettext("{count} item in total", "{count} items in total", len(config.catalogue.latest())).format(
             count=len(config.catalogue.latest())

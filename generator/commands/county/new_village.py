@@ -18,7 +18,7 @@ from generator.commands.terminal import say
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import county_language
 from generator.core.git.init_repository import commit_new_files
-from generator.core.language import N_, _, ngettext
+from generator.core.language import N_, _, ngettext, with_hint
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.finding import Finding, Place, SetupError
@@ -130,7 +130,7 @@ def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillageP
         raise click.UsageError(_("This slug or code is already used by {village}").format(village=page))
     if not FOLDER.fullmatch(village.slug):
         finding = Finding.of("folder-name", Place(""), name=village.slug)
-        raise click.UsageError(finding.message + _(". ") + finding.hint)
+        raise click.UsageError(with_hint(finding.message, finding.hint))
     if problem := name_problem(village.name, village.township, county):
         raise click.UsageError(problem)
     return VillagePlan(villages=(village,))
@@ -158,7 +158,7 @@ def _write(plan: VillagePlan, config: CountyConfig, county: County, first_day: d
             write_atomic(content / name, text)
         for finding in walk_county(config).findings:
             if finding not in county.findings:
-                raise click.UsageError(finding.message + _(". ") + finding.hint)
+                raise click.UsageError(with_hint(finding.message, finding.hint))
     except BaseException:
         # A half-written village would block the next attempt.
         for folder in folders:

@@ -13,7 +13,7 @@ from generator.core.config.code_owners import FORMS, code_owners
 from generator.core.config.county_language import county_language
 from generator.core.config.engine_version import LOCK
 from generator.core.config.people import load_staff
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
 
@@ -47,7 +47,7 @@ def owners(form: str | None, root: Path, output: Path | None) -> None:
     if unknown:
         warn(
             _("These places are listed but do not exist in content: {places}").format(
-                places=_(", ").join(unknown)
+                places=join_list(unknown)
             )
         )
         raise SystemExit(1)

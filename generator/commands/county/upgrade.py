@@ -32,7 +32,7 @@ from generator.commands.county.upgrade_theme import copy_deletions, template_fai
 from generator.commands.terminal import say
 from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import engine_version
-from generator.core.language import N_, _, ngettext, pgettext, translate_message
+from generator.core.language import N_, _, join_clauses, ngettext, translate_message
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import SetupError
 from generator.importer.staging.shorten_records import shorten_county
@@ -247,7 +247,7 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
     for table in records.reread:
         totals = zip((_("income"), _("expense"), _("Amount")), table.logged, table.now, strict=True)
         changes = (f"{name} {before:,.2f} → {now:,.2f}" for name, before, now in totals if before != now)
-        yield "  " + table.path + " " + pgettext("clauses", ", ").join(changes)
+        yield "  " + table.path + " " + join_clauses(changes)
     if records.to_review:
         yield _(
             "This version may read these village rules and vote tallies differently. You do not need "

@@ -18,7 +18,7 @@ from generator.commands.terminal import TERMINAL, say, warn
 from generator.core.config.staff_language import staff_language
 from generator.core.git.run_git import git_output
 from generator.core.git.ssh_signatures import Signer
-from generator.core.language import N_, _, for_user, in_user_language, ngettext, translate_message
+from generator.core.language import N_, _, for_user, in_user_language, join_list, ngettext, translate_message
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.language.findings.record_findings import RENEW_COMMITMENT
 from generator.core.system.relative_paths import is_below
@@ -310,7 +310,7 @@ def _purge_request(
     if missing:
         raise PurgeRefusedError(
             _("Specify {options}, which will be included in the purge record").format(
-                options=_(", ").join(missing)
+                options=join_list(missing)
             )
         )
     assert kind
@@ -355,7 +355,7 @@ def _found_lines(matches: SearchResult) -> Iterator[str]:
     if matches.shared:
         yield "  " + _(
             "These files have the same content as the removed files but will be kept: {files}"
-        ).format(files=_(", ").join(matches.shared))
+        ).format(files=join_list(matches.shared))
     yield from _unread_lines(matches)
 
 
@@ -378,14 +378,14 @@ def _unedited_lines(matches: SearchResult) -> Iterator[str]:
             "Matches in old content that is not on any branch but is still in the repository: {count}"
         ).format(count=matches.loose)
     if matches.notes:
-        yield "  " + _("git's own files: {files}").format(files=_(", ").join(matches.notes))
+        yield "  " + _("git's own files: {files}").format(files=join_list(matches.notes))
     if matches.chained:
         line = _(
             "The content also appears in the publication log or an earlier purge record (as a file name, "
             "account or purge reason). "
             "These files are left unchanged, because editing them would make them unverifiable: {files}"
         )
-        yield "  " + line.format(files=_(", ").join(matches.chained))
+        yield "  " + line.format(files=join_list(matches.chained))
 
 
 def _path_lines(locations: Mapping[str, tuple[str, ...]], heading: str) -> Iterator[str]:
@@ -399,11 +399,11 @@ def _unread_lines(matches: SearchResult) -> Iterator[str]:
     if matches.unread:
         yield _(
             "Could not be checked; please check by hand and remove any affected files with --file: {files}"
-        ).format(files=_(", ").join(matches.unread))
+        ).format(files=join_list(matches.unread))
 
 
 def _first_few(names: tuple[str, ...]) -> str:
-    text = _(", ").join(names[:_MAX_LISTED]) or _("None")
+    text = join_list(names[:_MAX_LISTED]) or _("None")
     if len(names) > _MAX_LISTED:
         text += _(" and more, {count} in total").format(count=len(names))
     return text

@@ -32,7 +32,7 @@ from generator.admin.server.server_state import read_state
 from generator.commands.terminal import say, warn
 from generator.core.git.remote.passwords import without_password
 from generator.core.git.remote.push_outcome import NOT_BACKED_UP
-from generator.core.language import N_, _, join_texts, ngettext
+from generator.core.language import N_, _, join_texts, ngettext, with_hint
 from generator.core.system.server_user import give_folders, owner_of, run_as, would_leave_root_files
 from generator.core.values.finding import HaltError, SetupError
 from generator.publish.storage.release_folders import CURRENT
@@ -132,7 +132,7 @@ def backup(repository: Path, place: str, if_erased: bool, forget: str = "") -> N
         warn(join_texts("\n  ", (text.format(count=len(done.damaged), days=KEPT_DAYS), *done.damaged)))
     say(read_back_text(done.parts))
     for diagnosis in former_readings(state):
-        warn(diagnosis.message + _(". ") + diagnosis.advice)
+        warn(with_hint(diagnosis.message, diagnosis.advice))
 
 
 def back_up_as_owner(repository: Path, destination: str) -> None:

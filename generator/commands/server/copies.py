@@ -9,7 +9,7 @@ import click
 from generator.admin.health.mirror_health import mirror_readings
 from generator.commands.common_options import root_option
 from generator.commands.terminal import say
-from generator.core.language import N_, _, join_texts
+from generator.core.language import N_, _, join_list, join_texts
 from generator.core.system.server_user import require_owner
 from generator.publish.mirrors.bucket_keys import delete_keys, environment_keys, store_keys
 from generator.publish.mirrors.known_mirrors import (
@@ -73,7 +73,7 @@ def _mirror_named(target: Path, name: str, endpoint: str | None) -> KnownMirror:
             _("No such copy is registered. To list the copies: cunwu copies {target}").format(target=target)
         )
     if len(matches) > 1:
-        endpoints = _(", ").join(repr(mirror.endpoint) for mirror in matches)
+        endpoints = join_list(repr(mirror.endpoint) for mirror in matches)
         raise click.UsageError(
             _("Several buckets have this name. Add --endpoint: {endpoints}").format(endpoints=endpoints)
         )

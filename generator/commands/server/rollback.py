@@ -17,7 +17,7 @@ from generator.commands.server.publish_common import (
     sign_option,
 )
 from generator.commands.terminal import TERMINAL, say
-from generator.core.language import N_, _, ngettext
+from generator.core.language import N_, _, join_list, ngettext
 from generator.core.system.disk_errors import publish_disk_errors
 from generator.core.system.server_user import require_owner
 from generator.core.values.publication_log import NAME as LOG
@@ -95,7 +95,7 @@ def rollback(
                 "{count} expired lists were restored without names, "
                 "because the display period has ended: {villages}",
                 result.withdrawal.lists,
-            ).format(count=result.withdrawal.lists, villages=_(", ").join(result.withdrawal.villages))
+            ).format(count=result.withdrawal.lists, villages=join_list(result.withdrawal.villages))
         )
     print_publication(result.publication, TERMINAL)
     say(

@@ -22,7 +22,7 @@ from generator.check.arithmetic.derived_amounts import closing_amounts
 from generator.check.calendar.obligations import nil_lines
 from generator.check.derived_cells import complete_package
 from generator.check.figures import money, series_prefix
-from generator.core.language import N_, _, join_texts, pgettext
+from generator.core.language import N_, _, as_aside, join_clauses, join_texts, pgettext
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, Resource
 from generator.read.editing.written_closings import written_closings
@@ -58,7 +58,7 @@ class LaterChange(NamedTuple):
     @property
     def titled_text(self) -> str:
         """Return the table's title, with the change in brackets."""
-        return self.resource.title + _(" ({place})").format(place=self.text)
+        return self.resource.title + as_aside(self.text)
 
     @property
     def notice(self) -> str:
@@ -140,7 +140,7 @@ def _flow_lines(old: Resource, new: Resource) -> Iterator[str]:
         )
         changes = [_figure_text(*figure) for figure in figures if figure[1] != figure[2]]
         if changes:
-            yield account_prefix(new, now) + pgettext("clauses", ", ").join(changes)
+            yield account_prefix(new, now) + join_clauses(changes)
 
 
 def _figure_text(label: str, was: Decimal, now: Decimal) -> str:

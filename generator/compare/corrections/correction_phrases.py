@@ -23,7 +23,7 @@ from generator.compare.corrections.moved_money import is_sum_of_rows
 from generator.compare.corrections.row_reasons import RowReason
 from generator.compare.diff.book_titles import title_with_book
 from generator.compare.diff.meaning_phrases import changed_total
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_list, pgettext, with_note
 from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import in_current_language
 from generator.core.values.fixed_reasons import worded_reason
@@ -49,7 +49,7 @@ def authors_text(logged: str) -> str:
     """Return the authors of a change in words, given their names in the publication log."""
     phrases = {"account": _("pushed by account {name}"), "key": _("signed by key {name}")}
     authors = (author.partition(":") for author in logged.split(",") if author)
-    return _(", ").join(
+    return join_list(
         phrases[kind].format(name=name) if kind in phrases else _("also commits of unknown origin")
         for kind, _colon, name in authors
     )
@@ -147,7 +147,7 @@ def shown_lines(correction: Correction, *, is_neutral: bool = False) -> Iterator
 def withdrawn_text(money: Decimal, measure: str = "") -> str:
     """Return a sentence with the total amount of a removed record; ``measure`` says what was added up."""
     text = _("The amounts in this record come to ¥{amount}").format(amount=f"{money:,.2f}")
-    return _("{sum} ({measure})").format(sum=text, measure=measure) if measure else text
+    return with_note(text, measure) if measure else text
 
 
 def deleted_measure(correction: Correction) -> str:

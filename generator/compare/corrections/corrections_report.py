@@ -17,7 +17,7 @@ from generator.compare.corrections.worded_corrections import (
     joined_entries,
     worded_entries,
 )
-from generator.core.language import _, for_user, join_texts, ngettext, pgettext
+from generator.core.language import _, as_aside, for_user, join_list, join_texts, ngettext, pgettext
 from generator.core.language.json_wording import worded_json
 from generator.core.language.languages import ENGLISH
 from generator.core.language.report_lines import report_text
@@ -35,7 +35,7 @@ def corrections_text(corrections: CountyCorrections) -> str:
     for number, entry in enumerate(entries, start=1):
         if number in headings:
             lines += ["", headings[number]]
-        kind = _(" ({place})").format(place=entry.kind)
+        kind = as_aside(entry.kind)
         lines += ["", f"{number}. {entry.amount}  {entry.village} {entry.title}{kind}"]
         details = (*entry.rows, reason_line(entry.why), _origin_text(entry), *_timing_notes(entry))
         lines += [f"   {line}" for line in details if line]
@@ -291,7 +291,7 @@ def _new_heading(corrections: CountyCorrections) -> str:
 
 def _origin_text(entry: WordedCorrection) -> str:
     """Return when, by whom and in which commit a correction was made."""
-    commits = _(", ").join(entry.commits) or entry.commit
+    commits = join_list(entry.commits) or entry.commit
     commit = _("Commit {commit}").format(commit=commits) if entry.commit else ""
     reviewed = _("reviewed by {role}").format(role=entry.reviewed) if entry.reviewed else ""
     claimed = entry.claimed if entry.claimed != entry.day else ""

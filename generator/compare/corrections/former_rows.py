@@ -10,7 +10,7 @@ from generator.compare.changes.rows.file_diff import FileChanges, TableChange
 from generator.compare.changes.rows.manual_changes import largest_of
 from generator.compare.changes.rows.refiled_rows import row_count
 from generator.compare.corrections.correction_kinds import Correction
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 
 # The number of rows listed for one table. A phone must still be able to open the page.
 MOST_FORMER_ROWS = 500
@@ -52,7 +52,7 @@ def successor_lines(correction: Correction) -> Iterator[str]:
     if withdrawal is None or not correction.has_successor:
         return
     distinct = dict.fromkeys(successor.title for successor in withdrawal.successors)
-    titles = _(", ").join(_successor_title(title, correction) for title in distinct)
+    titles = join_list(_successor_title(title, correction) for title in distinct)
     if withdrawal.refiled:
         yield ngettext(
             "{count} row was moved unchanged to {titles}",

@@ -18,7 +18,7 @@ from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.changes.rows.text_table import ZERO, are_readable, cell_number
 from generator.compare.corrections.correction_kinds import Correction, Edit, RowPlace, row_place
-from generator.core.language import _
+from generator.core.language import join_statements
 from generator.read.record_path import RecordPath
 
 _Label = TypeVar("_Label", bound=Hashable)
@@ -142,7 +142,7 @@ def _with_reason(correction: Correction, cells: set[tuple[RowPlace, str]], reaso
     if lent == edits:
         return correction
     reasons = [correction.reason] if reason in correction.reason else [correction.reason, reason]
-    return replace(correction, edits=lent, reason=_("; ").join(filter(None, reasons)))
+    return replace(correction, edits=lent, reason=join_statements(filter(None, reasons)))
 
 
 def _edits_of_one_commit(correction: Correction) -> Iterator[Edit]:

@@ -20,7 +20,7 @@ from generator.compare.corrections.correction_kinds import (
     CorrectionKind,
 )
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.resource import UNREGISTERED, Package, Publication, RegisterKind
 from generator.read.record_path import RecordPath, parse_record_path
 
@@ -180,5 +180,5 @@ def _with_explanation(correction: Correction, by_commit: Mapping[str, Publicatio
             reason = separator.join(filter(None, (reason, line.note)))
     reviewers = dict.fromkeys(line.reviewed_by for line in lines if line.reviewed_by != UNREGISTERED)
     is_reviewed = len(lines) >= len(correction.commits) and all(reviewers)
-    reviewed = correction.reviewed or (_(", ").join(reviewers) if is_reviewed else "")
+    reviewed = correction.reviewed or (join_list(reviewers) if is_reviewed else "")
     return replace(correction, reason=reason, reviewed=reviewed, edits=edits)

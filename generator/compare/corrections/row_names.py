@@ -10,7 +10,7 @@ from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import RowAt
 from generator.compare.corrections.cell_values import heading_text, value_text
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_clauses, with_qualifier
 from generator.read.formats.cells.article_numbers import UNNUMBERED
 from generator.subjects.rules.article import articles_in_records, citations
 
@@ -114,4 +114,4 @@ def has_public_numbers(table: TableChange) -> bool:
 def _qualified(text: str, qualifiers: Sequence[str]) -> str:
     if not qualifiers:
         return text
-    return _("{text} ({qualifiers})").format(text=text, qualifiers=pgettext("clauses", ", ").join(qualifiers))
+    return with_qualifier(text, join_clauses(qualifiers))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from generator.compare.corrections.correction_kinds import Correction, RowPlace
-from generator.core.language import _
+from generator.core.language import join_statements
 
 
 class RowReason(NamedTuple):
@@ -33,4 +33,4 @@ class RowReasons:
         if not all(reason in self._whole.text for reason in reasons):
             # If the combined reason was masked, keep it: the reasons of the single edits are not masked.
             return self._whole
-        return RowReason(_("; ").join(reasons), row in self._silent_rows)
+        return RowReason(join_statements(reasons), row in self._silent_rows)

@@ -22,7 +22,7 @@ from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.row_names import ArticleNames, RowNames, has_public_numbers
 from generator.compare.diff.diff_phrases import UnitFormat, unit_after
 from generator.compare.diff.diff_text import edits_text
-from generator.core.language import _, pgettext, translate_message, translate_term
+from generator.core.language import _, join_clauses, translate_message, translate_term, with_label
 from generator.core.language.translate import current_language
 from generator.core.values.item import Field
 
@@ -130,7 +130,7 @@ class _RowWording:
             if name in (LIST_DIGEST, translate_message(LIST_DIGEST)):
                 return _("Entries on the list changed; the people affected are not named here")
             values = self._values(name, *(cell.before for cell in changed), row.cells[-1])
-            return _("{row}: {cells}").format(row=self._heading(name), cells=values)
+            return with_label(self._heading(name), values)
         filled = self._filled(row)
         changed = self._public(changed)
         if [cell.column for cell in changed or filled] == [self._article_text]:
@@ -143,9 +143,7 @@ class _RowWording:
             parts = [self._values(amount.column, amount.before, amount.after)]
         else:
             parts = list(map(self._change, changed))
-        return _("{row}: {cells}").format(
-            row=self._names.of(row), cells=pgettext("clauses", ", ").join(parts)
-        )
+        return with_label(self._names.of(row), join_clauses(parts))
 
     def compared(self, row: RowAt, changed: Sequence[CellChange]) -> list[ComparedValue]:
         """Return the old and new values that ``sentence`` quotes for a changed row."""

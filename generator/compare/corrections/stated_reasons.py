@@ -38,7 +38,7 @@ from generator.compare.corrections.lent_reasons import (
     money_edits,
 )
 from generator.compare.versions.timeline import FileVersion
-from generator.core.language import _
+from generator.core.language import join_list, join_statements
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.mapping_versions import (
     as_committed,
@@ -98,10 +98,10 @@ def with_commits(
     reasons = dict.fromkeys(version.reason for version in current if version.reason)
     return replace(
         correction,
-        role=_(", ").join(roles),
+        role=join_list(roles),
         roles=roles,
-        reason=_("; ").join(reasons),
-        reviewed=_(", ").join(reviewers) if all(reviewers) else "",
+        reason=join_statements(reasons),
+        reviewed=join_list(reviewers) if all(reviewers) else "",
         commit=versions[-1].authored.short,
         claimed=versions[-1].authored.day,
         authored=tuple(dict.fromkeys(version.authored.id for version in versions)),

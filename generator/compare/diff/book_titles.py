@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_texts, translate_term, with_period, with_term
 from generator.core.values.book_kinds import AccountKind, OwnerKind
 from generator.core.values.resource import BOOK_SLUG
 from generator.read.folders.stored_files import book_path, record_stem
@@ -18,8 +18,8 @@ def title_with_book(subject: RecordPath) -> str:
     item = subject.item
     if item is None or not (book := named_book(subject.path)):
         return subject.title
-    what = _("{name} ({unit})").format(name=item.shown_title, unit=book)
-    return _("{what}, {period}").format(period=subject.period.title, what=what)
+    what = with_term(item.shown_title, book)
+    return with_period(what, subject.period.title)
 
 
 def named_book(path: str) -> str:

@@ -11,7 +11,15 @@ from generator.compare.changes.rows.match_columns import ColumnMatch
 from generator.compare.changes.rows.running_numbers import step_between
 from generator.compare.changes.rows.table_diff import CellChange, RowAt, TableDiff
 from generator.compare.changes.rows.text_table import CompareProblem
-from generator.core.language import _, glossed, ngettext, pgettext, translate_again, translate_term
+from generator.core.language import (
+    _,
+    glossed,
+    join_clauses,
+    ngettext,
+    pgettext,
+    translate_again,
+    translate_term,
+)
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.book_names import book_name
 from generator.core.values.item import TableSchema
@@ -73,7 +81,7 @@ def filled_cells(row: RowAt, difference: TableDiff) -> str:
     """Return a row's cells as text, without its key and its empty cells."""
     cells = zip(difference.columns.names, row.cells, strict=True)
     parts = [named_cell(name, cell) for name, cell in cells if cell and name not in difference.key]
-    return pgettext("clauses", ", ").join(parts)
+    return join_clauses(parts)
 
 
 def column_lines(columns: ColumnMatch) -> Iterator[str]:
@@ -97,7 +105,7 @@ def renumbered_lines(cells: Iterable[CellChange]) -> Iterator[str]:
         else:
             runs.append([cell])
     for column, runs in columns.items():
-        listed = pgettext("clauses", ", ").join(map(_run_text, runs[:_MOST_RUNS]))
+        listed = join_clauses(map(_run_text, runs[:_MOST_RUNS]))
         if len(runs) > _MOST_RUNS:
             listed = _("{rows} and others, {count} in total").format(rows=listed, count=len(runs))
         yield _("{column} renumbered: {numbers}").format(column=translate_term(column), numbers=listed)
@@ -119,7 +127,7 @@ def counts_text(added: int, removed: int, changed: int) -> str:
         parts.append(ngettext("{count} row deleted", "{count} rows deleted", removed).format(count=removed))
     if changed:
         parts.append(ngettext("{count} row changed", "{count} rows changed", changed).format(count=changed))
-    return pgettext("clauses", ", ").join(parts)
+    return join_clauses(parts)
 
 
 def moves_text(moves: Iterable[AmountChange], in_unit: UnitFormat = unit_after) -> str:
@@ -134,7 +142,7 @@ def moves_text(moves: Iterable[AmountChange], in_unit: UnitFormat = unit_after) 
             moved = f"{move.moved:,.2f}" if move.unit == _MONEY else f"{move.moved:,f}"
             part += _(" (total movement {moved})").format(moved=in_unit(moved, move.unit).strip())
         parts.append(part)
-    return pgettext("clauses", ", ").join(parts)
+    return join_clauses(parts)
 
 
 def series_name(series: str) -> str:

@@ -22,7 +22,16 @@ from generator.compare.diff.diff_phrases import (
     unit_after,
 )
 from generator.compare.diff.meaning_phrases import meaning_lines
-from generator.core.language import _, glossed, join_texts, ngettext, pgettext, translate_term
+from generator.core.language import (
+    _,
+    glossed,
+    join_clauses,
+    join_list,
+    join_statements,
+    join_texts,
+    ngettext,
+    translate_term,
+)
 
 
 def comparison_lines(comparison: SnapshotDiff) -> Iterator[str]:
@@ -88,7 +97,7 @@ def change_notes(change: RecordChange) -> Iterator[str]:
             change.refiled,
         ).format(
             count=change.refiled,
-            titles=_(", ").join(successor.path.rpartition("/")[2] for successor in change.successors),
+            titles=join_list(successor.path.rpartition("/")[2] for successor in change.successors),
         )
     if change.unshown or change.kind is ChangeKind.UNSHOWN:
         yield _("Values changed that the site does not show")
@@ -111,7 +120,7 @@ def edits_text(table: TableChange, in_unit: UnitFormat = unit_after) -> str:
         moves_text(manual.moves, in_unit),
         _unreadable_text(manual.unreadable),
     )
-    return _("; ").join(filter(None, parts))
+    return join_statements(filter(None, parts))
 
 
 def _unreadable_text(count: int) -> str:
@@ -154,7 +163,7 @@ def edited_row_lines(table: TableChange) -> Iterator[str]:
             values = " → ".join(map(glossed, (*(cell.before for cell in cells), row.cells[-1])))
         else:
             label = row_label(row, table.difference, table.schema)
-            values = _("; ").join(map(cell_text, cells)) or filled_cells(row, table.difference)
+            values = join_statements(map(cell_text, cells)) or filled_cells(row, table.difference)
         yield whole.get(kind, _("Changed {label}: {cells}")).format(label=label, cells=values)
 
 
@@ -180,7 +189,7 @@ def summary_lines(comparison: SnapshotDiff) -> Iterator[str]:
             table.entered.unreadable for file in comparison.files for table in file.changes.tables
         )
         parts = filter(None, (moves_text(moves), _unreadable_text(unreadable)))
-        yield _("Amounts changed: {moves}").format(moves=_("; ").join(parts))
+        yield _("Amounts changed: {moves}").format(moves=join_statements(parts))
     has_meanings = any(file.change and file.change.meanings for file in comparison.files)
     # The amount is left out only if the line above already states it, as the change of a single column.
     is_stated = not has_meanings and [comparison.amount] == [move.moved for move in moves]
@@ -225,7 +234,7 @@ def _overall_counts(comparison: SnapshotDiff) -> str:
     if list_count:
         wording = ngettext("{count} list affected", "{count} lists affected", list_count)
         lists = wording.format(count=list_count)
-    return pgettext("clauses", ", ").join(filter(None, (rows, lists))) or _("no rows changed directly")
+    return join_clauses(filter(None, (rows, lists))) or _("no rows changed directly")
 
 
 def largest_text(largest: LargestChange) -> str:

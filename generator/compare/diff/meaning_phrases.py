@@ -23,7 +23,7 @@ from generator.compare.changes.meanings import (
     TotalsChanged,
 )
 from generator.compare.changes.rows.redaction import redact_text
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_list, ngettext, pgettext, translate_term, with_note, with_term
 from generator.core.language.translate import in_current_language
 from generator.core.values.book_names import book_name
 
@@ -87,9 +87,9 @@ def _sentence(meaning: Meaning, names: list[str]) -> str:
     if isinstance(meaning, RulesReplaced):
         return _replaced_rules(names)
     if isinstance(meaning, LeftOffice):
-        return _("No longer listed as in office: {names}").format(names=_(", ").join(names))
+        return _("No longer listed as in office: {names}").format(names=join_list(names))
     if isinstance(meaning, EnteredOffice):
-        return _("Now listed as in office: {names}").format(names=_(", ").join(names))
+        return _("Now listed as in office: {names}").format(names=join_list(names))
     assert isinstance(meaning, BatchRefiled)
     text = _("A payment of ¥{amount} was refiled: {old} → {new}").format(
         amount=f"{meaning.total:,.2f}", old=names[0], new=names[1]
@@ -97,7 +97,7 @@ def _sentence(meaning: Meaning, names: list[str]) -> str:
     if meaning.recipients is None:
         return text
     rows = ngettext("{count} row in the list", "{count} rows in the list", meaning.recipients)
-    return _("{sum} ({measure})").format(sum=text, measure=rows.format(count=meaning.recipients))
+    return with_note(text, rows.format(count=meaning.recipients))
 
 
 def _replaced_rules(editions: list[str]) -> str:
@@ -114,7 +114,7 @@ def stated_book(name: str) -> str:
 
 def _column(name: str, unit: str) -> str:
     title = translate_term(name)
-    return _("{name} ({unit})").format(name=title, unit=translate_term(unit)) if unit else title
+    return with_term(title, translate_term(unit)) if unit else title
 
 
 def _added_book(book: BookAdded, name: str) -> str:

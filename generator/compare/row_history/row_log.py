@@ -32,7 +32,7 @@ from generator.compare.row_history.referred_rows import asked_reference, row_ref
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import Timeline, VillageHistory
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, translate_message
+from generator.core.language import _, join_statements, translate_message
 from generator.core.system.cache_database import CacheDatabase
 from generator.core.values.resource import Package, without_lists
 from generator.core.values.spoken_references import is_sayable
@@ -187,7 +187,7 @@ def _unknown_row(
         )
     where = village.name + " " + asked[0].title if len(asked) == 1 else village.name
     missing = _("The history of {where} has no “{row}”").format(where=where, row=redact_text("".join(row)))
-    return UnknownRowError(_("; ").join((missing, *notes)))
+    return UnknownRowError(join_statements((missing, *notes)))
 
 
 def _shallow_roots(timeline: Timeline) -> set[str]:

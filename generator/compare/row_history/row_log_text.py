@@ -9,7 +9,7 @@ from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.diff.diff_phrases import cell_text, named_cell
 from generator.compare.row_history.record_log import ChangeDict
 from generator.compare.row_history.row_log import RowLog, VersionDict
-from generator.core.language import _, glossed, join_texts, pgettext, translate_term
+from generator.core.language import _, glossed, join_clauses, join_texts, translate_term
 
 
 def row_log_lines(log: RowLog) -> Iterator[str]:
@@ -58,9 +58,7 @@ def version_lines(version: VersionDict) -> Iterator[str]:
     if version["kind"] in ("changed", "renumbered"):
         yield from map(cell_text, cells)
     else:
-        yield pgettext("clauses", ", ").join(
-            named_cell(cell.column, cell.before or cell.after) for cell in cells
-        )
+        yield join_clauses(named_cell(cell.column, cell.before or cell.after) for cell in cells)
     if version["reason"] or version["kind"] in ("changed", "removed"):
         yield _("Reason: {reason}").format(reason=version["reason"] or _("No reason given"))
     reviewed = version["reviewed"] and _("reviewed by {role}").format(role=version["reviewed"])

@@ -13,7 +13,7 @@ from typing import Any, NoReturn
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlText
-from generator.core.language import N_, WORDING, _, join_texts, pgettext, translate_message
+from generator.core.language import N_, WORDING, _, join_list, join_texts, pgettext, translate_message
 from generator.core.values.finding import SetupError
 from generator.core.values.setup_errors import noting
 from generator.core.values.size_limits import oversized_finding
@@ -213,7 +213,7 @@ class Section:
         """Return the text at ``key``, which must be one of ``allowed``."""
         value = self.text(key, default)
         if value not in allowed:
-            problem = _("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed))
+            problem = _("Only these are allowed: {allowed}").format(allowed=join_list(allowed))
             return self._fall_back(problem, key, default)
         return value
 
@@ -221,7 +221,7 @@ class Section:
         """Return the list of texts at ``key``, each one of ``allowed``."""
         values = self.texts(key)
         if any(value not in allowed for value in values):
-            self.report(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(allowed)), key)
+            self.report(_("Only these are allowed: {allowed}").format(allowed=join_list(allowed)), key)
             return tuple(value for value in values if value in allowed)
         return values
 

@@ -15,7 +15,7 @@ from generator.core.config.catalogue.statutes import Statutes, load_statutes
 from generator.core.config.rule_files import RuleFiles, uses_built_in
 from generator.core.config.settings import DOORS, Settings, load_settings
 from generator.core.config.translations import load_languages, with_usual_title
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.languages import Language
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import SetupError
@@ -53,7 +53,7 @@ def load_institutions(root: Path, catalogue: Catalogue) -> tuple[Institution, ..
         entry.close()
         missing = [item for item in institution.items if item not in item_names]
         if missing or not institution.items:
-            entry.fail(_("There is no disclosure item “{item}”").format(item=_(", ").join(missing)), "items")
+            entry.fail(_("There is no disclosure item “{item}”").format(item=join_list(missing)), "items")
         if institution.row in by_row:
             entry.fail(_("Row {row} appears twice").format(row=institution.row), "row")
         by_row[institution.row] = institution
@@ -214,7 +214,7 @@ def _require_thresholds(settings: Settings, catalogue: Catalogue) -> None:
         if name not in used:
             problem = _("No item uses “{name}”; the allowed values are: {allowed}")
             raise SetupError(
-                problem.format(name=name, allowed=_(", ").join(used)),
+                problem.format(name=name, allowed=join_list(used)),
                 file="site_config/county.yaml",
                 key=f"thresholds.{name}",
             )

@@ -11,7 +11,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list
 from generator.core.language.languages import ASKED, ENGLISH, EXTRA_FACTS, SOURCE, Language
 from generator.core.language.shipped_catalogue import CHINESE_CATALOGUE, LOCALE, read_shipped
 from generator.core.language.translate import LazyText, for_user, reader_reads
@@ -304,7 +304,7 @@ def placeholder_problem(message: str, translation: str) -> str:
     unknown = present - wanted - extra
     missing = set() if present & extra else wanted - present - _OPTIONAL_FACTS.get(message, frozenset())
     if unknown or missing:
-        names = _(", ").join(sorted(f"{{{name}}}" for name in unknown or missing))
+        names = join_list(sorted(f"{{{name}}}" for name in unknown or missing))
         problem = (
             _("The translation has {names}, which the source message does not")
             if unknown

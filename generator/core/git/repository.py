@@ -17,7 +17,7 @@ from generator.core.git.parse_raw_log import read_changes
 from generator.core.git.queries import commit_of
 from generator.core.git.ref_stamp import loose_ref
 from generator.core.git.run_git import git_output, git_text, has_git, run_git, try_git
-from generator.core.language import WordedError, _
+from generator.core.language import WordedError, _, join_list
 from generator.core.values.finding import SetupError
 
 _UNFINISHED_OPERATIONS = (
@@ -296,7 +296,7 @@ class Repository:
                         "The change was committed, but files in the folder were not updated (another program "
                         "may be using them). Close the programs that have these files open, then ask the "
                         "administrator to update them with git restore --staged --worktree: {files}"
-                    ).format(files=_(", ").join(names)),
+                    ).format(files=join_list(names)),
                 )
 
     def is_locked(self) -> bool:

@@ -11,7 +11,7 @@ from collections.abc import Container
 from enum import StrEnum
 from typing import NamedTuple
 
-from generator.core.language import _, pgettext
+from generator.core.language import _, pgettext, with_term
 
 _ENCODED = "xn--"
 _LABELLED = r"(?P<scheme>.*?)-?(?P<label>[0-9]+|(?<=-)[a-z])"
@@ -61,7 +61,7 @@ class BatchName(NamedTuple):
         if self.kind is BatchKind.REGULAR and not self.label:
             return text
         for note in filter(None, (self._kind_note(), self._label_note())):
-            text = _("{name} ({unit})").format(name=text, unit=note)
+            text = with_term(text, note)
         return text
 
     def _kind_note(self) -> str:

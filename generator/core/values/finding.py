@@ -7,7 +7,16 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import StrEnum
 
-from generator.core.language import WORDING, WordedError, _, pgettext, translate_again, translate_message
+from generator.core.language import (
+    WORDING,
+    WordedError,
+    _,
+    join_clauses,
+    translate_again,
+    translate_message,
+    with_hint,
+    with_label,
+)
 from generator.core.language.translate import desk_term, translate_columns, translated_as
 
 
@@ -117,7 +126,7 @@ def _hint(template: str, facts: Mapping[str, object]) -> str:
     hint = own_hint if isinstance(own_hint, str) else translate_message(template).format_map(facts)
     first_hint = facts.get("option_hint") or facts.get("first_hint")
     if isinstance(first_hint, str) and first_hint:
-        return first_hint + _(". ") + hint
+        return with_hint(first_hint, hint)
     return hint
 
 
@@ -142,8 +151,8 @@ class SetupError(WordedError):
         self.line = line
         self.key = key
         parts = (file, _("line {line_number}").format(line_number=line) if line else "", key)
-        where = pgettext("clauses", ", ").join(part for part in parts if part)
-        super().__init__(_("{where}: {problem}").format(where=where, problem=problem) if where else problem)
+        where = join_clauses(part for part in parts if part)
+        super().__init__(with_label(where, problem) if where else problem)
 
 
 class HaltError(SetupError):

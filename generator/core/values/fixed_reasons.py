@@ -11,12 +11,14 @@ from datetime import date
 from enum import StrEnum
 
 from generator.core.language import (
-    _,
+    join_statements,
     join_texts,
+    side_by_side,
     stored_word,
     translate_message,
     translate_term,
     use_language,
+    with_label,
 )
 from generator.core.language.shipped_catalogue import chinese_text
 from generator.core.language.translate import current_language, translated_as
@@ -110,7 +112,7 @@ def reason_stored_as(text: str) -> FixedReason | None:
 
 def following_note(period: Period, item_title: str) -> str:
     """Return the reason of a table whose balances only follow the table of ``period`` and ``item_title``."""
-    title = _("{first} {second}").format(first=period.title, second=translate_term(item_title))
+    title = side_by_side(period.title, translate_term(item_title))
     return translate_message(_FOLLOWING).format(title=title)
 
 
@@ -122,14 +124,14 @@ def worded_reason(stored: str) -> str:
     messages = [_fixed_text(part) or _request_about_row(part) for part in parts]
     if not any(messages):
         return _with_joined_parts(stored)
-    return _("; ").join(message or part for message, part in zip(messages, parts, strict=True))
+    return join_statements(message or part for message, part in zip(messages, parts, strict=True))
 
 
 def _with_joined_parts(stored: str) -> str:
     """Return English reasons that the log has joined with a Chinese semicolon, joined for their reader."""
     if "；" not in stored or re.search(r"[\u4e00-\u9fff]", stored):
         return stored
-    return _("; ").join(stored.split("；"))
+    return join_statements(stored.split("；"))
 
 
 def _fixed_text(text: str) -> str:
@@ -147,7 +149,7 @@ def _request_about_row(text: str) -> str:
     if reason is None:
         return ""
     key = join_texts(" ", map(translate_term, match[1].split(" ")))
-    return _("{row}: {request}").format(row=key, request=reason.text)
+    return with_label(key, reason.text)
 
 
 def _following_text(text: str) -> str:

@@ -10,7 +10,7 @@ from enum import StrEnum
 from itertools import groupby
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_period, with_term
 from generator.core.language.translate import cached_per_language
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.book_names import book_name
@@ -251,7 +251,7 @@ class Resource:
             return text
         name = book_name(self.owner) if self.owner else _("no. {number}").format(number=self.position)
         name = " ".join(map(book_name, self.book_label)) or name
-        return _("{name} ({unit})").format(name=text, unit=name)
+        return with_term(text, name)
 
 
 def in_order_of_parts(resources: Sequence[Resource]) -> Sequence[Resource]:
@@ -279,7 +279,7 @@ def without_lists(resources: Iterable[Resource]) -> list[Resource]:
 
 @cached_per_language(4_096)
 def _titled(period: str, what: str) -> str:
-    return _("{what}, {period}").format(period=period, what=what)
+    return with_period(what, period)
 
 
 @dataclass(frozen=True, slots=True)

@@ -22,7 +22,7 @@ from flask import (
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.language import _, use_language
+from generator.core.language import _, join_list, use_language
 from generator.core.language.embedded_messages import file_with_chinese_messages
 from generator.core.language.translate import ngettext
 from generator.desk.accounts.rights import Action
@@ -183,7 +183,7 @@ def undo(name: str) -> AnyResponse:
         context.originals.drop(submission.name)
     flash(
         _("Withdrawn: {titles}. The earlier content is all still in the records.").format(
-            titles=_(", ").join(submission.titles)
+            titles=join_list(submission.titles)
         )
     )
     tell_of_included(context, submission)

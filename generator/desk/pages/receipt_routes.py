@@ -8,7 +8,7 @@ from flask import Blueprint, Response, redirect, render_template, request, url_f
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.config.county_language import in_county_language
-from generator.core.language import _, join_texts
+from generator.core.language import _, join_list, join_texts, with_hint
 from generator.core.values.receipt import CAPTION_LIMIT, SHA256
 from generator.desk.pages.clerk.submitting.attaching import (
     AT_ONCE,
@@ -177,12 +177,12 @@ def remove(key: str) -> AnyResponse:
         imported.snapshot.config, receipt_target(table, row), digest, table.target.content
     )
     if outcome.has_errors:
-        problems = (entry.message + _(". ") + entry.desk_hint + _(". ") for entry in outcome.findings)
+        problems = (with_hint(entry.message, entry.desk_hint) + _(". ") for entry in outcome.findings)
         raise BadFormError(join_texts(" ", problems))
     context.uploads.put_receipts(
         key, [receipt_change(imported, table, row, entry, outcome) for entry in outcome.added]
     )
-    flash(_("Took off “{caption}”.").format(caption=_(", ").join(entry.caption for entry in outcome.added)))
+    flash(_("Took off “{caption}”.").format(caption=join_list(entry.caption for entry in outcome.added)))
     return redirect(receipts_url(key, table, row.key, "row"))
 
 

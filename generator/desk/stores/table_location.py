@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_texts, translate_term, with_term
 from generator.core.values.book_kinds import group_number
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem
@@ -59,7 +59,7 @@ class TablePath:
         subject = translate_term(scheme or self.item.title)
         if self.item.is_ledger and (group := group_number(self.slug)):
             owner = _("Group {number}").format(number=group)
-            subject = _("{name} ({unit})").format(name=translate_term(self.item.title), unit=owner)
+            subject = with_term(translate_term(self.item.title), owner)
         parts = (self.village.name, self.period.title, subject)
         return join_texts(" ", filter(None, parts))
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from generator.core.git.remote.submission_refs import WAITING
 from generator.core.git.repository import GitRefusedError, Repository
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_list, join_texts, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.desk.submissions.contacts import CONTACTS, contacts_in
 from generator.desk.submissions.journal import move_or_refuse
@@ -132,7 +132,7 @@ def _overwritten_rows(
     for key in {**entered, **before}:
         was = before.get(key, {})
         row = entered.get(key)
-        label = _("No. {row}").format(row=_(", ").join(key))
+        label = _("No. {row}").format(row=join_list(key))
         if row is None or key not in after:
             if (row is None) != (key not in after) and row != was:
                 yield (_("{row} is gone") if row else _("{row} is back")).format(row=label)

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, in_quotes, translate_term
 from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.submissions.contacts import CONTACTS
 from generator.desk.submissions.privacy_check import validate_cell
@@ -52,7 +52,7 @@ class Posting:
 
     def cells(self) -> dict[str, str]:
         """Return the register's cells for this posting."""
-        label = _("“{label}”").format(label=translate_term(_PLACE))
+        label = in_quotes(translate_term(_PLACE))
         place = validate_cell(self.place, label) if self.place.strip() else ""
         return {
             _POSTED_FROM: self.first.isoformat(),

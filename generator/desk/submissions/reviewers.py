@@ -23,7 +23,7 @@ from generator.core.git.locked_keys import (
     unlock,
 )
 from generator.core.git.repository import CommitAuthor, GitRefusedError, Repository, damaged_key_error
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.translate import ngettext
 from generator.desk.accounts.passwords import LONGEST, SHORTEST
 from generator.desk.submissions.admission_request import AdmissionRequest
@@ -117,7 +117,7 @@ class Reviewers:
         if outside:
             raise GitRefusedError(
                 _("{role} is not responsible for {places} and cannot review this").format(
-                    role=person.role, places=_(", ").join(self._village_names(outside))
+                    role=person.role, places=join_list(self._village_names(outside))
                 )
             )
         if not self._key_path(name).is_file():
@@ -253,7 +253,7 @@ def uncommitted_changes_error(files: Iterable[str]) -> GitRefusedError:
         detail=_(
             "These files have uncommitted changes on this computer and cannot be overwritten; nothing was "
             "touched. Ask the administrator to commit or restore them first, then come back: {files}"
-        ).format(files=_(", ").join(files))
+        ).format(files=join_list(files))
     )
 
 

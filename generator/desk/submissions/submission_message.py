@@ -19,7 +19,15 @@ from generator.core.config.people import Person
 from generator.core.config.translations import load_language
 from generator.core.git.repository import CommitAuthor
 from generator.core.git.trailers import ENGLISH_TRAILERS
-from generator.core.language import _, join_texts, translate_again, translate_term, use_language
+from generator.core.language import (
+    _,
+    join_texts,
+    translate_again,
+    translate_term,
+    use_language,
+    with_term,
+    with_title,
+)
 from generator.core.language.languages import ENGLISH
 from generator.core.language.shipped_catalogue import LOCALE
 from generator.core.language.stored_notes import translatable_note
@@ -190,7 +198,7 @@ def desk_author(root: Path, moment: datetime) -> CommitAuthor:
 def signed_as(person: Person) -> str:
     """Return the role of a reviewer with the name of her key, as a lazy message."""
     with lazy_messages():
-        return _("{name} ({unit})").format(name=person.role, unit=person.name)
+        return with_term(person.role, person.name)
 
 
 def number_greps(number: str) -> list[str]:
@@ -237,7 +245,7 @@ def _subject(verb: str, sheets: Sequence[SubmittedTableEntry]) -> str:
     title = in_current_language(_translatable(sheets[0].title))
     if len(sheets) > 1:
         title = _("{title} ({count} tables in all)").format(title=title, count=len(sheets))
-    return _("{title}: {text}").format(title=translate_again(verb), text=title)
+    return with_title(translate_again(verb), title)
 
 
 def _worded_trailers(trailers: Mapping[str, str]) -> Iterator[tuple[str, str]]:

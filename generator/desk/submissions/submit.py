@@ -18,7 +18,7 @@ from generator.core.git.commit_messages import list_notes
 from generator.core.git.init_repository import commit_new_files
 from generator.core.git.remote.submission_refs import BRANCH, WAITING
 from generator.core.git.repository import CommitAuthor, GitRefusedError, Repository, busy_error
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, in_quotes, join_texts, translate_term
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import SetupError
@@ -360,7 +360,7 @@ def _field_label(column: str) -> str:
     """Return what the form for submitting calls a column of the register."""
     if column == "说明":
         return _("Reason")
-    return _("“{label}”").format(label=translate_term(column))
+    return in_quotes(translate_term(column))
 
 
 def _register_line(

@@ -17,7 +17,7 @@ from generator.core.git.commit_messages import list_notes
 from generator.core.git.git_log import list_commits
 from generator.core.git.remote.remote_sync import merge_base
 from generator.core.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_list, pgettext
 from generator.core.values.finding import SetupError
 from generator.core.values.resource import WORDS
 from generator.desk.submissions.record_roots import RecordRoot, RecordRoots
@@ -276,7 +276,7 @@ class RemoteMerge:
                     "Two computers changed the same table: {paths}. Both are kept; "
                     "nothing was merged and nothing was sent. First withdraw this publication here "
                     "and push again, then compare with the other table and submit again."
-                ).format(paths=_(", ").join(conflicts)),
+                ).format(paths=join_list(conflicts)),
                 conflicts,
             )
         return files

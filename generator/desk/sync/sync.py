@@ -32,7 +32,7 @@ from generator.core.git.remote.remote_sync import (
 from generator.core.git.remote.submission_refs import BRANCH, DONE, WAITING, WAITING_FOLDER
 from generator.core.git.repository import GitRefusedError, Repository
 from generator.core.git.run_git import git_lines
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, join_statements, translate_message
 from generator.core.language.translate import ngettext
 from generator.core.system.atomic_write import write_unflushed
 from generator.core.values.finding import HaltError
@@ -126,7 +126,7 @@ class Sync:
                     "But the county did not publish it; the site stays as it was. The county says: {reason}"
                 ).format(reason=refusal)
             )
-        return _("; ").join(report)
+        return join_statements(report)
 
     def adopt(self, repository: Repository, remote: str) -> str:
         """Take over the submissions that were fetched from ``remote``, and return a message on them."""
@@ -249,7 +249,7 @@ class Sync:
             try:
                 count = self._remote_merge.take(record_root, theirs, is_trusted=False)
             except GitRefusedError as refusal:
-                raise GitRefusedError(_("; ").join((*report, str(refusal)))) from None
+                raise GitRefusedError(join_statements((*report, str(refusal)))) from None
             report.append(
                 ngettext("Main branch: {count} new commit", "Main branch: {count} new commits", count).format(
                     count=count
@@ -258,7 +258,7 @@ class Sync:
         self._delete_refs(
             repository, f"refs/remotes/{_BUNDLE_REMOTE}/", f"refs/remotes/cunwu-{_BUNDLE_REMOTE}/"
         )
-        return _("; ").join(report)
+        return join_statements(report)
 
     def _clones(self) -> list[ServerClone]:
         clones = []
@@ -345,7 +345,7 @@ class Sync:
                     count,
                 ).format(count=count),
             )
-        return _("; ").join(report)
+        return join_statements(report)
 
     def _delete_merged(self, repository: Repository, waiting: Mapping[str, str]) -> None:
         """Delete the branches of submissions that are merged into the main branch."""

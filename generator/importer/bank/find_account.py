@@ -22,7 +22,7 @@ from generator.check.bank_marks.lines import (
 )
 from generator.check.books.parties import is_ours
 from generator.check.books.village_books import Books
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.languages import ENGLISH
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.names import names_in
@@ -98,7 +98,7 @@ def _given_key(books: Books, candidates: _Candidates, given: str) -> str:
         raise _which_book(candidates, named)
     if not named:
         problem = _("The ledger of {village} has no bank deposits of this entity; it has: {known}")
-        known = _(", ").join(candidates) or _("(none)")
+        known = join_list(candidates) or _("(none)")
         raise BankError(problem.format(village=books.village.name, known=known))
     return named[0]
 
@@ -112,7 +112,7 @@ def _is_called(name: str, given: str) -> bool:
 def _which_book(candidates: _Candidates, keys: Sequence[str]) -> WhichBookError:
     names = [candidates[key][-1].name or key for key in keys]
     problem = _("It is not clear whose account this is; name one of: {known}")
-    return WhichBookError(problem.format(known=_(", ").join(names)), names)
+    return WhichBookError(problem.format(known=join_list(names)), names)
 
 
 def _require_bank_book(

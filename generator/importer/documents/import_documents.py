@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding, Place
@@ -334,7 +334,7 @@ def _read_overrides(source: _Source, options: ImportOptions) -> _Overrides:
     values = {key: text for key, text in given.items() if key not in dropped}
     for key in values:
         if _form_name(item, key) is None:
-            names = _(", ").join([*(column.name for column in item.schema.fields), *item.parts])
+            names = join_list([*(column.name for column in item.schema.fields), *item.parts])
             raise _refusal("document-field-unknown", source.file, item=item.title, name=key, names=names)
     return _Overrides(values, dropped)
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_statements, translate_term
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.importer.excel_output.workbook import (
     Alignment,
@@ -65,4 +65,4 @@ def _guide(field: Field, schema: TableSchema) -> str:
     parts = [kind_of(field), *rules_of(field, schema), translate_term(field.description)]
     if example := shown_example(field, schema, field.example):
         parts.append(_("For example {example}").format(example=example))
-    return _("; ").join(filter(None, parts))
+    return join_statements(filter(None, parts))

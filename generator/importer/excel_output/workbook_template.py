@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
-from generator.core.language import _, stored_word, translate_term
+from generator.core.language import _, join_statements, stored_word, translate_term
 from generator.core.values.item import FALSE_TEXTS, TRUE_TEXTS, DisclosureItem, Field, TableSchema
 from generator.core.values.names import Names
 from generator.core.values.period import Period
@@ -136,7 +136,7 @@ def _write_heading(cell: Cell, column: Field, schema: TableSchema) -> None:
 def note_lines(column: Field, schema: TableSchema) -> Iterator[str]:
     """Yield what the note on a heading says: what, unit, rule, example."""
     yield _("What to enter: {kind}").format(kind=kind_of(column))
-    rules = _("; ").join(rules_of(column, schema))
+    rules = join_statements(rules_of(column, schema))
     if rules:
         yield _("Rules: {rules}").format(rules=rules)
     if column.description:

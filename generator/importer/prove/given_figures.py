@@ -10,7 +10,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from generator.core.config.county_language import county_language
-from generator.core.language import _
+from generator.core.language import _, join_statements
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.finding import Finding, Place
 from generator.importer.import_results import ImportedTable
@@ -45,7 +45,7 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
             balance = tables[0].draft.item.schema.ledger_columns.balance
             _hold(tables[0], "sheet-opening-unknown", column=balance)
         elif not any(table.state == ImportState.HELD for table in tables):
-            choices = _("; ").join(
+            choices = join_statements(
                 ",".join(names_of(table, table.verdict.tallies[index])) for table, index in tallies
             )
             for table in tables:
@@ -62,7 +62,7 @@ def with_reasons(entry: DraftRegisterLine, table: ImportedTable, root: Path) -> 
     if not reasons or "说明" in entry.missing:
         return entry
     with county_language(root):
-        text = _("Outstanding items: {reason}").format(reason=_("; ").join(reasons))
+        text = _("Outstanding items: {reason}").format(reason=join_statements(reasons))
     return replace(entry, cells={**entry.cells, "说明": text}, is_demanded=True)
 
 

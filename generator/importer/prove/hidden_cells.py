@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.importer.prove.row_questions import RowQuestions
 from generator.importer.staging.preview_checks import unchanged_rows
 from generator.importer.staging.verdict import Witness
@@ -125,7 +125,7 @@ def _how_to_confirm(record: Record) -> dict[str, str]:
 
 
 def _abbreviated_list(words: Sequence[str]) -> str:
-    listed = _(", ").join(words[:_MAX_LISTED])
+    listed = join_list(words[:_MAX_LISTED])
     if len(words) <= _MAX_LISTED:
         return listed
     return _("{shown} and others ({count} in total)").format(shown=listed, count=len(words))

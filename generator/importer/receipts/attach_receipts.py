@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.findings.privacy_findings import is_in_picture
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.finding import Finding, Place, SetupError
@@ -316,9 +316,9 @@ def _find_cell(
         return outcome, _Cell(rows, index)
     index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
     if index is None or len(location.key) != len(schema.primary_key):
-        column = _(", ").join(schema.primary_key)
+        column = join_list(schema.primary_key)
         example = rows.cell(0, schema.primary_key[0]) if rows.rows and schema.primary_key else ""
-        key = _(", ").join(map(mask_digits, location.key))
+        key = join_list(map(mask_digits, location.key))
         return refused("attach-row", column=column, key=key, example=example)
     return outcome, _Cell(rows, index)
 

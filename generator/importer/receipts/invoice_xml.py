@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, translate_message, with_label
 from generator.core.values.finding import FindingError
 from generator.read.formats.cells.numerals import read_sum
 from generator.read.formats.decode_text import decode_or_none
@@ -90,7 +90,7 @@ def excerpt_pdf(invoice: Invoice, form: str = "XML") -> bytes:
     lines = [
         _("Excerpt of an electronic invoice"),
         *(
-            _("{row}: {request}").format(row=translate_message(name), request=value)
+            with_label(translate_message(name), value)
             for name, value in ((N_("Invoice code"), code), *values.items())
             if value
         ),

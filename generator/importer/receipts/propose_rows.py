@@ -17,7 +17,7 @@ from generator.check.books.named_party import (
 )
 from generator.check.books.sameness import Sameness, sameness
 from generator.check.figures import money
-from generator.core.language import _, join_texts, ngettext
+from generator.core.language import _, join_list, join_texts, ngettext
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
@@ -220,7 +220,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
         reasons.append(ngettext("{days} day apart", "{days} days apart", days).format(days=days))
     elif whole.day is not None:
         reasons.append(_("same day"))
-    return ReceiptProposal(choices[0], _(", ").join(reasons), choices)
+    return ReceiptProposal(choices[0], join_list(reasons), choices)
 
 
 def _names(payment: PayingRow, seller: str) -> bool:

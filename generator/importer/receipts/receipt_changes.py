@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.receipt import ROLE, Receipt, receipts_in, receipts_text
@@ -106,9 +106,7 @@ def with_new_receipts(
             findings.append(moved_finding(draft, record, column, _identifying_columns(schema)))
     for row_changes in lost.values():
         if _apply_changes("", row_changes):
-            gone = Finding.of(
-                "sheet-receipts-gone", Place(display_path), key=_(", ").join(row_changes[-1].key)
-            )
+            gone = Finding.of("sheet-receipts-gone", Place(display_path), key=join_list(row_changes[-1].key))
             findings.append(CellFinding(gone, draft.sheet))
     return replace(draft, records=tuple(records)), findings
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.importer.account.cell_dispositions import Disposition, whole_sheet
 from generator.importer.recognise.draft_table import RecognisedWorkbook
 from generator.importer.recognise.import_context import ImportContext
@@ -72,7 +72,7 @@ def set_other_sheets_aside(workbook: Workbook, result: RecognisedWorkbook, conte
     grids = [grid for grid in workbook.grids if grid.name in others]
     for grid in grids:
         result.dispositions += whole_sheet(grid, Disposition.OPEN)
-    names = _(", ").join(grid.name for grid in grids)
+    names = join_list(grid.name for grid in grids)
     reporter = FindingFactory(workbook.file, grids[0].name, context.hides)
     result.findings.append(reporter.finding("sheet-others", names=names, whole=whole, typed=typed(whole)))
 

@@ -12,7 +12,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator.check.calendar.dates import Ageing
-from generator.core.language import _, translate_term
+from generator.core.language import join_list, translate_term
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
@@ -181,7 +181,7 @@ def drafts_of(
             periods[period.text] = period
             groups.setdefault((village.slug, period.text), []).append(record)
     if len(periods) > 1 or (origin.time.period is None and periods):
-        titles = _(", ").join(periods[text].title for text in sorted(periods))
+        titles = join_list(periods[text].title for text in sorted(periods))
         findings.append(reporter.finding("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:

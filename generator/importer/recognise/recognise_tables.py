@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
 from generator.core.values.record_text import RecordText, TextRole
@@ -77,7 +77,7 @@ def recognise_tables(workbook: Workbook, given: GivenIdentity, context: ImportCo
     names = [grid.name for grid in workbook.grids]
     if given.sheet and given.sheet not in names:
         reporter = FindingFactory(workbook.file, given.sheet, context.hides)
-        result.findings.append(reporter.finding("sheet-absent", names=_(", ").join(names)))
+        result.findings.append(reporter.finding("sheet-absent", names=join_list(names)))
         return result
     for grid in workbook.grids:
         reporter = FindingFactory(workbook.file, grid.name, context.hides)
@@ -107,7 +107,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
     try:
         name, slug = _item(sheet, top_texts, grid, village)
     except UnidentifiedTableError as error:
-        titles = _(", ").join(map(translate_term, likely_items(county_index, grid, village)))
+        titles = join_list(map(translate_term, likely_items(county_index, grid, village)))
         likely = titles or _("no known item")
         facts: dict[str, Any] = {"items": likely, **error.facts}
         question = sheet.reporter.finding(error.code, **facts)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 
 from generator.check.arithmetic.balances import RunningBalance
-from generator.core.language import _, translate_term
+from generator.core.language import join_list, translate_term
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem, stem_of
@@ -169,7 +169,7 @@ def item_of(county_index: CountyIndex, texts: Iterable[str]) -> tuple[str, str]:
         if len(keys) == 1:
             return next(iter(keys))
         if keys:
-            titles = _(", ").join(
+            titles = join_list(
                 translate_term(county_index.items[name][-1].title) for name, _slug in sorted(keys)
             )
             raise UnidentifiedTableError("sheet-item-several", titles=titles)
@@ -189,7 +189,7 @@ def village_of(county_index: CountyIndex, given: GivenIdentity, texts: Sequence[
             villages = [village for village in villages if village == usual or village.name != usual.name]
         if chosen is None and len(villages) > 1:
             names = distinct_names(villages, county_index.townships).values()
-            raise UnidentifiedTableError("sheet-village-several", names=_(", ").join(names))
+            raise UnidentifiedTableError("sheet-village-several", names=join_list(names))
         if chosen is None:
             chosen = villages[0] if villages else None
         elif _contradicts(villages, chosen):

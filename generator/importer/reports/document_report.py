@@ -11,7 +11,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from generator.check.reports.reading_text import reading_lines
-from generator.core.language import N_, _, join_texts, ngettext, translate_message, translate_term
+from generator.core.language import N_, _, join_texts, ngettext, translate_message, translate_term, with_title
 from generator.core.values.names import names_in, readers_language
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator.importer.import_results import ImportedDocument, ImportedTable
@@ -93,7 +93,7 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool, is_br
             path=table.target.display_path
         )
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
-        yield _("{title}: {text}").format(title=title, text=text)
+        yield with_title(title, text)
         if table.reading:
             yield from ("  " + line for line in reading_lines(table.reading))
         fields = list(_field_texts(document, language))
@@ -144,8 +144,8 @@ def _field_texts(document: ImportedDocument, language: str) -> Iterator[str]:
         if "." not in name:
             words = " ".join(text.split())
             cut = words if len(words) <= _MAX_VALUE_LENGTH else f"{words[:_MAX_VALUE_LENGTH]}…"
-            yield _("{title}: {text}").format(title=name, text=cut)
+            yield with_title(name, cut)
     for list_name in document.table.draft.item.parts:
         if count := len(rows_of(document.fields, list_name)):
             rows = ngettext("{count} row", "{count} rows", count).format(count=count)
-            yield _("{title}: {text}").format(title=names_in(language).column(list_name), text=rows)
+            yield with_title(names_in(language).column(list_name), rows)

@@ -10,7 +10,7 @@ from decimal import Decimal
 from generator.check.check_village import check_village
 from generator.check.reports.reading_text import advice_lines, detail_lines, reading_lines
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import N_, _, join_texts
+from generator.core.language import N_, _, join_texts, with_title
 from generator.core.language.report_lines import one_line
 from generator.core.values.reading import Reading
 from generator.core.values.resource import Package
@@ -94,7 +94,7 @@ def _guessed_lines(tables: Sequence[ImportedTable]) -> Iterator[str]:
     for (village, _item), sums in series.items():
         largest_first = sorted(sums.items(), key=lambda entry: -entry[1])
         note = TableVerdict(guessed=tuple(largest_first)).categories_note()
-        yield _("{title}: {text}").format(title=village.name, text=note)
+        yield with_title(village.name, note)
 
 
 def _is_read_back(table: ImportedTable) -> bool:

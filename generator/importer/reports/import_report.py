@@ -22,11 +22,13 @@ from generator.core.language import (
     N_,
     NP_,
     _,
+    join_statements,
     join_texts,
     ngettext,
     pgettext,
     translate_message,
     translate_term,
+    with_title,
 )
 from generator.core.language.counts import finding_counts
 from generator.core.language.json_wording import worded_json
@@ -170,7 +172,7 @@ def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) 
         text = _state_line(
             imported.state, is_dry=is_dry, path=imported.target.display_path, rows=len(draft.records)
         )
-        yield _("{title}: {text}").format(title=title, text=text)
+        yield with_title(title, text)
         if imported.state in ("different", "replaced"):
             yield from _difference_lines(imported)
         yield from _register_lines(report, imported)
@@ -184,7 +186,7 @@ def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) 
         title = join_texts(
             " ", (empty.draft.village.name, translate_term(empty.draft.item.title), empty.draft.period.title)
         )
-        yield _("{title}: {text}").format(title=title, text=_("Nothing this period"))
+        yield with_title(title, _("Nothing this period"))
         yield from _register_lines(report, empty)
     if is_brief:
         yield from _brief_notes(report)
@@ -393,7 +395,7 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
         draft = table.draft
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
-        yield _("{title}: {text}").format(title=title, text=text)
+        yield with_title(title, text)
         if table.is_registered:
             yield "  " + _("Disclosure register: {line}").format(line=table.shown_register)
         elif table.entry is not None and table.entry.is_demanded:
@@ -462,4 +464,4 @@ def account_lines(report: ImportReport, file: str) -> Iterator[str]:
             "{sheet}, {count} non-empty cells: {parts}",
             by_disposition.total(),
         )
-        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=_("; ").join(phrases))
+        yield "  " + text.format(sheet=sheet, count=by_disposition.total(), parts=join_statements(phrases))

@@ -14,7 +14,7 @@ from pathlib import Path
 from generator.check.calendar.obligations import standing_nil_lines
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import county_language
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.languages import SOURCE
 from generator.core.language.shipped_catalogue import LOCALE
 from generator.core.values.finding import Finding, Place
@@ -145,7 +145,7 @@ def _csv_line(cells: Iterable[str]) -> str:
 
 def open_finding(entry: DraftRegisterLine, path: str) -> Finding:
     """Return the finding that proposes a line and names its missing columns."""
-    missing = _(", ").join(entry.missing_headings)
+    missing = join_list(entry.missing_headings)
     return Finding.of("sheet-register-open", Place(path), missing=missing, path=path, line=shown_line(entry))
 
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
 
-from generator.core.language import N_, _, join_texts, translate_message, translate_term
+from generator.core.language import N_, _, join_list, join_texts, translate_message, translate_term
 
 
 class Witness(StrEnum):
@@ -136,7 +136,7 @@ class TableVerdict:
     def status(self, given: str = _WITNESSES[Witness.GIVEN]) -> str:
         """Return 已核对 and by what, or 未核对 and why; ``given`` names the figure from outside."""
         if self.is_proved:
-            by = _(", ").join(
+            by = join_list(
                 translate_message(given if witness is Witness.GIVEN else _WITNESSES[witness])
                 for witness in self.witnesses
             )
@@ -164,7 +164,7 @@ class TableVerdict:
 
     def categories_note(self) -> str:
         """Return the guessed categories with their sums, among which a wrong guess stands out; or ""."""
-        sums = _(", ").join(
+        sums = join_list(
             join_texts(" ", (translate_term(word), money(amount))) for word, amount in self.guessed
         )
         return sums and _(

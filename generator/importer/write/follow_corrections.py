@@ -12,7 +12,7 @@ from datetime import date
 from generator.compare.changes.later_changes import ClosingKind, LaterChange
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import county_language
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.fixed_reasons import following_note
 from generator.core.values.resource import Package, RegisterKind, Resource
 from generator.core.values.village import Village
@@ -84,7 +84,7 @@ def _all_changes(later: Sequence[LaterChange]) -> str:
     ]
     if not rest:
         return later[0].text
-    return _("{change}; also recalculated: {rest}").format(change=later[0].text, rest=_(", ").join(rest))
+    return _("{change}; also recalculated: {rest}").format(change=later[0].text, rest=join_list(rest))
 
 
 def _causes(resource: Resource, changed: Sequence[ImportedTable]) -> list[ImportedTable]:
@@ -111,7 +111,7 @@ def _table_to_hold(
     if consequences.carried and not replaces:
         first = next(change for change in consequences.later if change.is_rewritten)
         causes = _causes(first.resource, changed)
-        titles = _(", ").join(carried.resource.title for carried in consequences.carried)
+        titles = join_list(carried.resource.title for carried in consequences.carried)
         causes[-1].report("sheet-later-differs", title=first.resource.title, change=first.text, all=titles)
         return causes[-1]
     return None

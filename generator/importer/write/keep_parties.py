@@ -10,7 +10,7 @@ from pathlib import Path
 
 from generator.check.books.named_party import persons_named
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Package
@@ -192,13 +192,11 @@ def _warn_about_names(
 ) -> None:
     """Report private names that also appear in public cells, and stored columns that the sheet lacks."""
     if rows := _repeating(table.draft, named):
-        table.report("sheet-parties-public", count=len(rows), rows=_(", ").join(map(str, rows[:_MOST_NAMED])))
+        table.report("sheet-parties-public", count=len(rows), rows=join_list(map(str, rows[:_MOST_NAMED])))
     columns = _party_columns(table.draft)
     stayed = {place for parties in carried.values() for place, name in enumerate(parties) if name} - columns
     if columns and stayed:
-        table.report(
-            "sheet-parties-stayed", columns=_(", ").join(HEADER[4 + place] for place in sorted(stayed))
-        )
+        table.report("sheet-parties-stayed", columns=join_list(HEADER[4 + place] for place in sorted(stayed)))
 
 
 def _count_overwritten(stored: _StoredParties, named: Mapping[int, Parties]) -> int:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from generator.check.arithmetic.balances import RunningBalance
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_list, join_texts, translate_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.importer.import_results import ImportedTable
@@ -85,7 +85,7 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
         lost := _lost(draft, _read_stored_rows(path, draft, config))
     ):
         parts = dict.fromkeys((*move.series, move.side) for move in lost)
-        part = _(", ").join(join_texts(" ", map(translate_term, words)) for words in parts)
+        part = join_list(join_texts(" ", map(translate_term, words)) for words in parts)
         facts = {"period": draft.period.title, "part": part, "count": len(lost)}
         if _owners(move.series for move in lost).isdisjoint(_owners(_accounts(draft.item, _cells(draft)))):
             facts["first_hint"] = _(

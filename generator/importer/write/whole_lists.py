@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import TableSchema
 from generator.importer.import_results import ImportedTable
@@ -103,4 +103,4 @@ def missing_rows(
         return count, ""
     has_others = count > sum(sizes[name] for name in groups)
     wording = _(" (some of them in {place})") if has_others else _(" ({place})")
-    return count, wording.format(place=_(", ").join(groups))
+    return count, wording.format(place=join_list(groups))

@@ -13,7 +13,7 @@ from generator.core.git.queries import AddedBlob, list_changes
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.run_git import git_lines, git_output, git_text, has_git, run_git, try_git
 from generator.core.git.ssh_signatures import PURGE, Signer
-from generator.core.language import WordedError, _
+from generator.core.language import WordedError, _, join_list
 from generator.core.system.relative_paths import is_below
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import PURGES
@@ -128,14 +128,14 @@ def require_reachable(result: SearchResult) -> None:
     """Raise PurgeRefusedError if a value is inside a packed file, or a named file never existed."""
     if result.missing:
         raise PurgeRefusedError(
-            _("There is no such file in the history: {paths}").format(paths=_(", ").join(result.missing))
+            _("There is no such file in the history: {paths}").format(paths=join_list(result.missing))
         )
     if result.packed:
         raise PurgeRefusedError(
             _(
                 "These files are compressed or binary, and text in them cannot be changed; "
                 "they can only be removed whole, so add a --file for each: {paths}"
-            ).format(paths=_(", ").join(result.packed))
+            ).format(paths=join_list(result.packed))
         )
 
 

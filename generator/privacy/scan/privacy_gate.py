@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.own_site.mkdocs_file import FILE, THEME, MkDocsFile
-from generator.core.language import WORDING, _, translate_message
+from generator.core.language import WORDING, side_by_side, translate_message
 from generator.core.language.findings.privacy_findings import (
     describe_location,
 )
@@ -265,11 +265,8 @@ def finding_of(leak: Leak) -> Finding:
     place = Place(leak.file, leak.line, leak.cell or leak.column)
     message = translate_message(wording.message)
     if location := describe_location(leak.sheet, leak.where):
-        if leak.kind == UNREADABLE:
-            # The reason why a file is unreadable ends in a comma and a space.
-            message = location + message
-        else:
-            message = _("{first} {second}").format(first=location, second=message)
+        # The reason why a file is unreadable ends in a comma and a space.
+        message = location + message if leak.kind == UNREADABLE else side_by_side(location, message)
     return Finding(f"private-{leak.kind}", place, message, advice_for(leak), leak.severity)
 
 

@@ -19,7 +19,7 @@ from generator import PACKAGE_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.engine_version import engine_version
 from generator.core.config.rule_files import built_in_folders
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.translate import LazyText, lazy_messages
 from generator.core.system.cache_database import (
     CacheDatabase,
@@ -76,7 +76,7 @@ def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig
         notice = _(
             "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
         )
-        warnings += (notice.format(files=mask_digits(printable(_(", ").join(mkdocs_file.left_out)))),)
+        warnings += (notice.format(files=mask_digits(printable(join_list(mkdocs_file.left_out)))),)
     return LoadedConfig(config, config_digest(root, program), engine_version(), warnings)
 
 

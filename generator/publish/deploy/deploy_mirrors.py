@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.remote.push_outcome import Outcome
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.manifest import Manifest
 from generator.core.values.publication_log import NAME as LOG
 from generator.publish.deploy.deploy_job import JobRun, StepError
@@ -72,5 +72,5 @@ def _update_and_verify(run: JobRun) -> None:
                 require_pages_removed(job.root, job.target / CURRENT)
     if failed := [mirror.name for mirror, update in updates.items() if not update.is_complete]:
         raise StepError(
-            _("these places are not up to date (see above): {names}").format(names=_(", ").join(failed))
+            _("these places are not up to date (see above): {names}").format(names=join_list(failed))
         )

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 
 from generator.compare.versions.online_days import first_day_within
 from generator.core.config.county_config import CountyConfig, load_config
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.display_holds import Decision, Hold
 from generator.core.values.publication_log import LogEntry, read_log, state_after
 from generator.core.values.resource import Publication, postings_of
@@ -151,7 +151,7 @@ def _waiting_notices(postings: Sequence[_Posting], branch: str, *, is_known: boo
 
 
 def _names(postings: Sequence[_Posting]) -> str:
-    return _(", ").join(posting.name for posting in postings)
+    return join_list(posting.name for posting in postings)
 
 
 def _postings(config: CountyConfig, today: date) -> Iterator[_Posting]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 from generator.core.git.remote.probe_commit import Presence, Probe, probe_commit
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.console import Console
 from generator.privacy.purge.purge_record import list_records
 from generator.privacy.purge.replaced_commits import (
@@ -81,7 +81,7 @@ def _removal_steps(commit_maps: Iterable[Path]) -> Iterator[str]:
         "GitLab: wait 30 minutes after the push. Under Settings > Repository > Repository maintenance, "
         "upload {files} and choose Start cleanup. GitLab also caches files in its database; "
         "if a merge request still shows the old content, delete it and ask GitLab's administrator or support"
-    ).format(files=_(", ").join(map(str, commit_maps)))
+    ).format(files=join_list(map(str, commit_maps)))
     yield _(
         "Gitea or a bare repository: delete the pull requests, branches and tags of those commits. In the "
         "repository's folder on the host, run git reflog expire --expire=now --all and git gc --prune=now"

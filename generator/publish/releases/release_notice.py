@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.manifest import HELD, KEPT, Manifest
 from generator.core.values.publication_log import LogEntry, LogKind
 from generator.publish.releases.kept_villages import KeepReason, KeptVillage
@@ -127,7 +127,7 @@ def _why(village: KeptVillage) -> str:
 
 
 def _listed(names: Sequence[str]) -> str:
-    text = _(", ").join(names[:_MAX_LISTED])
+    text = join_list(names[:_MAX_LISTED])
     if len(names) <= _MAX_LISTED:
         return text
     return _("{names} and others, {count} in total").format(names=text, count=len(names))

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from generator.compare.versions.county_erasures import county_erasures
 from generator.compare.versions.public_versions import is_record, record_of
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, use_language
+from generator.core.language import _, join_list, use_language
 from generator.core.system.file_lock import file_lock
 from generator.core.values.finding import SetupError
 from generator.core.values.manifest import NAME as MANIFEST
@@ -189,7 +189,7 @@ def _choose_release(
         is_same = site_comparison(config)
         older = (folder for folder in others if log_line_number(folder) < origin)
         others = list(islice((folder for folder in older if not is_same(folder, served)), 1))
-    available = _(", ").join(str(log_line_number(folder)) for folder in others)
+    available = join_list(str(log_line_number(folder)) for folder in others)
     chosen = next((folder for folder in others if wanted is None or log_line_number(folder) == wanted), None)
     if chosen is None and available:
         raise SetupError(
@@ -279,7 +279,7 @@ def _pages(
             notice = _(
                 "On {day} the site was rolled back to publication {number}. Published or changed after that "
                 "publication, and not yet listed on this page: {titles}. The publication log records them all"
-            ).format(day=in_words(skipped.day), number=skipped.number, titles=_(", ").join(titles))
+            ).format(day=in_words(skipped.day), number=skipped.number, titles=join_list(titles))
             # Remove the sentence "no corrections". The second wording is that of releases built by cunwu 0.3.
             denials = (_("No corrections so far"), _("Nothing was changed after publication."))
         page = (tree.files / path).read_text("utf-8")

@@ -9,7 +9,7 @@ from generator.compare.changes.meanings import AccountRenamed, OwnerChanged
 from generator.compare.changes.record_change import ChangeKind, RecordChange
 from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.changes.village_state import VillageState
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_statements, ngettext
 from generator.core.values.item import DisclosureItem
 from generator.publish.review.quoted_meanings import quoted_meanings, quoted_title
 from generator.publish.review.quoted_rows import QuotedRows, candidates_in, is_quotable_book
@@ -69,7 +69,7 @@ def _filing_lines(change: RecordChange, item: DisclosureItem) -> Iterator[str]:
             "{count} row was moved unchanged to {titles}",
             "{count} rows were moved unchanged to {titles}",
             change.refiled,
-        ).format(count=change.refiled, titles=_("; ").join(dict.fromkeys(titles)))
+        ).format(count=change.refiled, titles=join_statements(dict.fromkeys(titles)))
 
 
 def row_lines(

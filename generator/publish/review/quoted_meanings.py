@@ -14,7 +14,7 @@ from generator.compare.changes.meanings import (
 )
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.diff.meaning_phrases import meaning_lines
-from generator.core.language import _
+from generator.core.language import _, with_period, with_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import read_stem
 from generator.publish.review.quoted_rows import is_quotable_book
@@ -28,10 +28,10 @@ def quoted_title(item: DisclosureItem, stem: str) -> str:
     if item.batch_of(slug).scheme in item.schemes:
         what = item.batch_title(slug)
     elif slug.isdecimal():
-        what = _("{name} ({unit})").format(name=what, unit=_("no. {number}").format(number=slug))
+        what = with_term(what, _("no. {number}").format(number=slug))
     else:
         what = with_kind(what, item, slug)
-    return _("{what}, {period}").format(period=period.title, what=what)
+    return with_period(what, period.title)
 
 
 def quoted_meanings(

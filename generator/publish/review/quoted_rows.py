@@ -17,7 +17,7 @@ from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import CellChange, RowAt, RowChange
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.corrections.cell_values import value_text
-from generator.core.language import N_, NP_, _, join_texts, translate_message, translate_term
+from generator.core.language import N_, NP_, _, join_texts, translate_message, translate_term, with_label
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.book_kinds import group_number
 from generator.core.values.english_names import choice_in_english
@@ -172,7 +172,7 @@ class QuotedRows:
         name = join_texts(" ", filter(None, self._name_parts(row)))
         text = join_texts(NP_("clauses", ", "), cells)
         if name and text:
-            return _("{row}: {cells}").format(row=name, cells=text)
+            return with_label(name, text)
         return name or text
 
     def _naming_columns(self) -> list[str]:

@@ -14,7 +14,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.git_log import list_commits
 from generator.core.git.run_git import git_text
-from generator.core.language import _
+from generator.core.language import join_statements
 from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.publish.review.registered_reasons import RegisteredReasons
 
@@ -52,7 +52,7 @@ class RequestReasons:
         )
         stated = with_commits(bare, versions, self._reader.read, renames=causes)
         if stated.is_unexplained and register and (notes := register.of(subject)):
-            return _("; ").join(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
+            return join_statements(dict.fromkeys(filter(None, (stated.reason, *notes)))), False
         return stated.reason, stated.is_unexplained
 
     def _causes(self, change: RecordChange, record_versions: list[FileVersion]) -> Iterator[FileVersion]:

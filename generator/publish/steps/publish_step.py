@@ -11,7 +11,7 @@ from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.user_language import in_user_edition
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.system.console import Console
 from generator.core.system.disk_errors import publish_disk_errors
 from generator.core.system.verbose import is_verbose
@@ -97,7 +97,7 @@ def print_publication(result: PublishResult, console: Console, tsa_url: str = ""
     """Print the changed villages, and the digest, signer and time stamp of the new log line."""
     names = result.change.villages
     if names:
-        listed = _(", ").join(names[:_MAX_VILLAGES_LISTED])
+        listed = join_list(names[:_MAX_VILLAGES_LISTED])
         if len(names) <= _MAX_VILLAGES_LISTED:
             message = ngettext("{count} site changed: {names}", "{count} sites changed: {names}", len(names))
         else:

@@ -36,7 +36,7 @@ from generator.core.git.remote.remote_sync import (
 )
 from generator.core.git.remote.remotes import host_of, repository_root
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.finding import HaltError
 from generator.core.values.publication_log import PURGES
 from generator.privacy.scan.private_folders import is_allowed_host, require_known_hosts
@@ -208,7 +208,7 @@ class CarryAlong:
                 "clone: {paths}. For one that is on display again or must be kept, "
                 "run git checkout {commit} -- FILE in {folder}, commit, and run cunwu sync again"
             )
-            self.notes.append(message.format(paths=_(", ").join(gone), folder=repo_root, commit=former))
+            self.notes.append(message.format(paths=join_list(gone), folder=repo_root, commit=former))
 
     def exchange_receipts(
         self, *, publishes: bool = False, is_publisher: bool = False, repairs: bool = False

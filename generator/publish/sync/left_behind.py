@@ -9,7 +9,7 @@ from generator.core.config.settings import Settings
 from generator.core.git.remote.remotes import repository_root
 from generator.core.git.remote.submission_refs import BRANCH
 from generator.core.git.run_git import git_lines, run_git
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.publication_log import PURGES, SET_UP_PATHS
 
 # Checked as well as the content folder. New files elsewhere, such as a clerk's workbook, are ignored.
@@ -30,7 +30,7 @@ def left_behind(root: Path, settings: Settings, remote: str) -> Iterator[str]:
             "commit them, then run cunwu sync",
             len(unsaved),
         )
-        yield text.format(folders=_(", ").join(folders), count=len(unsaved))
+        yield text.format(folders=join_list(folders), count=len(unsaved))
     lists = settings.private_content
     is_inside = lists and lists.is_dir() and repository_root(lists) == repository_root(root)
     if lists and is_inside and unsaved_files(lists, [lists]):

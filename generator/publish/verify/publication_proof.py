@@ -13,7 +13,7 @@ from generator.core.git.queries import stored_setting
 from generator.core.git.remote.passwords import without_password
 from generator.core.git.remote.push_outcome import Outcome
 from generator.core.git.run_git import git_output, git_text, run_git, try_git
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import (
@@ -143,7 +143,7 @@ def _logged_aspects(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
 
 
 def _count_and_paths(root: Path, paths: Sequence[str]) -> dict[str, object]:
-    listed = _(", ").join(path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
+    listed = join_list(path_on_disk(root, path) for path in paths[:_MAX_PATHS_LISTED])
     if len(paths) > _MAX_PATHS_LISTED:
         listed = _("{paths} and others").format(paths=listed)
     return {"count": len(paths), "paths": listed}

@@ -11,7 +11,7 @@ from generator.core.config.config_reader import section_of
 from generator.core.config.settings import is_required
 from generator.core.git.run_git import git_output
 from generator.core.git.ssh_signatures import verify_signature
-from generator.core.language import _, join_texts
+from generator.core.language import _, as_aside, join_texts
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.log_signatures import NAME as SIGNATURES
@@ -139,7 +139,7 @@ def report_purges(
             names = (
                 author.partition(":")[2] for authors in entry.by.values() for author in authors.split(",")
             )
-            signers = [_(" ({place})").format(place=name) for name in dict.fromkeys(names) if name]
+            signers = [as_aside(name) for name in dict.fromkeys(names) if name]
             message = sentences[entry.kind].format(number=entry.number)
             report(join_texts(" ", (join_texts("", (message, *signers)), *printable(entry.reason).split())))
     logged = {entry.record for entry in entries}

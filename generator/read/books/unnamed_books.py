@@ -10,7 +10,7 @@ from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import join_list, join_texts, translate_term
 from generator.core.values.book_kinds import OwnerKind, owner_identity, owner_kind
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
@@ -216,8 +216,8 @@ def _continued(ledger: Resource, before: Collection[_Series], closings: ClosingB
 
     positions = {name: book_columns.index(name) for name in omitted}
     if any(position not in names for names in by_book.values() for position in positions.values()):
-        books = _(", ").join(map(_book_name, before))
-        finding = Finding.of("book-unnamed", Place(ledger.path), columns=_(", ").join(omitted), books=books)
+        books = join_list(map(_book_name, before))
+        finding = Finding.of("book-unnamed", Place(ledger.path), columns=join_list(omitted), books=books)
         return replace(ledger, findings=(*ledger.findings, finding))
     columns = {name: [by_book[key][position].name for key in keys] for name, position in positions.items()}
     unstated = table.unstated.union(omitted)

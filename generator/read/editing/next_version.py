@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import _
+from generator.core.language import with_hint
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.item import TableSchema
 
@@ -42,4 +42,4 @@ class EditError(SetupError):
     def __init__(self, file: str, why: str, hint: str = "") -> None:
         own_hint = {"own_hint": hint} if hint else {}
         self.finding = Finding.of("file-not-edited", Place(file), why=why, **own_hint)
-        super().__init__(self.finding.message + _(". ") + self.finding.hint, file=file)
+        super().__init__(with_hint(self.finding.message, self.finding.hint), file=file)

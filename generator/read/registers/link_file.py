@@ -11,7 +11,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.names import names_in
 from generator.read.formats.cells.amounts import read_amount
@@ -39,7 +39,7 @@ def link_findings(content: bytes, file: str) -> Iterator[Finding]:
     """Yield a warning for each line that cannot be read."""
     for line, entry, _row in _lines(content):
         if entry is None:
-            yield Finding.of("links-unread", Place(file, line), columns=_(", ").join(HEADER))
+            yield Finding.of("links-unread", Place(file, line), columns=join_list(HEADER))
 
 
 def with_line(

@@ -9,7 +9,7 @@ from functools import cache
 from typing import Any
 
 from generator.core.config.catalogue.schemas import Catalogue
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, join_list, translate_message
 from generator.core.language.languages import ENGLISH
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
@@ -97,7 +97,7 @@ def _publications(
         item = names.get(record["项目"])
         if item is None:
             place = Place(file, line, "项目")
-            titles = _(", ").join(versions[-1].title for versions in catalogue.versions.values())
+            titles = join_list(versions[-1].title for versions in catalogue.versions.values())
             value = reader.shown(record["项目"])
             findings.append(Finding.of("register-item", place, value=value, titles=titles))
             continue

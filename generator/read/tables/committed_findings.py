@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.finding import Finding, Place
 from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.formats.cells.grid import parse_cell_name
@@ -58,7 +58,7 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
             findings.append(lacking[0])
         elif missing:
             place = replace(place, column=next(iter(missing)))
-            findings += [Finding.of("header-missing", place, column=_(", ").join(missing)), *of_headings]
+            findings += [Finding.of("header-missing", place, column=join_list(missing)), *of_headings]
     if len(readings) > 1 and not findings and not (are_accounts(readings) or _are_two_sides(readings)):
         findings.append(
             Finding.of("row-unread", Place(readings[1].reporter.file, readings[1].table.heading.row + 1))

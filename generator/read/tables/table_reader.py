@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, join_list, translate_message
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.erased_marks import has_erased_mark, split_at_erased_marks
 from generator.core.values.finding import Finding, Place
@@ -260,7 +260,7 @@ class TableReader:
             example=_pattern_help(field, constraints["pattern"])
             if constraint == "pattern"
             else _example(field),
-            allowed=_(", ").join(constraints.get("enum", ())),
+            allowed=join_list(constraints.get("enum", ())),
             minimum=constraints.get("minimum", ""),
             reversal=_refund_hint(field),
             maximum=constraints.get("maximum", ""),
@@ -300,7 +300,7 @@ class TableReader:
                 continue
             seen.add((index, names))
             place = Place(file, table.lines[index], names[0])
-            yield Finding.of("key-duplicate", place, key=_(", ").join(names), line=table.lines[first])
+            yield Finding.of("key-duplicate", place, key=join_list(names), line=table.lines[first])
 
 
 def _breaks_pattern(field: Field, text: str) -> bool:

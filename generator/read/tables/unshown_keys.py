@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.english_names import english_name
 from generator.core.values.finding import Finding, Place
 from generator.core.values.table import Table
@@ -34,7 +34,7 @@ def unshown_keys(
     if first_lines:
         place = Place(file, min(first_lines.values()))
         hint = _("To publish it, write it in the entries of the list. Otherwise, begin its line with “#”")
-        yield Finding.of("extra-unshown", place, names=_(", ").join(first_lines), own_hint=hint)
+        yield Finding.of("extra-unshown", place, names=join_list(first_lines), own_hint=hint)
 
 
 def _is_accounted_for(title: TitleLine, table: Table) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 
-from generator.core.language import _, ngettext
+from generator.core.language import _, as_sentence, ngettext
 from generator.render.answers.amendments import (
     action_mark,
     amendment_facts,
@@ -50,7 +50,7 @@ def amendment_sentence(village_data: VillageData, amendment: AmendingText) -> st
     steps = [step for _cited, step in cited_steps(village_data, amendment, edition)]
     for action, count in Counter(step.change.action for step in steps).items():
         articles = ngettext("{articles} article", "{articles} articles", count).format(articles=count)
-        sentences.append(_("{text}.").format(text=action_mark(action) + _(": ") + articles))
+        sentences.append(as_sentence(action_mark(action) + _(": ") + articles))
     if len(steps) < len(amendment.text.articles):
         sentences.append(_("Its text is shown beside the edition, and is not worked into the articles."))
     return join_sentences(*sentences)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_clauses, with_qualifier
 from generator.core.values.resource import Resource, only_held_back
 from generator.read.documents.amendments.change_marks import KeyRole
 from generator.render.data.village_data import VillageData
@@ -88,9 +88,7 @@ def amendment_facts(amendment: AmendingText) -> str:
     name = amendment_name(amendment)
     if start is None or start == amendment_period(amendment).start:
         return name
-    return _("{text} ({qualifiers})").format(
-        text=name, qualifiers=_("effective from {day}").format(day=day(start))
-    )
+    return with_qualifier(name, _("effective from {day}").format(day=day(start)))
 
 
 def last_amended(rules: AmendedRules) -> str:
@@ -107,7 +105,7 @@ def amendment_remarks(village_data: VillageData, rules: AmendedRules) -> Iterato
     """Yield a remark on each amendment that an edition's articles do not include."""
     edition = rules.edition.resource
     if rules.unapplied:
-        names = pgettext("clauses", ", ").join(map(amendment_name, rules.unapplied))
+        names = join_clauses(map(amendment_name, rules.unapplied))
         yield _("Read the articles together with {amendments}, which may change them.").format(
             amendments=names
         )

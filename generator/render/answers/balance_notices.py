@@ -8,7 +8,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from generator.check.calendar.obligations import due_of
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.render.answers.answer import Answer
@@ -86,7 +86,7 @@ def waiting_notice(tables: Sequence[Resource]) -> str:
     if not periods:
         return ""
     wording = _("A newer version of the accounts for {period} has errors, so the last published one is used.")
-    return wording.format(period=_(", ").join(period.title for period in periods))
+    return wording.format(period=join_list(period.title for period in periods))
 
 
 def _gaps(village_data: VillageData, coverage: Coverage, end: date) -> Iterator[Period]:
@@ -125,7 +125,7 @@ def _named(gaps: Sequence[Period]) -> str:
         _("{months} {year}").format(year=year, months=months_text(months_of(months)))
         for year, months in groupby(gaps, lambda month: month.end.year)
     )
-    return _(", ").join(spans)
+    return join_list(spans)
 
 
 def _is_next_period_late(village_data: VillageData, coverage: Coverage, newest: Resource) -> bool:

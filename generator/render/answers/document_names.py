@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import join_clauses, translate_term, with_term
 from generator.core.values.resource import Resource
 from generator.render.answers.remarks.repeats import GROUP_ENTITY
 from generator.render.answers.time_spans import files_of, is_part, part_span
@@ -20,7 +20,7 @@ def document_name(village_data: VillageData, resource: Resource) -> str:
 def document_span(village_data: VillageData, span: str, resource: Resource) -> str:
     """Return a span of time, with whose or which of its period's files is meant."""
     own_name = "" if resource.owner and not _is_of_group(resource) else _own_name(village_data, resource)
-    return _("{name} ({unit})").format(name=span, unit=own_name) if own_name else part_span(span, resource)
+    return with_term(span, own_name) if own_name else part_span(span, resource)
 
 
 def _own_name(village_data: VillageData, resource: Resource) -> str:
@@ -39,7 +39,7 @@ def _own_name(village_data: VillageData, resource: Resource) -> str:
     if group and group not in others and _entities(resource):
         return title if group in title else group
     if not is_part(resource) and _is_of_group(resource):
-        return pgettext("clauses", ", ").join(filter(None, (translate_term(GROUP_ENTITY), title)))
+        return join_clauses(filter(None, (translate_term(GROUP_ENTITY), title)))
     return next((name for name in (title, group) if name and is_part(resource) and name not in others), "")
 
 

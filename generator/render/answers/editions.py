@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, ngettext, translate_term
 from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, publishable
@@ -261,7 +261,7 @@ def edition_facts(village_data: VillageData, edition: EditionStatus) -> str:
         _since(village_data, edition.resource),
         last_amended(edition.amended),
     )
-    return pgettext("clauses", ", ").join(filter(None, facts))
+    return join_clauses(filter(None, facts))
 
 
 def _is_surely_in_force(edition: EditionStatus) -> bool:

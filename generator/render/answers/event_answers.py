@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import date
 
-from generator.core.language import _, pgettext
+from generator.core.language import _, as_sentence, pgettext, with_period
 from generator.core.values.resource import Resource, only_held_back
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.figures import Rows, figure_of, number
@@ -53,13 +53,11 @@ def events_answer(
         end=end,
         source=shown[-1].subject,
         url=village_data.item_url(newest.item),
-        heading=_("{what}, {period}").format(period=span, what=shown[-1].subject),
+        heading=with_period(shown[-1].subject, span),
         unit=newest.unit,
         lines_title=_("Each record"),
         lines=tuple(lines),
-    ).noting(
-        (*(_("{text}.").format(text=text) for text in held), *remarks_on(village_data, shown, is_year=True))
-    )
+    ).noting((*(as_sentence(text) for text in held), *remarks_on(village_data, shown, is_year=True)))
 
 
 def _matter(event: Resource) -> str:

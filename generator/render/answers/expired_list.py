@@ -7,7 +7,7 @@ from datetime import date
 from markupsafe import Markup
 
 from generator.check.calendar.obligations import ObligationStatus
-from generator.core.language import _
+from generator.core.language import _, as_sentence
 from generator.core.values.display_holds import Hold
 from generator.core.values.resource import Resource
 from generator.render.answers.plain_answers import totals_sentence
@@ -48,7 +48,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = _("This site was not built for today's date, so names are not shown.")
     elif any(line.last_day == obligation.display.end for line in obligation.lines[:1]):
         # The page's closing lines give the dates.
-        reason = _("{text}.").format(text=_("The display period has ended"))
+        reason = as_sentence(_("The display period has ended"))
     else:
         reason = over_sentence(obligation.displayed_from, obligation.display.end)
     return (totals_sentence(resource, totals), reason, lookup_sentence(village_data))

@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from generator.check.check_context import typed_words
-from generator.core.language import _, ngettext, stored_word, translate_message, translate_term
+from generator.core.language import _, join_list, ngettext, stored_word, translate_message, translate_term
 from generator.core.values.answer_rule import EACH_ROW, RowChoice
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.table import Table
@@ -242,7 +242,7 @@ def listed(rows: Rows, field: Field, cells: list[Any], blank: int) -> Figure | N
         return None
     if not blank and len(words) <= _MOST_LISTED:
         return Figure(join_words(words))
-    text = _(", ").join(words[:_MOST_LISTED])
+    text = join_list(words[:_MOST_LISTED])
     if blank and field.is_numeric and len(words) <= _MOST_LISTED:
         return Figure(
             text

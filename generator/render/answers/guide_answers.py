@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from datetime import date
 from functools import reduce
 
-from generator.core.language import _
+from generator.core.language import _, join_statements
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.data.lookups.guides_in_force import APPEAL, REPLY
 from generator.render.data.village_data import VillageData
@@ -25,7 +25,7 @@ def guide_answers(village_data: VillageData) -> Iterator[Answer]:
         name = entry.guide.name
         lines = [AnswerLine(title, phone, note=hours) for title, phone, hours in offices.get(name, ())]
         for service in view.services:
-            facts = _("; ").join(f"{label}{_(': ')}{text}" for label, text in service.facts)
+            facts = join_statements(f"{label}{_(': ')}{text}" for label, text in service.facts)
             lines.append(AnswerLine(service.title, note=facts, url=service.source.url))
         yield Answer(
             item=entry.item,

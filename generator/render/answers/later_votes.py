@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.check.elections.elected_body import may_elect_other_body
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_period
 from generator.core.values.resource import Resource
 from generator.render.data.village_data import VillageData
 from generator.subjects.elections.role_rows import head_of
@@ -39,7 +39,7 @@ def record_name(resource: Resource) -> str:
     """Return the period of a record; of a vote, with its kind."""
     period = resource.period.title
     kind = vote_kind(resource)
-    return _("{what}, {period}").format(period=period, what=kind) if kind else period
+    return with_period(kind, period) if kind else period
 
 
 def _cells(vote: Resource, role: str) -> set[object]:

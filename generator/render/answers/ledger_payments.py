@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from generator.check.arithmetic.balances import RunningBalance
-from generator.core.language import _
+from generator.core.language import _, join_list, with_term
 from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.spoken_references import row_references
@@ -81,7 +81,7 @@ class Payment(NamedTuple):
 
     def marked(self, label: str) -> str:
         """Return ``label`` with the caution in it, which pictures, shared texts and speech then keep."""
-        return _("{name} ({unit})").format(name=label, unit=self.caution) if self.caution else label
+        return with_term(label, self.caution) if self.caution else label
 
 
 def refunds_among(payments: Iterable[Payment]) -> tuple[str, ...]:
@@ -194,7 +194,7 @@ def decision_on(village_data: VillageData, payment: Payment) -> str:
         return ""
     meetings = meetings_named(village_data, str(cell), payment.day or payment.resource.period.end)
     titles = (meeting_title(village_data, meeting) for meeting in meetings)
-    return _("Resolution: {meetings}").format(meetings=_(", ").join(titles) or cell)
+    return _("Resolution: {meetings}").format(meetings=join_list(titles) or cell)
 
 
 def standing(payments: Iterable[Payment]) -> list[Payment]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from decimal import Decimal
 from functools import cached_property
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, pgettext, translate_term
 from generator.core.values.book_kinds import owner_rank
 from generator.core.values.book_names import book_name
 from generator.core.values.resource import Resource
@@ -115,7 +115,7 @@ class Ledgers:
             yield money_line(
                 payment.marked(self.label(payment)),
                 payment.amount,
-                pgettext("clauses", ", ").join(filter(None, notes)),
+                join_clauses(filter(None, notes)),
                 url,
             )
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, in_quotes, join_list, ngettext, translate_term, with_qualifier
 from generator.core.values.answer_rule import COUNT, pieces_of
 from generator.read.formats.cells.units import money_factor
 from generator.render.answers.figures import Rows, figure_of
@@ -38,12 +38,10 @@ def not_in_money(rows: Rows) -> Iterator[str]:
         return
     names = list(dict.fromkeys(rows.cells(lead))) if lead and not lists_persons(schema) else []
     if 0 < len(names) <= _MOST_NAMED and all(names) and not any(map(names_somebody, names)):
-        text = _(", ").join(_("“{label}”").format(label=name) for name in names)
+        text = join_list(in_quotes(name) for name in names)
     else:
         text = ngettext("{count} row", "{count} rows", len(rows.rows)).format(count=len(rows.rows))
     columns = [f.name for f in schema.fields if money_factor(f.unit or "") and f.role not in _NO_WORTH]
     if len(columns) == 1 and (worth := figure_of(rows, columns[0], "sum")) and not worth.blank:
-        text = _("{text} ({qualifiers})").format(
-            text=text, qualifiers=f"{translate_term(columns[0])} {worth.text}"
-        )
+        text = with_qualifier(text, f"{translate_term(columns[0])} {worth.text}")
     yield _("The total excludes {rows} not recorded in yuan.").format(rows=text)

@@ -11,7 +11,7 @@ from operator import itemgetter
 from typing import Any
 
 from generator.core.config.catalogue.chart import is_earmarked, is_earmarked_receipt
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, as_sentence, pgettext, translate_term
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
@@ -69,7 +69,7 @@ def passing_remarks(sums: Iterable[Sequence[Any]]) -> Iterator[str]:
         wording = _("Income excludes {parts}") if side == SIDES[0] else _("Spending excludes {parts}")
         clauses.append(wording.format(parts=join_words(parts)))
     if clauses:
-        yield _("{text}.").format(text=reduce(_one_after_another, clauses))
+        yield as_sentence(reduce(_one_after_another, clauses))
 
 
 def earmarked_remarks(summaries: Iterable[LedgerSummary]) -> tuple[str, ...]:

@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from generator.check.arithmetic.stray_totals import entry_rows
 from generator.check.calendar.obligations import Obligation
-from generator.core.language import _, ngettext, translate_message, translate_term
+from generator.core.language import _, as_sentence, ngettext, translate_message, translate_term
 from generator.core.values.answer_rule import TITLE
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.list_commitment import COUNTED_UNITS
@@ -38,7 +38,7 @@ def rows_answer(village_data: VillageData, resource: Resource) -> Answer | None:
     counted = ngettext("{title} has {count} entry", "{title} has {count} entries", count).format(
         title=_table_name(resource), count=count
     )
-    text = _("{text}.").format(text=counted)
+    text = as_sentence(counted)
     answer = _answer(village_data, resource, ROWS, (translate_term(item.question),), text)
     return answer.noting((*change_remarks(village_data, resource), *remarks_on(village_data, [resource])))
 
@@ -142,7 +142,7 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
         )
     ]
     if UNSUMMED in list_warnings(resource):
-        return _("{text}.").format(text=join_phrases(phrases))
+        return as_sentence(join_phrases(phrases))
     for name, total in totals.sums.items():
         field = resource.item.schema.field_named(name)
         if not total and field.role != "amount":
@@ -154,7 +154,7 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
         figure = in_unit(formatted, unit).strip()
         phrases.append(_("“{heading}” totals {total}").format(heading=translate_term(name), total=figure))
     phrases += standard_words(totals.standard, resource.item.schema)
-    return _("{text}.").format(text=join_phrases(phrases))
+    return as_sentence(join_phrases(phrases))
 
 
 def standard_words(standard: Mapping[str, Decimal], schema: TableSchema | None = None) -> list[str]:

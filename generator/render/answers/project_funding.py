@@ -8,7 +8,7 @@ from decimal import Decimal
 from itertools import pairwise
 from typing import NamedTuple
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_statements, pgettext, translate_term
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.ledger_payments import file_of
@@ -194,7 +194,7 @@ def _grant_line(village_data: VillageData, fund: Thing) -> AnswerLine:
     ]
     if purpose := fund.newest.cell(_PURPOSE):
         notes.append(_("earmarked for {purpose}").format(purpose=purpose))
-    return AnswerLine(fund.title, note=_("; ").join(notes), url=village_data.thing_url(fund.id))
+    return AnswerLine(fund.title, note=join_statements(notes), url=village_data.thing_url(fund.id))
 
 
 def _paid(payments: Sequence[LedgerEntry]) -> Decimal:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from hashlib import sha256
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import spelt_name
@@ -63,7 +63,7 @@ def covered_text(total: SchemeTotal) -> str:
     if len(total.covered) == 1:
         return first.title
     if any(period.kind == "day" for period in total.covered):
-        return _(", ").join(period.title for period in total.covered)
+        return join_list(period.title for period in total.covered)
     year = Period.holding(first.start, "year")
     months = months_of(total.covered)
     if months == year.months:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator.check.arithmetic.balances import PeriodBalance
-from generator.core.language import _, pgettext
+from generator.core.language import _, as_sentence, pgettext
 from generator.core.values.answer_rule import STATEMENT_ANSWERS, AnswerRule
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.units import money_factor
@@ -62,7 +62,7 @@ def _lists_side(resource: Resource, side: str) -> bool:
 
 def _sentence(sums: MoneySums, side: str) -> str:
     text = _("{heading}: {figure}").format(heading=sums.label(side), figure=money_text(sums.total(side)))
-    return _("{text}.").format(text=text)
+    return as_sentence(text)
 
 
 def _details(sums: MoneySums, sides: Sequence[str]) -> Iterator[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, ngettext, translate_term, with_period
 from generator.core.values.period import Period
 from generator.core.values.resource import only_held_back
 from generator.core.values.table import ZERO
@@ -60,7 +60,7 @@ def _year_statement(village_data: VillageData, year: Period) -> Answer:
         span=year.title,
         start=year.start,
         end=year.end,
-        source=_("{what}, {period}").format(period=year.title, what=item.shown_title),
+        source=with_period(item.shown_title, year.title),
         url=village_data.category_url(item.category),
         lines=tuple(sorted(lines, key=lambda line: line.value or ZERO, reverse=True)),
         headline=_headline(schemes, year, total),

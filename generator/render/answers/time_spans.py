@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext, with_period
 from generator.core.values.period import Period, month_name
 from generator.core.values.resource import Resource, postings_of
 from generator.render.answers.later_votes import vote_kind
@@ -60,7 +60,7 @@ def months_text(months: Iterable[int]) -> str:
             runs[-1][1] = month
         else:
             runs.append([month, month])
-    return _(", ").join(_run_text(first, last) for first, last in runs)
+    return join_list(_run_text(first, last) for first, last in runs)
 
 
 def _run_text(first: int, last: int) -> str:
@@ -110,7 +110,7 @@ def unfinished_gaps(village_data: VillageData, counted: Sequence[Resource]) -> I
     short = [resource for resource in counted[:-1] if resource.path in village_data.unfinished]
     if spans := [_recorded_until(village_data, resource.period.title, resource) for resource in short]:
         yield _("The tables for {months} were submitted before the period ended. ").format(
-            months=_(", ").join(spans)
+            months=join_list(spans)
         )
 
 
@@ -243,9 +243,7 @@ def source_of(village_data: VillageData, resource: Resource) -> str:
     """Return the title of a table, with the day on which it was last posted."""
     obligation = village_data.obligations.get(resource.path)
     postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
-    title = _("{what}, {period}").format(
-        period=resource.period.title, what=vote_kind(resource) or resource.subject
-    )
+    title = with_period(vote_kind(resource) or resource.subject, resource.period.title)
     if not postings or postings[-1].first_day is None:
         return title
     return _("{title}, published on {day}").format(title=title, day=day(postings[-1].first_day))

@@ -14,7 +14,7 @@ from datetime import timedelta
 from typing import TypeVarTuple
 
 from generator.check.calendar.obligations import ObligationStatus
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.book_kinds import (
     standard_name,
@@ -141,7 +141,7 @@ def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
     ):
         return lead
     remark = _("This period also has {names}, which the figures do not include.").format(
-        names=_(", ").join(names)
+        names=join_list(names)
     )
     return lead.noting([remark])
 

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator.core.config.catalogue.chart import divided_accounts
-from generator.core.language import _, ngettext, npgettext, pgettext, translate_term
+from generator.core.language import _, ngettext, npgettext, pgettext, translate_term, with_period
 from generator.core.values.book_names import book_name
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, publishable
@@ -61,9 +61,7 @@ def parts_of_year(village_data: VillageData, item: str, year: int) -> Iterator[A
             resource.period.months < period.months for resource in year_files
         )
         if is_made_of_parts and period.months <= finished and period not in stated:
-            source = _("{what}, {period}").format(
-                period=period.title, what=translate_term(year_files[-1].item.title)
-            )
+            source = with_period(translate_term(year_files[-1].item.title), period.title)
             url = village_data.item_url(item)
             remarks = tuple(remarks_on(village_data, year_files, is_year=True))
             base = Answer(
@@ -108,7 +106,7 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     title = Period.holding(date(year, 1, 1), "year").title
     start, last = covered_days(village_data, coverage, year)
     end = last or counted[-1].period.end
-    source = _("{what}, {period}").format(period=span, what=translate_term(counted[-1].item.title))
+    source = with_period(translate_term(counted[-1].item.title), span)
     url = bill_url(village_data, item, year)
     remarks = tuple(year_remarks(village_data, counted, coverage.held_in(year)))
     base = Answer(

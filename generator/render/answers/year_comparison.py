@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.period import Period
 from generator.render.answers.counted_books import counted_summaries
 from generator.render.answers.ledger_payments import file_of
@@ -113,6 +113,6 @@ def not_compared(coverage: Coverage, year: int) -> str:
     now, before = (entities_of(coverage.files(compared_year)) for compared_year in (year, year - 1))
     if changed := sorted(now ^ before):
         return _("Only one of the two years has accounts for {entities}, so they are not compared.").format(
-            entities=_(", ").join(map(translate_term, changed))
+            entities=join_list(map(translate_term, changed))
         )
     return _("The accounts for the two years are incomplete or need checking, so they are not compared.")

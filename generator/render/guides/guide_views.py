@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import as_sentence, join_list, translate_term
 from generator.core.values.item import GuideRows
 from generator.render.data.lookups.guides_in_force import GuideInForce
 from generator.render.data.village_data import VillageData
@@ -42,8 +42,8 @@ def guide_view(village_data: VillageData, entry: GuideInForce) -> GuideView:
     return GuideView(
         anchor=entry.anchor,
         question=translate_term(guide.asked[0]),
-        sentences=tuple(_("{text}.").format(text=translate_term(a.summary)) for a in entry.articles),
-        basis=_(", ").join(dict.fromkeys(article.citation for article in entry.articles)),
+        sentences=tuple(as_sentence(translate_term(a.summary)) for a in entry.articles),
+        basis=join_list(dict.fromkeys(article.citation for article in entry.articles)),
         services=tuple(_services(village_data, guide.rows)) if guide.rows else (),
     )
 

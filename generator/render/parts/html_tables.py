@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup, escape
 
-from generator.core.language import _, npgettext, translate_term
+from generator.core.language import _, npgettext, translate_term, with_term
 from generator.core.values.book_names import book_name
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.receipt import ROLE
@@ -136,7 +136,7 @@ def heading(field: Field) -> str:
     name = translate_term(field.name)
     unit = translate_term(field.unit)
     if unit and not _states_unit(name, unit):
-        return _("{name} ({unit})").format(name=name, unit=unit)
+        return with_term(name, unit)
     return name
 
 

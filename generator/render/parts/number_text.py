@@ -12,7 +12,19 @@ from collections.abc import Sequence
 from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 
-from generator.core.language import N_, NP_, _, npgettext, pgettext, translate_message, translate_term
+from generator.core.language import (
+    N_,
+    NP_,
+    _,
+    join_clauses,
+    join_list,
+    npgettext,
+    pgettext,
+    side_by_side,
+    translate_message,
+    translate_term,
+    with_qualifier,
+)
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import cached_per_language, current_language
 from generator.core.values.period import month_name
@@ -189,7 +201,7 @@ def join_sentences(first: str = "", second: str = "", *more: str) -> str:
     """Return sentences one after the other: Chinese leaves nothing between them, other languages do."""
     text = first
     for sentence in filter(None, (second, *more)):
-        text = _("{first} {second}").format(first=text, second=sentence) if text else sentence
+        text = side_by_side(text, sentence) if text else sentence
     return text
 
 
@@ -204,16 +216,14 @@ def join_words(words: Sequence[str]) -> str:
     """Return a complete list; in English the last word follows "and"."""
     if len(words) < 2:
         return words[0] if words else ""
-    return _("{words} and {last}").format(words=_(", ").join(words[:-1]), last=words[-1])
+    return _("{words} and {last}").format(words=join_list(words[:-1]), last=words[-1])
 
 
 def join_phrases(phrases: Sequence[str]) -> str:
     """Return the parts of one sentence; in English the last part follows "and"."""
     if len(phrases) < 2:
         return "".join(phrases)
-    return _("{phrases} and {last}").format(
-        phrases=pgettext("clauses", ", ").join(phrases[:-1]), last=phrases[-1]
-    )
+    return _("{phrases} and {last}").format(phrases=join_clauses(phrases[:-1]), last=phrases[-1])
 
 
 def labelled(label: str, figure: str) -> str:
@@ -349,8 +359,4 @@ def short_day(value: date | None) -> str:
 
 def qualified(text: str, phrases: Sequence[str]) -> str:
     """Return ``text`` with ``phrases`` in brackets behind it."""
-    return (
-        _("{text} ({qualifiers})").format(text=text, qualifiers=pgettext("clauses", ", ").join(phrases))
-        if phrases
-        else text
-    )
+    return with_qualifier(text, join_clauses(phrases)) if phrases else text

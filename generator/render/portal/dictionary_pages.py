@@ -10,7 +10,16 @@ from generator.check.registry import CHECK_BY_NAME
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
 from generator.core.config.catalogue.statutes import Statutes
 from generator.core.config.county_config import CountyConfig, written_rules
-from generator.core.language import N_, _, pgettext, translate_message, translate_term
+from generator.core.language import (
+    N_,
+    _,
+    join_list,
+    join_statements,
+    pgettext,
+    translate_message,
+    translate_term,
+    with_label,
+)
 from generator.core.values.item import CADENCES, DisclosureItem, TableSchema
 from generator.core.values.site import File, Page
 from generator.render.downloads.download_sets import download_sets, linked_downloads
@@ -124,11 +133,11 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
             (_("How often it is published"), translate_message(CADENCE_TITLES[item.cadence])),
             (
                 _("Who publishes it"),
-                _(", ").join(translate_message(KIND_TITLES[kind]) for kind in item.applies_to),
+                join_list(translate_message(KIND_TITLES[kind]) for kind in item.applies_to),
             ),
             (
                 _("Related governance practice"),
-                _(", ").join(translate_term(i.title) for i in config.institutions if item.name in i.items)
+                join_list(translate_term(i.title) for i in config.institutions if item.name in i.items)
                 or pgettext("short", "None"),
             ),
             *_disclosures(config, item),
@@ -155,7 +164,7 @@ def _disclosures(config: CountyConfig, item: DisclosureItem) -> Iterator[tuple[s
     if disclosures:
         yield (
             _("Financial disclosure content covered"),
-            _(", ").join(translate_term(disclosure.title) for disclosure in disclosures),
+            join_list(translate_term(disclosure.title) for disclosure in disclosures),
         )
 
 
@@ -164,9 +173,9 @@ def _rows(schema: TableSchema) -> Iterator[dict[str, str]]:
         yield {
             "name": shown_name(field, schema),
             "kind": kind_of(field),
-            "rules": _("; ").join(rules_of(field, schema)),
+            "rules": join_statements(rules_of(field, schema)),
             "example": shown_example(field, schema, field.example),
-            "aliases": _(", ").join(shown_aliases(field)),
+            "aliases": join_list(shown_aliases(field)),
         }
 
 
@@ -189,7 +198,7 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
         if field.privacy
     ]
     if styles:
-        yield _("Masking"), _("; ").join(styles)
+        yield _("Masking"), join_statements(styles)
     forbidden = _("ID numbers, account numbers, phone numbers, addresses") + (
         _(", year and month of birth, illness and reason") if item.is_private else ""
     )
@@ -204,11 +213,11 @@ def check_descriptions(item: DisclosureItem, statutes: Statutes) -> Iterator[str
         rules = written_rules(options)
         if not rules:
             sources = filter(None, map(statutes.articles.get, cited_by(item, name)))
-            basis = _(", ").join(dict.fromkeys(article.citation for article in sources))
+            basis = join_list(dict.fromkeys(article.citation for article in sources))
             yield _("{title} ({basis})").format(title=title, basis=basis) if basis else title
             continue
         details = dict.fromkeys(filter(None, (_detail(rule, statutes) for rule in rules)))
-        yield _("{title}: {details}").format(title=title, details=_("; ").join(details)) if details else title
+        yield with_label(title, join_statements(details)) if details else title
 
 
 def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
@@ -224,8 +233,8 @@ def _detail(rule: Mapping[str, Any], statutes: Statutes) -> str:
         columns.update(dict.fromkeys(value if isinstance(value, list) else [value]))
     keys = dict.fromkeys(key for keys in rule.get("articles", {}).values() for key in keys)
     sources = [statutes.articles[key].citation for key in keys] or [rule.get("basis", "")]
-    column_names = _(", ").join(map(translate_term, columns))
-    basis = _(", ").join(dict.fromkeys(translate_term(source) for source in sources if source))
+    column_names = join_list(map(translate_term, columns))
+    basis = join_list(dict.fromkeys(translate_term(source) for source in sources if source))
     return _("{columns} ({basis})").format(columns=column_names, basis=basis) if basis else column_names
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.site import Page
 from generator.render.downloads.download_sets import DownloadSet
 from generator.render.parts.number_text import size_text
@@ -73,5 +73,5 @@ def _left_out(downloads: Downloads) -> Sequence[str]:
             ).format(count=downloads.held)
         )
     if downloads.withheld:
-        notes.append(_("Missing for now: {villages}.").format(villages=_(", ").join(downloads.withheld)))
+        notes.append(_("Missing for now: {villages}.").format(villages=join_list(downloads.withheld)))
     return notes

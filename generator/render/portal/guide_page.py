@@ -8,7 +8,15 @@ from generator.check.registry import CHECK_BY_NAME
 from generator.core.config.catalogue.describe_field import kind_of, rules_of
 from generator.core.config.catalogue.due_dates import DueRule
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import N_, _, ngettext, translate_message, translate_term
+from generator.core.language import (
+    N_,
+    _,
+    join_list,
+    join_statements,
+    ngettext,
+    translate_message,
+    translate_term,
+)
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.site import Page
 from generator.render.parts.number_text import join_words
@@ -103,10 +111,10 @@ def _with_deadline(text: str, rule: DueRule) -> str:
 
 def _columns(schema: TableSchema) -> Iterator[dict[str, str]]:
     for field in schema.fields:
-        what = _("; ").join((kind_of(field), *rules_of(field, schema)))
+        what = join_statements((kind_of(field), *rules_of(field, schema)))
         yield {
             "name": shown_name(field, schema),
-            "what": _("; ").join((what, translate_term(field.description))) if field.description else what,
+            "what": join_statements((what, translate_term(field.description))) if field.description else what,
             "example": shown_example(field, schema, field.example),
         }
 
@@ -180,7 +188,7 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     keys = item.schema.primary_key or tuple(f.name for f in fields if f.constraints.get("unique"))
     if keys:
         yield _("Two rows with the same {columns}: duplicates are not allowed").format(
-            columns=_(", ").join(map(translate_term, keys))
+            columns=join_list(map(translate_term, keys))
         )
     required = _names(f for f in fields if f.is_required)
     if required:
@@ -211,4 +219,4 @@ def mistake_lines(item: DisclosureItem) -> Iterator[str]:
 
 
 def _names(fields: Iterator[Field]) -> str:
-    return _(", ").join(translate_term(field.name) for field in fields)
+    return join_list(translate_term(field.name) for field in fields)

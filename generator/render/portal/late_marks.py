@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.render.parts.status_badges import Tone
 from generator.render.village_summaries import LateRecord
 
@@ -31,7 +31,7 @@ class LateMark(NamedTuple):
     @property
     def names(self) -> str:
         """Return the first few items. They are not counted, because villages are never ranked."""
-        names = _(", ").join(map(translate_term, self.items[:_MOST_NAMED]))
+        names = join_list(map(translate_term, self.items[:_MOST_NAMED]))
         return _("{names} and others").format(names=names) if self.items[_MOST_NAMED:] else names
 
 

@@ -6,7 +6,7 @@ from collections.abc import Container
 
 from generator.core.config.catalogue.code_lists import CodeLists
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.site import Page
 from generator.render.parts.links import MenuEntry
 from generator.render.parts.page_language import is_english_page
@@ -64,7 +64,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
                         "items": [
                             (translate_term(titles[item]), urls.get(item, "")) for item in disclosure.items
                         ],
-                        "categories": _(", ").join(map(translate_term, disclosure.categories)),
+                        "categories": join_list(map(translate_term, disclosure.categories)),
                     }
                     for disclosure in codes.disclosures
                     if disclosure.group == group
@@ -81,7 +81,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
         "retired": [
             (
                 translate_term(old.name),
-                _(", ").join(map(translate_term, old.successors)),
+                join_list(map(translate_term, old.successors)),
                 translate_term(old.note),
             )
             for old in codes.retired

@@ -11,7 +11,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.check.calendar.obligations import ObligationStatus
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, join_list, join_statements, ngettext, translate_term, with_qualifier
 from generator.core.language.translate import use_terms
 from generator.core.values.book_names import book_name
 from generator.core.values.period import Period
@@ -86,10 +86,10 @@ class VillageCard(NamedTuple):
     @property
     def label(self) -> str:
         """Return what stands before the balance in a picture, a copied text and speech."""
-        qualifiers = _("; ").join(
+        qualifiers = join_statements(
             note.rstrip("。.") for note in (self.scope, self.until, *self.cautions) if note
         )
-        name = _("{text} ({qualifiers})").format(text=self.name, qualifiers=qualifiers)
+        name = with_qualifier(self.name, qualifiers)
         return _("{village}: balance").format(village=name) if self.balance else name
 
 
@@ -232,7 +232,7 @@ def township_pages(
 def _corrected_line(village: VillageSummary) -> ListLink:
     """Return a village's newest corrections as its feed has them, which leaves out lists of persons."""
     newest = [news for news in village.details.news if not news.is_repeat][:_MOST_TOLD]
-    note = _("; ").join(map(_corrected_text, newest))
+    note = join_statements(map(_corrected_text, newest))
     note = (
         _("{names} and others").format(names=note)
         if note and village.details.corrected > len(newest)
@@ -243,7 +243,7 @@ def _corrected_line(village: VillageSummary) -> ListLink:
 
 def _corrected_text(news: CorrectionNews) -> str:
     title, change = news.outlines.get(news.language_key, (news.title, news.change))
-    return _("{text} ({qualifiers})").format(text=title, qualifiers=change)
+    return with_qualifier(title, change)
 
 
 def _doubt(village: VillageSummary) -> str:
@@ -264,7 +264,7 @@ def _late_line(village: VillageSummary) -> ListLink:
     records = sorted(
         village.details.late, key=lambda late_record: (not late_record.posted, late_record.due), reverse=True
     )
-    note = _("; ").join(map(_late_text, records[:_MOST_TOLD]))
+    note = join_statements(map(_late_text, records[:_MOST_TOLD]))
     note = _("{names} and others").format(names=note) if len(records) > _MOST_TOLD else note
     return ListLink(
         place_name(village), note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}"
@@ -294,13 +294,13 @@ def unpublished_items(village: VillageSummary) -> list[str]:
         last = Period.parse(item.last).title
         span = last if first == last else _("{first} to {last}").format(first=first, last=last)
         span = _("{periods} and some earlier periods").format(periods=span) if item.lacks_earlier else span
-        items.append(_("{text} ({qualifiers})").format(text=translate_term(item.item), qualifiers=span))
+        items.append(with_qualifier(translate_term(item.item), span))
     return items
 
 
 def _unpublished_line(village: VillageSummary) -> ListLink:
     items = unpublished_items(village)
-    names = _(", ").join(items[:_MOST_TOLD])
+    names = join_list(items[:_MOST_TOLD])
     names = _("{names} and others").format(names=names) if items[_MOST_TOLD:] else names
     note = _("Not yet published: {names}").format(names=names)
     return ListLink(place_name(village), note, None, f"{village.slug}/calendar/")

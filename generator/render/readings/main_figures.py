@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator.check.arithmetic.stray_totals import entry_rows
-from generator.core.language import NP_, _, join_texts, ngettext, npgettext
+from generator.core.language import NP_, _, as_sentence, join_texts, ngettext, npgettext
 from generator.core.values.resource import Resource
 from generator.render.answers.amendment_answer import amendment_sentence
 from generator.render.answers.editions import edition_facts, edition_of
@@ -37,9 +37,7 @@ def main_figures(village: VillageData, resource: Resource) -> str:
     if lead.name == ROWS:
         # The answer's own sentence would repeat the title that precedes a reading.
         count = entry_count(village, resource)
-        return _("{text}.").format(
-            text=ngettext("{count} entry", "{count} entries", count).format(count=count)
-        )
+        return as_sentence(ngettext("{count} entry", "{count} entries", count).format(count=count))
     # A longer series of details is a list, of which the first few would mislead.
     details = lead.details if len(lead.details) <= _MOST_DETAILS else ()
     sentence = lead.brief or lead.sentence
@@ -113,4 +111,4 @@ def _households_in_totals(resource: Resource) -> str:
             total,
         )
     )
-    return _("{text}.").format(text=wording.format(count=total))
+    return as_sentence(wording.format(count=total))

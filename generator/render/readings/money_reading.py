@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from generator.check.arithmetic.balances import flows_of, no_balance_text
-from generator.core.language import N_, NP_, _, join_texts, translate_term
+from generator.core.language import N_, NP_, _, join_texts, translate_term, with_title
 from generator.core.language.translate import SubstitutedMessage
 from generator.core.values.english_names import english_name
 from generator.core.values.reading import Reading, UnmappedWord
@@ -76,7 +76,7 @@ def _figure(value: Decimal, summary: LedgerSummary) -> str:
 def _named(names: Sequence[str], equation: str) -> str:
     if not names:
         return equation
-    return _("{title}: {text}").format(title=join_texts(" ", map(translate_term, names)), text=equation)
+    return with_title(join_texts(" ", map(translate_term, names)), equation)
 
 
 def _earnings(summary: LedgerSummary) -> Iterator[str]:

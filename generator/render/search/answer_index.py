@@ -9,7 +9,15 @@ from itertools import islice
 
 from generator.compare.corrections.correction_phrases import reason_line
 from generator.compare.corrections.mistakes import count_mistakes, without_repeats
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import (
+    _,
+    as_sentence,
+    join_statements,
+    ngettext,
+    pgettext,
+    translate_term,
+    with_label,
+)
 from generator.core.values.answer_rule import LEDGER_ANSWERS, STATEMENT_ANSWERS, TIMES
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
@@ -134,7 +142,7 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
         yield {
             "url": CORRECTIONS,
             "asked": (_("Has anything been corrected?"), *ASKED_OF_CORRECTIONS),
-            "sentence": sentence if count else _("{text}.").format(text=_("No corrections so far")),
+            "sentence": sentence if count else as_sentence(_("No corrections so far")),
             "lines": list(islice(_correction_lines(village_data), _MOST_CORRECTIONS)),
             "remarks": [_("Only recent version history is available, so earlier changes cannot be shown")]
             if history.is_shallow
@@ -147,7 +155,7 @@ def _correction_lines(village_data: VillageData) -> Iterator[tuple[str, str, str
     for correction in filter(is_news, without_repeats(village_data.corrections.entries)):
         view = correction_view(village_data, correction, 1)
         change = quotable_rows(correction, view) if len(view.rows) == 1 else ()
-        text = _("; ").join(filter(None, (*change, reason_line(view.reason))))
+        text = join_statements(filter(None, (*change, reason_line(view.reason))))
         yield view.title, "", text, view.url.removeprefix(village_data.url)
 
 
@@ -287,10 +295,8 @@ def _other_arrears(village_data: VillageData, item: DisclosureItem, answer: Answ
         for _row, note in owed_on(village_data, thing)
     ]
     if debts:
-        text = _("{record}: {title}").format(
-            record=_("Arrears listed in other records"), title=_("; ").join(debts)
-        )
-        yield _("{text}.").format(text=text)
+        text = with_label(_("Arrears listed in other records"), join_statements(debts))
+        yield as_sentence(text)
 
 
 def _kind_url(village_data: VillageData, answer: Answer) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_period
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.render.answers.answer import Answer
@@ -67,7 +67,7 @@ def _answer(village_data: VillageData, scheme: Scheme, period: Period, rule: str
         span=period.title,
         start=period.start,
         end=period.end,
-        source=_("{what}, {period}").format(period=period.title, what=title),
+        source=with_period(title, period.title),
         url=scheme_url(village_data, scheme),
         remarks=tuple(batch_doubts(village_data, batches)),
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.site import ANSWERS, File
 from generator.core.values.village import Township
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
@@ -100,7 +100,7 @@ def township_answers_file(
 
 def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> str:
     """Return a sentence that names ``villages``; "" if there are none."""
-    names = _(", ").join(line.title for line in villages)
+    names = join_list(line.title for line in villages)
     return wording.format(township=place_name(township), names=names) if villages else ""
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator.core.language import _, ngettext, pgettext
+from generator.core.language import _, join_list, ngettext, pgettext
 from generator.core.values.resource import only_held_back
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.event_answers import EVENTS
@@ -67,7 +67,7 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         len(shown),
     )
     hidden = _("The list dated {days} is not on display, so names are not shown.")
-    days = _(", ").join(
+    days = join_list(
         dict.fromkeys(month_day(resource.period.end) for resource in shown if resource.path not in tables)
     )
     yield Answer(

@@ -13,7 +13,7 @@ from generator.check.calendar.obligations import (
     coming_of,
     nil_lines,
 )
-from generator.core.language import _, translate_again
+from generator.core.language import _, translate_again, with_period, with_term
 from generator.core.values.site import File, Page
 from generator.render.data.village_data import VillageData
 from generator.render.guides.whom_to_ask import first_contact, whom_to_ask_url
@@ -146,7 +146,7 @@ def _coming_line(
 
 
 def _title(coming: UpcomingPeriod) -> str:
-    return _("{what}, {period}").format(period=coming.period.title, what=coming.item.shown_title)
+    return with_period(coming.item.shown_title, coming.period.title)
 
 
 def _note(coming: UpcomingPeriod) -> str:
@@ -197,7 +197,7 @@ def dates_file(village_data: VillageData) -> File:
             Event(
                 uid=f"{key}/{counts[key]}@{village.code}",
                 day=line.day,
-                summary=_("{name} ({unit})").format(name=title, unit=line.note),
+                summary=with_term(title, line.note),
                 description=f"{site_url}/{line.url}" if site_url else "",
             )
         )

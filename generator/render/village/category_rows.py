@@ -7,7 +7,7 @@ from functools import partial
 from typing import NamedTuple
 
 from generator.check.calendar.obligations import Obligation
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
@@ -176,7 +176,7 @@ def menu_entries(village_data: VillageData) -> Iterator[MenuEntry]:
         categories.setdefault(item.category, []).append(item)
     for category, items in categories.items():
         title = village_data.category_title(category)
-        note = _(", ").join(item.shown_title for item in items[:_MAX_NAMED_ITEMS])
+        note = join_list(item.shown_title for item in items[:_MAX_NAMED_ITEMS])
         if len(items) > _MAX_NAMED_ITEMS:
             note += ngettext(
                 " and more ({count} item in total)", " and more ({count} items in total)", len(items)

@@ -14,7 +14,7 @@ from generator.compare.corrections.correction_phrases import reason_line
 from generator.compare.corrections.mistakes import mistakes_of
 from generator.compare.corrections.row_sentences import changed_amount
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, use_language
+from generator.core.language import _, join_statements, use_language
 from generator.core.language.languages import ENGLISH
 from generator.core.values.shown_records import aspect_digest
 from generator.core.values.site import File
@@ -74,7 +74,7 @@ def _news(village_data: VillageData) -> list[CorrectionNews]:
                 title=view.title,
                 day=correction.since.isoformat(),
                 commit=_entry_id(correction),
-                text=_("; ").join(filter(None, (view.heading, change))),
+                text=join_statements(filter(None, (view.heading, change))),
                 change=change,
                 briefs=briefs,
                 withdrawn_titles=titles if is_withdrawn else {},
@@ -97,7 +97,7 @@ def quotable_rows(correction: Correction, view: CorrectionView) -> tuple[str, ..
 
 def _change(view: CorrectionView) -> str:
     """Return the reason for a correction, and what it changed."""
-    return _("; ").join(filter(None, (reason_line(view.reason), *view.sums)))
+    return join_statements(filter(None, (reason_line(view.reason), *view.sums)))
 
 
 def _briefs_and_outlines(

@@ -47,7 +47,7 @@ from generator.compare.diff.diff_phrases import (
 )
 from generator.compare.diff.diff_text import edits_text
 from generator.compare.diff.meaning_phrases import meaning_lines
-from generator.core.language import _, ngettext, translate_message, translate_term
+from generator.core.language import _, join_list, join_statements, ngettext, translate_message, translate_term
 from generator.core.values.resource import Resource
 from generator.core.values.shown_records import REARRANGED, REPLACED_VERSIONS
 from generator.core.values.site import File, NavEntry
@@ -255,13 +255,13 @@ def _attribution(correction: Correction, office_phones: frozenset[str]) -> Attri
     if correction.reviewed:
         roles = redact_text(ACCOUNT.sub("", correction.reviewed), "", office_phones)
         review = _("reviewed by {role}").format(role=role_text(roles))
-    return Attribution(day(correction.day), _(", ").join(map(role_text, makers)), review)
+    return Attribution(day(correction.day), join_list(map(role_text, makers)), review)
 
 
 def _source(correction: Correction) -> str:
     """Return that the heading's role is a claim, and the hashes of a list; no account is public."""
     claim = _("The role above is as stated in the commit") if correction.commit and correction.role else ""
-    return _("; ").join(filter(None, (claim, *_list_digests(correction))))
+    return join_statements(filter(None, (claim, *_list_digests(correction))))
 
 
 def _log_evidence(village_data: VillageData, correction: Correction) -> Iterator[str]:

@@ -8,7 +8,7 @@ from datetime import date
 
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.core.config.settings import BASIC_ITEMS
-from generator.core.language import _, ngettext, pgettext
+from generator.core.language import _, ngettext, pgettext, with_period, with_qualifier
 from generator.core.values.resource import Resource
 from generator.render.answers.documents import title_notes
 from generator.render.answers.editions import edition_note, edition_period
@@ -61,7 +61,7 @@ def obligation_line(village_data: VillageData, obligation: Obligation) -> ListLi
             badge_of(obligation),
             village_data.resource_url(obligation.resource),
         )
-    title = _("{what}, {period}").format(period=obligation.period.title, what=obligation.item.shown_title)
+    title = with_period(obligation.item.shown_title, obligation.period.title)
     badge = missing_badge(village_data, obligation)
     return ListLink(title, note_of(obligation), badge, village_data.item_url(obligation.item.name))
 
@@ -95,7 +95,7 @@ def distinct_title(village_data: VillageData, resource: Resource) -> str:
     if village_data.once(_title_counts, resource.item.name)[title] < 2 or title == resource.title:
         return title
     period = edition_period(village_data, resource) if resource.item.name == RULES else resource.period
-    return _("{text} ({qualifiers})").format(text=title, qualifiers=period.title)
+    return with_qualifier(title, period.title)
 
 
 def _title_counts(village_data: VillageData, item_name: str) -> Counter[str]:
@@ -160,7 +160,7 @@ def overdue_lines(village_data: VillageData) -> Iterator[ListLink]:
         key=lambda obligation: (obligation.due.day if obligation.due else date.max, obligation.item.name)
     )
     for obligation in obligations[:_MAX_NAMED]:
-        title = _("{what}, {period}").format(period=obligation.period.title, what=obligation.item.shown_title)
+        title = with_period(obligation.item.shown_title, obligation.period.title)
         badge = missing_badge(village_data, obligation)
         yield ListLink(title, "", badge, village_data.item_url(obligation.item.name))
     if len(obligations) > _MAX_NAMED:

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.core.config.catalogue.reminders import TITLE
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_term
 from generator.core.values.item import Reminder
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
@@ -188,7 +188,7 @@ def _reminder_text(
     if rate and f"{{{rate}}}" in reminder.text:
         text = as_average(text)
     if own_name := document_name(village_data, resource):
-        return _("{name} ({unit})").format(name=text, unit=own_name)
+        return with_term(text, own_name)
     return resource.as_part(text) if resource.item.period_kind is not None else text
 
 

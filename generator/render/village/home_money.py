@@ -9,7 +9,7 @@ from itertools import groupby, takewhile
 from typing import NamedTuple
 
 from generator.check.calendar.obligations import ObligationStatus
-from generator.core.language import _, ngettext
+from generator.core.language import _, join_list, ngettext
 from generator.core.values.resource import Resource, only_held_back
 from generator.core.values.table import ZERO, known_sum
 from generator.render.answers.answer import Answer, AnswerLine
@@ -298,11 +298,11 @@ def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) 
         and (obligation.period < last or (obligation.state is ObligationStatus.OVERDUE and not is_marked_old))
     ]
     if withdrawn := [gap for gap in gaps if was_withdrawn(village_data, ledger, gap)]:
-        yield withdrawn_notice(_(", ").join(gap.title for gap in withdrawn))
+        yield withdrawn_notice(join_list(gap.title for gap in withdrawn))
     gaps = [gap for gap in gaps if gap not in withdrawn]
     later = [gap for gap in gaps if gap.end.year > year]
     if gaps := [gap for gap in gaps if gap.end.year == year]:
-        periods = _(", ").join(gap.title for gap in gaps)
+        periods = join_list(gap.title for gap in gaps)
         if len(gaps) > _MAX_NAMED:
             periods = _("{months} {year}").format(year=year, months=months_text(months_of(gaps)))
         remark = _("{period} is not yet published and is not included in this page's figures").format(

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from markupsafe import Markup
 
 from generator.check.calendar.obligations import Obligation
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, ngettext, translate_term
 from generator.core.values.book_names import book_name
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
@@ -238,7 +238,7 @@ def _line(village_data: VillageData, obligation: Obligation) -> ListLink:
         return line
     rows = list_rows(resource)
     count = ngettext("{rows} entry", "{rows} entries", rows).format(rows=rows)
-    note = pgettext("clauses", ", ").join(filter(None, (line.note, count, list_total(resource))))
+    note = join_clauses(filter(None, (line.note, count, list_total(resource))))
     return line._replace(note=" · ".join((note, *list_total_doubts(village_data, resource))))
 
 

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from markupsafe import Markup
 
-from generator.core.language import _, npgettext, translate_term
+from generator.core.language import _, as_sentence, npgettext, translate_term
 from generator.core.language.translate import cached_per_language
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.book_names import book_name
@@ -229,7 +229,7 @@ def _list_statement(village_data: VillageData, newest: Resource) -> Answer:
         item=newest.item.name,
         name=newest.stem,
         asked=(),
-        sentence=dated(_("{text}.").format(text=fact), period.title),
+        sentence=dated(as_sentence(fact), period.title),
         span=period.title,
         start=period.start,
         end=period.end,

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.check.books.meetings import Result
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import AnswerLine
 from generator.render.answers.project_funding import Funding, current_projects, funding_of
@@ -91,7 +91,7 @@ def project_story(village_data: VillageData, project_id: ThingId) -> ProjectStor
         url=village_data.thing_url(project_id),
         state=state,
         is_finished=is_finished(project.rule, row),
-        note=pgettext("clauses", ", ").join(notes),
+        note=join_clauses(notes),
         span=answer.span if answer else row.resource.period.title,
         remarks=answer.remarks if answer else (),
         photographs=_photographs(village_data, project),

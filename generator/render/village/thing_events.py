@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from generator.check.arithmetic.row_arithmetic import Counts
 from generator.check.books.meetings import Result
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, join_list, join_statements, translate_term
 from generator.core.values.spoken_references import is_sayable
 from generator.render.answers.documents import head_cell, meetings_named, title_notes
 from generator.render.data.lookups.question_replies import row_anchor
@@ -122,7 +122,7 @@ def _sharing_notes(village_data: VillageData, thing: Thing, entry: ThingMention)
         for other_thing in cited
         if other_thing.id[0] == thing.id[0] and other_thing.key != thing.key
     ]
-    return [_("this amount also covers {others}").format(others=_(", ").join(others))] if others else []
+    return [_("this amount also covers {others}").format(others=join_list(others))] if others else []
 
 
 def _period_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
@@ -192,7 +192,7 @@ def _votes(entry: ThingMention) -> Iterator[str]:
             if len(entry.table) > 1:
                 body = qualified(body, [head_cell(minutes, "lead")])
             if counts:
-                yield _(": ").join(filter(None, (body, pgettext("clauses", ", ").join(counts))))
+                yield _(": ").join(filter(None, (body, join_clauses(counts))))
 
 
 def _with_thumbnails(events: Sequence[ThingEvent]) -> tuple[ThingEvent, ...]:
@@ -221,8 +221,8 @@ def _document_note(village_data: VillageData, entry: ThingMention, stated: str =
             amounts_text(entry),
             until and _("As of {day}").format(day=day(until)),
         )
-        note = _(": ").join((entry.text("lead"), pgettext("clauses", ", ").join(filter(None, terms))))
-    return _("; ").join(filter(None, (note, *title_notes(village_data, entry.resource))))
+        note = _(": ").join((entry.text("lead"), join_clauses(filter(None, terms))))
+    return join_statements(filter(None, (note, *title_notes(village_data, entry.resource))))
 
 
 def _part_counts(entry: ThingMention) -> str:
@@ -233,7 +233,7 @@ def _part_counts(entry: ThingMention) -> str:
         if part is not None and rule.stated in entry.table.values:
             unit = entry.table.schema.field_named(rule.stated).unit
             counts.append(f"{translate_term(part.schema.title)} {in_unit(str(len(part)), unit)}".strip())
-    return pgettext("clauses", ", ").join(counts)
+    return join_clauses(counts)
 
 
 def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
@@ -244,7 +244,7 @@ def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
     states = [thing.newest.cell(name) for name in thing.rule.now]
     for word, steps in cells.items():
         when = next((when for when, _note in steps if when is not None), None)
-        note = pgettext("clauses", ", ").join(note for _when, note in steps if note)
+        note = join_clauses(note for _when, note in steps if note)
         if when is None and not note and f"已{word}" in states:
             note = translate_term(f"已{word}")
         yield when, translate_term(word), note

@@ -8,7 +8,7 @@ from operator import itemgetter
 
 from markupsafe import escape
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term, with_label
 from generator.core.language.languages import ENGLISH
 from generator.core.values.resource import Resource, publishable
 from generator.core.values.table import Table
@@ -101,7 +101,7 @@ def owed_on(village_data: VillageData, thing: Thing) -> Iterator[tuple[ThingMent
     for entry in thing.others:
         other = entry.resource
         if entry.is_owed and other.period == village_data.items[other.item.name][-1].period:
-            yield entry, _("{record}: {title}").format(record=other.title, title=amounts_text(entry))
+            yield entry, with_label(other.title, amounts_text(entry))
 
 
 def amounts_text(entry: ThingMention) -> str:
@@ -117,7 +117,7 @@ def amounts_text(entry: ThingMention) -> str:
             )
     if len(amounts) == 1 and schema.name_of("date"):
         return amounts[0][1]
-    return pgettext("clauses", ", ").join(f"{name} {figure}" for name, figure in amounts)
+    return join_clauses(f"{name} {figure}" for name, figure in amounts)
 
 
 def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:
@@ -163,7 +163,7 @@ def _is_finished(thing: Thing) -> bool:
 
 def thing_line(village_data: VillageData, thing: Thing) -> ListLink:
     """Return a link to a thing, with its name, its status, and the amounts paid and agreed."""
-    note = pgettext("clauses", ", ").join((*states_of(thing, village_data)[:1], *_progress_text(thing)))
+    note = join_clauses((*states_of(thing, village_data)[:1], *_progress_text(thing)))
     return ListLink(thing.title, note, None, village_data.thing_url(thing.id))
 
 

@@ -8,7 +8,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from markupsafe import Markup
 
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, join_list, ngettext, translate_term, with_label
 from generator.core.values.receipt import Receipt
 from generator.core.values.resource import Resource
 from generator.core.values.site import File, Page
@@ -93,7 +93,7 @@ class ThingView:
     @property
     def unrecorded(self) -> str:
         """Return the names of the remaining steps about which the row says nothing."""
-        return _(", ").join(step for step in self.ahead if step not in self.undated)
+        return join_list(step for step in self.ahead if step not in self.undated)
 
 
 def thing_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
@@ -102,9 +102,7 @@ def thing_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]
         url = village_data.thing_url(thing.id)
         view = thing_view(village_data, thing)
         content = renderer.content("thing.html.j2", url, view=view, styles=page_style("story").path)
-        description = (
-            pgettext("clauses", ", ").join(text for text in (view.state, view.says) if text) or view.title
-        )
+        description = join_clauses(text for text in (view.state, view.says) if text) or view.title
         description = view.answer.in_short if view.answer else description
         yield Page(url, view.title, description, content, section=village_data.item_url(thing.id[0]))
     for held, resource in dict(village_data.things.held).items():
@@ -153,7 +151,7 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
     ]
     return ThingView(
         title=thing.title,
-        state=pgettext("clauses", ", ").join(states_of(thing, village_data)),
+        state=join_clauses(states_of(thing, village_data)),
         says=sentence,
         answer=thing_answer(village_data, thing),
         uncited=_uncited(thing),
@@ -235,9 +233,7 @@ def _undated_links(village_data: VillageData, thing: Thing) -> Iterator[ListLink
     """Yield the records without a day that name the thing, the newest first."""
     for entry in reversed(thing.others):
         if entry_day(entry) is None:
-            title = _("{record}: {title}").format(
-                record=resource_title(entry.resource), title=entry_title(thing, entry)
-            )
+            title = with_label(resource_title(entry.resource), entry_title(thing, entry))
             yield ListLink(title, amounts_text(entry), None, entry_url(village_data, entry))
 
 

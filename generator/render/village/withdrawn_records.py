@@ -12,7 +12,7 @@ from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.former_rows import omitted_lines
 from generator.compare.corrections.row_names import ArticleNames
 from generator.compare.corrections.row_sentences import row_sentences
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term, with_label
 from generator.core.values.item import DisclosureItem, Field
 from generator.core.values.shown_records import aspect_digest
 from generator.render.data.public_corrections import is_on_site, public_correction
@@ -83,13 +83,11 @@ def _row_lines(table: TableChange, item: DisclosureItem) -> Iterator[str]:
         if articles is not None:
             cells = [(field, text) for field, text in cells if field.name not in articles.columns]
         cells.sort(key=lambda cell: cell[0].role != "label")
-        line = pgettext("clauses", ", ").join(
-            _cell_text(field, text) for field, text in cells if text != field.default
-        )
+        line = join_clauses(_cell_text(field, text) for field, text in cells if text != field.default)
         if articles is not None:
-            yield pgettext("clauses", ", ").join(filter(None, (articles.of(row), line)))
+            yield join_clauses(filter(None, (articles.of(row), line)))
         elif line and table.part:
-            yield _("{row}: {cells}").format(row=translate_term(table.part), cells=line)
+            yield with_label(translate_term(table.part), line)
         elif line:
             yield line
 

@@ -12,7 +12,16 @@ from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.diff.diff_phrases import column_lines
-from generator.core.language import _, join_texts, pgettext, translate_message, translate_term
+from generator.core.language import (
+    _,
+    join_clauses,
+    join_list,
+    join_statements,
+    join_texts,
+    translate_message,
+    translate_term,
+    with_note,
+)
 from generator.core.values.item import DisclosureItem
 from generator.core.values.receipt import ROLE
 
@@ -24,7 +33,7 @@ _LONGEST_QUOTE = 60
 def changed_figures(correction: Correction, books: CorrectedBooks) -> str:
     """Return the sentences on the changed rows, and on columns that came or went; "" if there are none."""
     kept = (table.difference for table in correction.changes.tables if table.difference.columns.common)
-    columns = pgettext("clauses", ", ").join(
+    columns = join_clauses(
         redact_text(line) for table_diff in kept for line in column_lines(table_diff.columns)
     )
     sentence = ""
@@ -51,20 +60,18 @@ def _changed_rows(correction: Correction, books: CorrectedBooks) -> str:
             ]
             if cells and len(sentences) == _MOST_ROWS:
                 rest.append(cells)
-            elif words := pgettext("clauses", ", ").join(_change_of(cell, item, books) for cell in cells):
+            elif words := join_clauses(_change_of(cell, item, books) for cell in cells):
                 place = translate_term(table.part) or _("formerly line {line}").format(line=row.before.line)
                 is_head = not (table.part or table.schema.fields)
-                sentences.append(
-                    words if is_head else _("{place} ({words})").format(place=place, words=words)
-                )
-    listed = _("; ").join(sentences)
+                sentences.append(words if is_head else with_note(place, words))
+    listed = join_statements(sentences)
     others = ""
     if rest:
         listed = _("{rows} and others, {count} in total").format(
             rows=listed, count=len(sentences) + len(rest)
         )
         columns = dict.fromkeys(_column_of(cell) for cells in rest for cell in cells)
-        others = _("Columns changed in the others: {columns}.").format(columns=_(", ").join(columns))
+        others = _("Columns changed in the others: {columns}.").format(columns=join_list(columns))
     if not sentences:
         return ""
     return _("Changed: {rows}. ").format(rows=listed) + others

@@ -14,7 +14,14 @@ from generator.compare.changes.rows.file_diff import TableChange
 from generator.compare.changes.rows.manual_changes import largest_of, weight_of
 from generator.compare.changes.rows.redaction import redact_text
 from generator.compare.changes.rows.table_diff import RowAt
-from generator.core.language import _, join_texts, pgettext, translate_term
+from generator.core.language import (
+    _,
+    join_clauses,
+    join_statements,
+    join_texts,
+    translate_term,
+    with_note,
+)
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import FlaggedRow
 from generator.core.values.receipt import ROLE
@@ -130,12 +137,12 @@ def _place(table: TableChange, row: RowAt, by_line: str) -> str:
 
 
 def _named(place: str, table: TableChange, cells: tuple[tuple[str, str], ...]) -> str:
-    words = pgettext("clauses", ", ").join(_naming(table, cells))
-    return _("{place} ({words})").format(place=place, words=words) if words else place
+    words = join_clauses(_naming(table, cells))
+    return with_note(place, words) if words else place
 
 
 def _listed(names: list[str], count: int) -> str:
-    listed = _("; ").join(names)
+    listed = join_statements(names)
     if count > len(names):
         return _("{rows} and others, {count} in total").format(rows=listed, count=count)
     return listed

@@ -20,7 +20,7 @@ from generator.check.bank_marks.lines import CHARGES, BankError, MoneyLine, Stat
 from generator.check.books.officers import officers_named
 from generator.check.books.village_books import LEDGER, Books
 from generator.check.figures import money
-from generator.core.language import N_, _, ngettext
+from generator.core.language import N_, _, join_list, ngettext, with_period
 from generator.core.values.flag import Flag, FlaggedRow, NotCompared, short_digest
 
 _USUAL_DELAY = timedelta(days=15)
@@ -44,7 +44,7 @@ class _BankFlag(RedFlag):
             return
         for entity, months in missing.items():
             sentence = _("{entity} is missing bank statements, so these months were not compared: {months}")
-            named = _(", ").join(month.text for month in months)
+            named = join_list(month.text for month in months)
             yield self.not_compared(books, sentence.format(entity=book_title(entity), months=named))
         for result in books.once(reconciliations):
             yield from self.look(books, result)
@@ -355,7 +355,7 @@ def _statement_row(books: Books, statement: Statement, line: MoneyLine | None = 
         file=books.config.display_path(bank_folder(books) / statement_name(statement)),
         line=line.line if line else 0,
         key="",
-        title=_("{what}, {period}").format(period=statement.month.title, what=_("bank statement")),
+        title=with_period(_("bank statement"), statement.month.title),
         digest=short_digest(*(text for _column, text in cells), *private_words),
         cells=tuple(cells),
         lead_column=lead_column,

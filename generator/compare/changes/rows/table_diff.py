@@ -19,7 +19,7 @@ from generator.compare.changes.rows.text_table import (
     normalise_number,
     parse_rows,
 )
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.item import TableSchema
 
 
@@ -291,7 +291,7 @@ class _Matcher:
                     "so it is unclear which row matches which"
                 )
                 version = _("Later version ") if side else _("Earlier version ")
-                joined = _(", ").join(key)
+                joined = join_list(key)
                 return CompareProblem(
                     reason.format(version=version, first=first, line=lines[index], key=joined),
                     lines[index],

@@ -6,7 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 from generator.core.config.config_reader import Section
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.answer_rule import (
     COUNT,
     EACH_ROW,
@@ -286,7 +286,7 @@ def _checked(section: Section, key: str, item: DisclosureItem, rows: RowChoice, 
             section.fail(problem.format(key=name, operation=operation), key)
         if operation and operation not in allowed:
             problem = _("{operation} cannot be computed for “{key}”; allowed here: {allowed}")
-            section.fail(problem.format(key=name, operation=operation, allowed=_(", ").join(allowed)), key)
+            section.fail(problem.format(key=name, operation=operation, allowed=join_list(allowed)), key)
     return text
 
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.config_reader import Section
 from generator.core.config.rule_files import RuleFiles
-from generator.core.language import _
+from generator.core.language import _, join_list
 
 _DISCLOSURES = "schemas/codes/disclosure_items_2011.yaml"
 _ACCOUNTS = "schemas/codes/accounts_2024.yaml"
@@ -115,7 +115,7 @@ def _require_known(disclosure: RequiredDisclosure, entry: Section, catalogue: Ca
     item_names = {*catalogue.versions, catalogue.register.name}
     missing = [item for item in disclosure.items if item not in item_names]
     if missing or not disclosure.items:
-        entry.fail(_("There is no disclosure item “{item}”").format(item=_(", ").join(missing)), "items")
+        entry.fail(_("There is no disclosure item “{item}”").format(item=join_list(missing)), "items")
     booked = {word for item in disclosure.items for word in _categories(item, catalogue)}
     for category in disclosure.categories:
         if category not in booked:
@@ -201,5 +201,5 @@ def _names_at(entry: Section, key: str, accounts: Mapping[str, ListedAccount]) -
     codes = entry.texts(key)
     unknown = [code for code in codes if code not in accounts]
     if unknown or not codes:
-        entry.fail(_("There is no account “{code}”").format(code=_(", ").join(unknown)), key)
+        entry.fail(_("There is no account “{code}”").format(code=join_list(unknown)), key)
     return tuple(accounts[code].name for code in codes)

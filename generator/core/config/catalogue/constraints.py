@@ -10,7 +10,7 @@ from typing import Any
 from generator.core.config.catalogue.regex_safety import pattern_problem
 from generator.core.config.catalogue.standard_keys import labelled_values
 from generator.core.config.config_reader import Section
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.item import BOUNDS
 
 _FLAGS = ("required", "unique")
@@ -43,7 +43,7 @@ def read_constraints(field: Section, kind: str, notation: Mapping[str, Any]) -> 
     for key in section.names():
         if key not in CONSTRAINTS:
             problem = _("This constraint is not supported. The supported ones are: {allowed}")
-            section.report(problem.format(allowed=_(", ").join(CONSTRAINTS)), key)
+            section.report(problem.format(allowed=join_list(CONSTRAINTS)), key)
     return constraints
 
 

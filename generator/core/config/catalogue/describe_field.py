@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from generator.core.language import N_, _, translate_message, translate_term
+from generator.core.language import N_, _, join_list, translate_message, translate_term
 from generator.core.language.translate import current_language
 from generator.core.values.english_examples import english_example
 from generator.core.values.item import Field, TableSchema
@@ -27,9 +27,9 @@ def form_comment(field: Field, names: Names) -> str:
         return _english_comment(field, names)
     notes = [translate_message(REQUIRED)] if field.is_required else []
     if field.takes_any_word:
-        notes.append(translate_message(EXAMPLE).format(example=_(", ").join(field.constraints["enum"])))
+        notes.append(translate_message(EXAMPLE).format(example=join_list(field.constraints["enum"])))
     elif "enum" in field.constraints:
-        notes.append(translate_message(ALLOWED).format(allowed=_(", ").join(field.constraints["enum"])))
+        notes.append(translate_message(ALLOWED).format(allowed=join_list(field.constraints["enum"])))
     elif field.example:
         notes.append(translate_message(EXAMPLE).format(example=field.example))
     return f"# {'，'.join(notes)}" if notes else ""
@@ -78,11 +78,11 @@ def rules_of(field: Field, schema: TableSchema) -> Iterator[str]:
         yield _("no repeats")
     if field.takes_any_word:
         yield _("Any term that the village uses; common ones are: {words}").format(
-            words=_(", ").join(map(_shown_choice, constraints["enum"]))
+            words=join_list(map(_shown_choice, constraints["enum"]))
         )
     elif "enum" in constraints:
         yield _("Only these are allowed: {allowed}").format(
-            allowed=_(", ").join(map(_shown_choice, constraints["enum"]))
+            allowed=join_list(map(_shown_choice, constraints["enum"]))
         )
     if "minimum" in constraints:
         yield _("not less than {minimum}").format(minimum=constraints["minimum"])

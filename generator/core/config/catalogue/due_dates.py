@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from generator.core.config.config_reader import Section
 from generator.core.config.rule_files import RuleFiles
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.item import CADENCES
 from generator.core.values.period import Period
 from generator.core.values.village import KINDS
@@ -139,7 +139,7 @@ def _read(files: RuleFiles, name: str) -> Profile:
     rules = dict(_rules(due))
     for cadence in rules:
         if cadence not in CADENCES:
-            due.fail(_("Only these are allowed: {allowed}").format(allowed=_(", ").join(CADENCES)), cadence)
+            due.fail(_("Only these are allowed: {allowed}").format(allowed=join_list(CADENCES)), cadence)
     items = dict(_rules(section.section("items")))
     section.close()
     return Profile(title, rules, items, 0, section.file)

@@ -8,7 +8,7 @@ from pathlib import Path
 from generator.core.git.init_repository import author_options
 from generator.core.git.queries import commit_of, reaches
 from generator.core.git.run_git import git_lines, git_output, last_line, try_git
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import HaltError
 from generator.core.values.publication_log import PURGES
 
@@ -34,7 +34,7 @@ def catch_up(repo_root: Path, upstream: str) -> None:
             upstream = last_saved
     result = try_git(repo_root, *author_options(repo_root), *arguments, upstream)
     if result.returncode:
-        conflicts = _(", ").join(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
+        conflicts = join_list(git_lines(repo_root, "diff", "--name-only", "--diff-filter=U"))
         if conflicts:
             try_git(repo_root, arguments[0], "--abort")
         elif files := _uncommitted_obstacles(repo_root, upstream, is_rebase=arguments[0] == "rebase"):
@@ -42,7 +42,7 @@ def catch_up(repo_root: Path, upstream: str) -> None:
                 "{folder} has uncommitted changes in {files}, so it cannot take the remote's new commits. "
                 "Run git add --all and git commit there, then run cunwu sync"
             )
-            raise HaltError(message.format(folder=repo_root, files=_(", ").join(files)))
+            raise HaltError(message.format(folder=repo_root, files=join_list(files)))
         raise HaltError(
             _(
                 "{folder} cannot be merged with its remote ({problem}); nothing was sent. "

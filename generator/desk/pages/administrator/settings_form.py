@@ -13,7 +13,7 @@ from werkzeug.datastructures import MultiDict
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.desk_settings import Setting, SettingBox
-from generator.core.language import _, join_texts, translate_message, translate_term
+from generator.core.language import _, in_quotes, join_list, join_texts, translate_message, translate_term
 from generator.core.language.languages import ENGLISH
 from generator.core.values.shown_records import aspect_digest
 from generator.desk.accounts.setting_changes import SettingChange
@@ -83,9 +83,7 @@ class SettingEntry:
         """Return the change for the history. No purge reaches the history, so it gets no mobile numbers."""
 
         def in_words(rows: Iterable[Row]) -> str:
-            return _MOBILE.sub(
-                _("(mobile number)"), _(", ").join(self.worded(row, item_titles) for row in rows)
-            )
+            return _MOBILE.sub(_("(mobile number)"), join_list(self.worded(row, item_titles) for row in rows))
 
         removed = in_words(self.removed) if self.stored else translate_message(self.setting.unset)
         added = in_words(self.added) if self.rows else translate_message(self.setting.unset)
@@ -114,7 +112,7 @@ class SettingEntry:
                     _validate(
                         column,
                         cell,
-                        _("“{label}”").format(label=translate_message(column.label or self.setting.label)),
+                        in_quotes(translate_message(column.label or self.setting.label)),
                     )
 
 

@@ -15,7 +15,7 @@ from generator.core.config.county_language import county_language
 from generator.core.config.desk_settings import PAGES
 from generator.core.config.strict_yaml.yaml_edit import values_in, with_values
 from generator.core.git.repository import GitRefusedError
-from generator.core.language import _, for_user, pgettext, translate_message
+from generator.core.language import _, for_user, join_statements, pgettext, translate_message, with_label
 from generator.core.values.finding import SetupError
 from generator.desk.pages.administrator.settings_form import (
     SettingEntry,
@@ -80,7 +80,7 @@ def change(page: str) -> AnyResponse:
         explanation = pgettext("by law", "Required") if wrong and not wrong.rows else error.problem
         if wrong:
             label = translate_message(wrong.setting.label)
-            explanation = _("{where}: {problem}").format(where=label, problem=explanation)
+            explanation = with_label(label, explanation)
         return _page("settings.html.j2", page, entries, explanation, wrong=wrong)
     except (BadFormError, GitRefusedError) as problem:
         return _page("settings.html.j2", page, _read(page)[1], str(problem))
@@ -118,7 +118,7 @@ def _commit(before: bytes, after: bytes, changed: Sequence[SettingEntry]) -> Non
         return {context.root / FILE: after}
 
     subject = _("Change settings: {names}").format(
-        names=_("; ").join(translate_message(entry.setting.label) for entry in changed)
+        names=join_statements(translate_message(entry.setting.label) for entry in changed)
     )
     titles = {item.name: item.title for item in context.whole_county().config.catalogue.latest()}
     with county_language(context.root):

@@ -14,7 +14,7 @@ from generator.compare.corrections.site_change_phrases import setting_line
 from generator.core.config.catalogue.county_words import FILE, CountyWords
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.logged_settings import changes_between, setting_values
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, _, side_by_side, translate_message
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
 from generator.desk.stores.county_cache import CountySnapshot
@@ -103,7 +103,7 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
                 by_path = {resource.path: resource for resource in after.resources}
                 for resource in before.resources:
                     for effect in _effects(resource, by_path.get(resource.path)):
-                        title = _("{first} {second}").format(first=village.name, second=resource.title)
+                        title = side_by_side(village.name, resource.title)
                         tables[effect].append(title)
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):

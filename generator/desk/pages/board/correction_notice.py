@@ -15,7 +15,7 @@ from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.corrections.cell_values import value_text
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.correction_phrases import reason_text
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, join_statements, ngettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.header_names import SERIAL
@@ -125,13 +125,13 @@ class _ChangedTable:
             return _("{name}: {changes}.").format(name=name, changes=self._old_and_new(figures))
         values = [f"{self._heading(cell)} {self._value(cell, cell.before or cell.after)}" for cell in figures]
         if kind == "removed":
-            return _("An entry was removed: {cells}.").format(cells=pgettext("clauses", ", ").join(values))
+            return _("An entry was removed: {cells}.").format(cells=join_clauses(values))
         return _("An entry was added: {cells}.").format(
-            cells=pgettext("clauses", ", ").join(filter(None, (self._name(row), *values)))
+            cells=join_clauses(filter(None, (self._name(row), *values)))
         )
 
     def _old_and_new(self, figures: Sequence[CellChange]) -> str:
-        return _("; ").join(
+        return join_statements(
             _("{column} was given as {before} and should be {after}").format(
                 column=self._heading(cell),
                 before=self._value(cell, cell.before),

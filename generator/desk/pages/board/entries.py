@@ -10,11 +10,13 @@ from enum import StrEnum
 from generator.core.language import (
     N_,
     _,
+    join_list,
     join_texts,
     ngettext,
     pgettext,
     translate_message,
     translate_term,
+    with_label,
 )
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import user_language
@@ -358,7 +360,7 @@ class EntryMaker:
         url = f"/works/{upload.key}"
         name = self._draft_name(upload)
         problem = _draft_problem(upload)
-        note = _("{name}: {problem}").format(name=name, problem=problem or _("not submitted yet"))
+        note = with_label(name, problem or _("not submitted yet"))
         button = Button(_("Continue") if upload.document is None else _("Continue writing"), url)
         return BoardEntry(
             _("Begun on {day}").format(day=month_day(self._context.dated(upload.begun).date())),
@@ -393,7 +395,7 @@ class EntryMaker:
     def _waiting(
         self, submission: Submission, of_table: Sequence[Submission], village: Village | None
     ) -> BoardEntry:
-        title = _(", ").join(submission.titles)
+        title = join_list(submission.titles)
         url = f"/review/{submission_slug(submission.name)}" if self._reads else ""
         if submission.answer:
             button = Button(pgettext("button", "Open"), url) if self._approves else None
@@ -446,7 +448,7 @@ class EntryMaker:
         return BoardEntry(title, State.WAITING, Turn.SUPERVISOR, note, url, button, reminder=reminder)
 
     def _barred(self, submission: Submission, problem: str, url: str) -> BoardEntry:
-        entry = BoardEntry(_(", ").join(submission.titles), State.BARRED, Turn.CLERK, url=url)
+        entry = BoardEntry(join_list(submission.titles), State.BARRED, Turn.CLERK, url=url)
         if self._reads:
             note = _(
                 "Another month's ledger changed after this one was submitted. "
@@ -473,7 +475,7 @@ class EntryMaker:
         account = self._context.account
         if account and account.role.label == canonical_role(submission.withdrawn_by):
             return
-        entry = BoardEntry(_(", ").join(submission.titles), State.RETURNED, Turn.CLERK)
+        entry = BoardEntry(join_list(submission.titles), State.RETURNED, Turn.CLERK)
         if self._reads:
             text = (
                 _("Withdrawn by {role}: “{reason}”")
@@ -584,7 +586,7 @@ class EntryMaker:
             if asked.is_open:
                 reminder = self._reminder(
                     _("{title}; please have a look: {link}"),
-                    join_texts(" ", (_(", ").join(asked.titles), translate_message(waits))),
+                    join_texts(" ", (join_list(asked.titles), translate_message(waits))),
                     url,
                 )
                 button = Button(_("Sign"), url) if self._approves else None

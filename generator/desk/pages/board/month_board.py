@@ -10,7 +10,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from generator.core.config.people import EVERYWHERE
-from generator.core.language import _, join_texts, pgettext, translate_term
+from generator.core.language import _, join_statements, join_texts, pgettext, translate_term, with_label
 from generator.core.values.item import CADENCES, DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.village import Village, distinct_names
@@ -488,7 +488,7 @@ def _banner(context: AppContext, rows: Sequence[BoardRow], tabs: Sequence[Townsh
             entry = row.first
             if entry and entry.button and (entry.turn is Turn.SUPERVISOR or context.may(Action.PREPARE)):
                 subject = join_texts(" ", (row.name, entry.title)) if entry.item else entry.title
-                heading = _("{title}: {state}").format(title=subject, state=entry.task or entry.state.word)
+                heading = with_label(subject, entry.task or entry.state.word)
                 return Banner(heading, entry.note, entry.button)
         for tab in tabs:
             if tab.waiting:
@@ -543,7 +543,7 @@ def _staffing_banner(context: AppContext, snapshot: CountySnapshot) -> Banner | 
             )
     if not gaps:
         return None
-    text = _("; ").join(gaps[:_MOST_NAMED]) + (_("; and others. ") if len(gaps) > _MOST_NAMED else _(". "))
+    text = join_statements(gaps[:_MOST_NAMED]) + (_("; and others. ") if len(gaps) > _MOST_NAMED else _(". "))
     heading = _("Villages without a clerk or a reviewer: {count}").format(count=len(gaps))
     for account in accounts:
         fault = faults.get(account.number)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.check.succession import ending_text
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.desk.accounts.account import Account
 from generator.desk.accounts.rights import Action, is_allowed
 from generator.desk.web.app_context import AppContext
@@ -31,7 +31,7 @@ def moved_notices(context: AppContext) -> Iterator[str]:
                 " These accounts still cover only the former village: {names}. "
                 "Invite them again, and close the old accounts once their work is done."
             )
-            yield ending_text(village, county) + text.format(names=_(", ").join(left))
+            yield ending_text(village, county) + text.format(names=join_list(left))
         elif left:
             yield ending_text(village, county) + _(
                 " Your account does not cover it yet; ask the county's administrator for another invitation."

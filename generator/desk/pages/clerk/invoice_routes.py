@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from flask import Blueprint, Response, redirect, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.language import _, ngettext
+from generator.core.language import _, ngettext, with_hint
 from generator.core.values.finding import Finding, Place
 from generator.desk.pages.clerk.submitting.attaching import (
     attach_offers,
@@ -93,7 +93,7 @@ def confirm(key: str) -> AnyResponse:
         context.uploads.put_receipts(key, changes)
         added += len(changes)
         for finding in outcome.findings:
-            flash(finding.place.file + _(": ") + finding.message + _(". ") + finding.desk_hint)
+            flash(finding.place.file + _(": ") + with_hint(finding.message, finding.desk_hint))
     flash(ngettext("Attached {count} invoice.", "Attached {count} invoices.", added).format(count=added))
     if refused:
         return _page(context.read(context.uploads.load(key)), table, refused, findings, chosen)

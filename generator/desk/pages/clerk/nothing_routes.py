@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_list, join_texts, translate_term
 from generator.desk.pages.clerk.submitting.build_submission import NOTHING, open_line
 from generator.desk.pages.clerk.submitting.following_view import OtherTableNotice, nil_notices
 from generator.desk.pages.clerk.submitting.nil_tables import nil_table, obligation_key, open_periods
@@ -121,7 +121,7 @@ def hand_in() -> AnyResponse:
         return Response(_page(request.form, str(problem)), 422, mimetype="text/html")
     flash(
         _("Submitted as “nothing this period”, waiting for a second person's review: {titles}.").format(
-            titles=_(", ").join(outcome.titles)
+            titles=join_list(outcome.titles)
         )
     )
     return redirect(url_for("home.show"))

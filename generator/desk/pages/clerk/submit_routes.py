@@ -15,7 +15,7 @@ from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.config.county_language import in_county_language
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.accounts.rights import Action
 from generator.desk.pages.clerk.edit_conflicts import Form, apply_edit, changes_since
@@ -198,7 +198,7 @@ def _submit_upload(context: AppContext, upload: Upload, form: Mapping[str, str])
 
 def _confirmation(context: AppContext, done: Sequence[Submission], *, has_original: bool) -> str:
     """Return the message that says what was submitted, and what happens next."""
-    titles = _(", ").join(title for submission in done for title in submission.titles)
+    titles = join_list(title for submission in done for title in submission.titles)
     message = _("Submitted, waiting for a second person's review: {titles}.").format(titles=titles)
     if context.county_desk is not None:
         message += _("The reviewer is not notified, so please send them the submission's link.")

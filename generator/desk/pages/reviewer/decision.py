@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.desk.pages.bank.waiting_statements import file_approved
 from generator.desk.pages.clerk.submitting.following_view import review_notices
 from generator.desk.pages.clerk.submitting.submission_accounts import note_approved
@@ -52,7 +52,7 @@ def show_signed(asked: Submission) -> AnyResponse:
         if asked.posting
         else _("Withdrawn: {titles}. The earlier content is all still in the records.")
     )
-    flash(text.format(titles=_(", ").join(asked.titles)))
+    flash(text.format(titles=join_list(asked.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(asked.about[0])))
 
 
@@ -62,7 +62,7 @@ def _show_approved(submission: Submission) -> AnyResponse:
     text = _("Review passed, written to the public records: {titles}.")
     if submission.commit in current_context().office.sync.unconfirmed():
         text = _("Approved: {titles}. It is finished only when this page says that it is public.")
-    flash(text.format(titles=_(", ").join(submission.titles)))
+    flash(text.format(titles=join_list(submission.titles)))
     return redirect(url_for("done.show_submission", name=submission_slug(submission.name)))
 
 
@@ -76,7 +76,7 @@ def _approve_or_reject(name: str) -> AnyResponse:
     if request.form.get("act") == "return":
         reason = reason_in(request.form)
         context.office.reject(submission.name, reviewer, passphrase, reason, context.clock())
-        flash(_("Returned: {titles}.").format(titles=_(", ").join(submission.titles)))
+        flash(_("Returned: {titles}.").format(titles=join_list(submission.titles)))
         return redirect(url_for("review.show"))
     if (
         submission.state is SubmissionStatus.WAITING

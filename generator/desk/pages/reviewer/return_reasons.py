@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from werkzeug.datastructures import MultiDict
 
-from generator.core.language import _
+from generator.core.language import _, join_statements, with_label
 from generator.core.values.fixed_reasons import FixedReason
 from generator.desk.pages.reviewer.table_review import TableReview
 from generator.desk.pages.views.table_rows import RowCard
@@ -27,7 +27,7 @@ class ReturnReason:
     def text(self) -> str:
         """Return the reason as it is recorded. The record is permanent, so it quotes no contents of a row."""
         if self.row:
-            return _("{row}: {request}").format(row=self.row.key, request=self.request)
+            return with_label(self.row.key, self.request)
         return self.request
 
 
@@ -58,7 +58,7 @@ def return_reasons(tables: Sequence[TableReview]) -> list[ReturnReason]:
 def reason_in(form: MultiDict[str, str]) -> str:
     """Return the ticked reasons and the written one as one line; raises BadFormError."""
     parts = (*form.getlist("ticked"), form.get("reason", ""))
-    reason = _("; ").join(part.strip() for part in parts if part.strip())
+    reason = join_statements(part.strip() for part in parts if part.strip())
     if not reason:
         raise BadFormError(_("To send it back, write the reason, so that the preparer knows what to fix."))
     if len(reason) > TEXT_LIMIT:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from generator.core.config.people import EVERYWHERE
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import distinct_names
 from generator.desk.stores.county_cache import CountySnapshot
@@ -62,7 +62,7 @@ def place_titles(places: Iterable[str], snapshot: CountySnapshot) -> str:
     titles = distinct_names(snapshot.county.villages, snapshot.county.townships)
     titles |= {entry.folder: entry.name for entry in snapshot.county.townships}
     titles[EVERYWHERE] = _("Whole county")
-    return _(", ").join(titles.get(place, place) for place in places)
+    return join_list(titles.get(place, place) for place in places)
 
 
 def item_choices(snapshot: CountySnapshot) -> list[ChoiceGroup]:

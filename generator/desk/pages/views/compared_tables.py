@@ -20,7 +20,7 @@ from generator.compare.diff.diff_text import change_notes
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.queries import resolve_commit
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, ngettext, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
 from generator.desk.pages.views.choices import worded_cell
@@ -129,7 +129,7 @@ def _summary(change: RecordChange, item: DisclosureItem, rows: tuple[RowChangeVi
     if item.is_document and rows:
         return ngettext("{count} change", "{count} changes", len(rows)).format(count=len(rows))
     counts = (phrase for table in _edited_tables(change) for phrase in change_counts(_rows_of(table)[0]))
-    return pgettext("clauses", ", ").join(counts) or _("no rows changed directly")
+    return join_clauses(counts) or _("no rows changed directly")
 
 
 def _notes(change: RecordChange) -> Iterator[str]:

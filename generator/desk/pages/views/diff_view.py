@@ -9,7 +9,7 @@ from difflib import SequenceMatcher
 
 from generator.compare.changes.rows.household_pairs import compared_fields, pair_households
 from generator.compare.changes.rows.text_table import normalise_number, table_of
-from generator.core.language import _, for_user, pgettext, translate_term
+from generator.core.language import _, for_user, join_clauses, join_statements, translate_term
 from generator.core.language.translate import ngettext, npgettext
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.receipt import ROLE, receipts_in
@@ -160,7 +160,7 @@ def describe_diff(title: str, display_path: str, item: DisclosureItem, differenc
     phrases = change_counts(difference)
     if difference.is_reordered:
         phrases.append(_("Same rows in a different order"))
-    summary = pgettext("clauses", ", ").join(phrases) or _("Same content")
+    summary = join_clauses(phrases) or _("Same content")
     return TableChanges(
         title, display_path, summary, tuple(rows[:SHOWN]), max(0, len(rows) - SHOWN), item.is_private
     )
@@ -227,7 +227,7 @@ def _label(item: DisclosureItem, names: Sequence[str], row: Row, *, with_subject
     subject = item.schema.name_of("lead") or item.schema.name_of("person")
     if with_subject and subject and (subject not in keys or subject in persons):
         parts.append(cell_text(item, subject, row[names.index(subject)]))
-    return pgettext("clauses", ", ").join(parts) or _("one row")
+    return join_clauses(parts) or _("one row")
 
 
 def _all_cells(
@@ -245,4 +245,4 @@ def cell_text(item: DisclosureItem, name: str, cell: str) -> str:
     if item.is_private and item.names_during != "full" and privacy in MASKS:
         return MASKS[privacy](cell)
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
-    return _("; ").join(receipt.caption for receipt in receipts) or worded_cell(cell, item, name)
+    return join_statements(receipt.caption for receipt in receipts) or worded_cell(cell, item, name)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import _, translate_message
+from generator.core.language import join_list, translate_message
 from generator.desk.pages.views.sheet_view import SheetView
 from generator.desk.pages.views.upload_view import OPEN_CATEGORIES, Tab
 from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
@@ -61,7 +61,7 @@ def _spans(report: ImportReport, tab: Tab) -> list[CellSpan]:
 
 
 def _format_spans(spans: Sequence[CellSpan]) -> str:
-    text = _(", ").join(span.cells for span in spans[:_LISTED_SPANS])
+    text = join_list(span.cells for span in spans[:_LISTED_SPANS])
     return text + ("…" if len(spans) > _LISTED_SPANS else "")
 
 

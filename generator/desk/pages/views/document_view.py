@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from generator.check.arithmetic.row_arithmetic import PartTotals
-from generator.core.language import join_texts
+from generator.core.language import join_statements, join_texts, with_hint
 from generator.core.language.languages import ENGLISH
 from generator.core.language.translate import _, desk_term, translate_term, user_language
 from generator.core.values.item import DisclosureItem, Field
@@ -173,7 +173,7 @@ def _help(field: Field, kind: str) -> str:
         phrases.append(_("Unit: {unit}").format(unit=translate_term(field.unit)))
     if kind in ("text", "number") and not field.description and (example := _example(field)):
         phrases.append(_("For example {example}").format(example=example))
-    return _("; ").join(phrases)
+    return join_statements(phrases)
 
 
 def _example(field: Field) -> str:
@@ -188,4 +188,4 @@ def _example(field: Field) -> str:
 def finding_text(finding: CellFinding) -> str:
     """Return what is wrong and what to do about it."""
     hint = finding.finding.desk_hint
-    return finding.finding.desk_message + _(". ") + hint if hint else finding.finding.desk_message
+    return with_hint(finding.finding.desk_message, hint) if hint else finding.finding.desk_message

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Package, Resource
 from generator.core.values.spoken_references import row_keys, spoken_row
@@ -66,7 +66,7 @@ def _sentence(
         title=title,
         row=spoken_row(reference.key),
         who=who.format(record=reference.cited_in, words=reference.words),
-        columns=_(", ").join(map(translate_term, changed)),
+        columns=join_list(map(translate_term, changed)),
         cells=" ".join(str(cell) for cell in new_cells.values() if cell),
     )
     advice = (

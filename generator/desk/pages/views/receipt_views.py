@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, join_texts, pgettext, translate_term
+from generator.core.language import _, join_clauses, join_texts, translate_term
 from generator.core.values.finding import SetupError
 from generator.core.values.item import TableSchema
 from generator.core.values.receipt import ROLE, Receipt, Stored, digests_in, receipts_in
@@ -58,7 +58,7 @@ class ReceiptRow:
 
 def _label(schema: TableSchema, key: Sequence[str]) -> str:
     """Return a key with its columns: rows may say the same and still be different payments."""
-    return pgettext("clauses", ", ").join(
+    return join_clauses(
         translate_term(name) + f" {value}" for name, value in zip(schema.primary_key, key, strict=True)
     )
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import N_, _, translate_message, translate_term
+from generator.core.language import N_, join_statements, translate_message, translate_term
 from generator.core.values.item import Field
 from generator.core.values.names import names_in
 from generator.core.values.receipt import receipts_in
@@ -206,7 +206,7 @@ class _SheetCells:
 
 def _text(cell: Cell) -> str:
     # A digest means nothing to a reader, and its digits look like a personal number.
-    captions = _("; ").join(receipt.caption for receipt in receipts_in(cell.text))
+    captions = join_statements(receipt.caption for receipt in receipts_in(cell.text))
     if captions:
         return captions
     if cell.kind in _PLACEHOLDERS:

@@ -9,7 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
+from generator.core.language import (
+    N_,
+    _,
+    join_clauses,
+    join_texts,
+    translate_message,
+    translate_term,
+)
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.period import Period
 from generator.core.values.schemes import spelt_name
@@ -161,9 +168,7 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
         state = _("Already submitted, or no longer to be submitted")
         kind = "same"
     detail = (
-        pgettext("clauses", ", ").join(change_counts(table.target.difference))
-        if table.state == ImportState.REPLACED
-        else ""
+        join_clauses(change_counts(table.target.difference)) if table.state == ImportState.REPLACED else ""
     )
     title = join_texts(
         " ",

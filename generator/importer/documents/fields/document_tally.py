@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
@@ -63,7 +63,7 @@ def take_tally(reading: DocumentReading, table: DocumentTable, first: int) -> bo
         entries = [row for position, row in enumerate(entries) if position not in others]
         _take_rows(reading, entries, schema, first)
         if lost := _lost_columns(entries, schema):
-            doubt = _("The form has no field for the columns “{columns}”").format(columns=_(", ").join(lost))
+            doubt = _("The form has no field for the columns “{columns}”").format(columns=join_list(lost))
             reading.dispositions[first + heading.row] = (OPEN, doubt)
     return bool(lists)
 

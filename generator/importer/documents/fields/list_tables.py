@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.language.languages import ENGLISH
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
@@ -55,7 +55,7 @@ def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) 
     filled = {number for number, _cells in records}
     unmapped = _unmapped_columns(table, headings, groups, filled)
     doubt = _("The form has no field for the columns “{columns}”").format(
-        columns=_(", ").join(unmapped.values())
+        columns=join_list(unmapped.values())
     )
     reading.dispositions[first + start] = (OPEN, doubt) if unmapped else (UNDERSTOOD, _("heading"))
     for number, row in enumerate(table.rows[start + 1 :], start + 1):

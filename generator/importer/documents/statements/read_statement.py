@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
 from generator.importer.account.source_lines import LEFT_OUT
@@ -122,7 +122,7 @@ def take_statement(
         doubt(reading, heading_rows[0], problem.format(currency=currency, unit="CNY"))
     elif len(units) > 1 and not all(side.has_units for side in sides):
         problem = _("Several units are named: {units}")
-        doubt(reading, heading_rows[0], problem.format(units=_(", ").join(sorted(units))))
+        doubt(reading, heading_rows[0], problem.format(units=join_list(sorted(units))))
     elif period and item.name == kind and (period.end.month, period.end.day) != (12, 31):
         problem = _("This statement is for {period}, not for the whole year")
         doubt(reading, heading_rows[0], problem.format(period=period.title))

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.read.formats.cells.amounts import written
@@ -116,7 +116,7 @@ def _read_column(
         text = f"{figure:f}{unit}" if not column.unit else None
         text = text or written(figure * _MU_PER_UNIT[unit] / _MU_PER_UNIT[expected], column)
         if text is None or len(units) > 1:
-            message_args = {"unit": _(", ").join(units), "column": column.name, "expected": expected}
+            message_args = {"unit": join_list(units), "column": column.name, "expected": expected}
             draft.say("sheet-unit", label, column.name, **message_args)
             return True
         other_units.add(unit)
@@ -128,7 +128,7 @@ def _read_column(
             "sheet-area-converted",
             label,
             column.name,
-            unit=_(", ").join(sorted(other_units)),
+            unit=join_list(sorted(other_units)),
             expected=expected,
         )
     return bool(other_units)

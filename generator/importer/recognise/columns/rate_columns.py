@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.importer.recognise.columns.column_sums import product_of, sums_of
@@ -252,9 +252,7 @@ def _is_single_unit(draft: BlockDraft, unit: str, column: Field) -> bool:
 
 
 def _ask_if_rate(draft: BlockDraft, label: HeadingLabel, column: Field, denominators: set[str]) -> None:
-    draft.ask_meaning(
-        label, column, _("is a figure per {unit}").format(unit=_(", ").join(sorted(denominators)))
-    )
+    draft.ask_meaning(label, column, _("is a figure per {unit}").format(unit=join_list(sorted(denominators))))
 
 
 def _check_product_units(draft: BlockDraft) -> None:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.importer.recognise.columns.column_sums import (
@@ -122,7 +122,7 @@ def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequen
 
 def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> None:
     """Ask once, at the second column: to take it or to leave it out are both answers."""
-    headings = _(", ").join(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
+    headings = join_list(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
     _keep(draft, column, matches[0], matches[2:])
     draft.ask("sheet-heading-twice", matches[1], column=column.name, headings=headings)
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from string import digits
 
 from generator.check.list_checks import unconfirmed_facts
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, join_list, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.batch_name import BatchKind, BatchName
 from generator.core.values.english_names import scheme_in_english
@@ -114,7 +114,7 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     is_lost = len(slugs) > 1 or not all(_slug(scheme_name, item) for scheme_name in names)
     is_unfit = is_unfit or (slug != placed and item.open_schemes is None)
     if is_unfit or (is_lost and not item.scheme_named(placed)):
-        quoted = sheet.reporter._replace(hides_all=is_personal).shown(_(", ").join(sorted(names)) or name)
+        quoted = sheet.reporter._replace(hides_all=is_personal).shown(join_list(sorted(names)) or name)
         finding = _unknown_scheme_finding(quoted, stated, item, sheet)
         findings = (*_without_column_reminder(draft, stated).findings, finding)
         return replace(draft, slug="" if is_unfit else slug, findings=findings)
@@ -180,7 +180,7 @@ def _unknown_scheme_finding(
 ) -> CellFinding:
     """Return the finding for an unusable scheme, placed at the first text that states one."""
     cell = (stated[0].row, stated[0].column) if stated else (None, None)
-    known = _(", ").join(item.schemes.values())
+    known = join_list(item.schemes.values())
     return sheet.reporter.finding(
         UNKNOWN_SCHEME, *cell, name=name, item=item.title, known=known, schema=item.source
     )

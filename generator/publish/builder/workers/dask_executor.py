@@ -17,7 +17,7 @@ from typing import Any, Protocol, cast
 from generator.core.config.county_config import load_config
 from generator.core.git.checkouts import clone_at
 from generator.core.git.run_git import git_output
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.core.values.village import Township
@@ -220,7 +220,7 @@ class _DaskRun:
         hosts = sorted({worker for _future, worker in stuck})
         self.notify(
             _("Nothing happened for {seconds:.0f} seconds; restarting: {workers}").format(
-                seconds=self.timeout, workers=_(", ").join(hosts)
+                seconds=self.timeout, workers=join_list(hosts)
             )
         )
         again = [self.running.pop(future) for future, _worker in stuck]

@@ -9,7 +9,7 @@ from itertools import dropwhile
 from typing import NamedTuple
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
-from generator.core.language import _
+from generator.core.language import join_list
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, main_list, outer_field, role_for
 from generator.read.documents.document_values import canonical_value, without_vote_unit
@@ -127,7 +127,7 @@ def _sums(
     areas = [figures for figures in counted if is_area_heading(figures.heading)]
     doubtful = areas or doubtful_columns(counted, [station.label for station in stations])
     if doubtful:
-        names = _(", ").join(column.heading for column in doubtful)
+        names = join_list(column.heading for column in doubtful)
         yield YamlProblem("candidate-column", line, {"names": names})
     yield from entries
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.read.formats.cells.amounts import (
@@ -372,7 +372,7 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
             return owners.pop()
     if column.role == "account" and (account := _kind_of_account(words, column)):
         return account
-    return CellProblem("cell-enum", text, {"allowed": _(", ").join(allowed)})
+    return CellProblem("cell-enum", text, {"allowed": join_list(allowed)})
 
 
 def _kind_of_account(name: str, column: Field) -> str:

@@ -7,7 +7,7 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.language import N_, _, translate_message
+from generator.core.language import N_, join_list, translate_message
 
 FIELDS = {
     "number": N_("invoice number"),
@@ -48,7 +48,7 @@ class Invoice(NamedTuple):
     @property
     def doubted(self) -> str:
         """Return the names of what is in doubt."""
-        return _(", ").join(translate_message(FIELDS[name]) for name in self.doubts)
+        return join_list(translate_message(FIELDS[name]) for name in self.doubts)
 
     @property
     def most(self) -> Decimal | None:

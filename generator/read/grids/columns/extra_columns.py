@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from generator.core.config.catalogue.chart import read_title
 from generator.core.config.catalogue.forbidden_columns import personal_heading
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_list, pgettext
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field, TableSchema
 from generator.read.formats.cells.amounts import is_nothing
@@ -83,13 +83,13 @@ def extra_findings(
         elif COUNTER_ACCOUNT.fullmatch(name) and any(field.role == "category" for field in absent):
             yield Finding.of("counter-account-unused", extra.place, column=extra.shown)
         elif holds := _bearing(name, written, schema):
-            columns = _(", ").join(field.name for field in schema.columns_of(present))
+            columns = join_list(field.name for field in schema.columns_of(present))
             yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
         elif not is_for_filing(name):
             left_off.append(extra)
     if left_off:
         names = list(dict.fromkeys(extra.shown for extra in left_off))
-        listed = _(", ").join(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
+        listed = join_list(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
         yield Finding.of("extra-unshown", left_off[0].place, names=listed)
 
 

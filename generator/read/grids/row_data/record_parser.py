@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.read.formats.cells.cell_parser import CellProblem, read_cell
 from generator.read.formats.cells.grid import BLANK, Cell, text_cell
 from generator.read.formats.cells.header_names import side_marked
@@ -132,7 +132,7 @@ def _compare_measure(context: ReadContext, block: TableBlock, cells: dict[str, s
     if block.column_of(measure) is None and unit in allowed:
         cells[measure] = unit
     if unit and unit != cells[measure]:
-        message_args = {"unit": unit, "expected": cells[measure] or _(", ").join(allowed)}
+        message_args = {"unit": unit, "expected": cells[measure] or join_list(allowed)}
         cells[column.field.name] = odd_cell(
             context, CellProblem("sheet-cell-unit", text, message_args), row, column
         )

@@ -12,7 +12,7 @@ from datetime import timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
 from generator.core.values.period import Period
 from generator.core.values.table import WrittenAccount
@@ -280,7 +280,7 @@ def opening_record(
     if filled:
         problems = (
             *problems,
-            context.reporter.finding("sheet-opening", record.row, columns=_(", ").join(filled)),
+            context.reporter.finding("sheet-opening", record.row, columns=join_list(filled)),
         )
     return replace(record, cells=cells, is_opening=True), problems
 

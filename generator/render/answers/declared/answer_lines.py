@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term
 from generator.core.values.answer_rule import (
     COUNT,
     LinesRule,
@@ -58,7 +58,7 @@ class AnswerLines:
                 label=qualified(label, qualifiers),
                 figure=figure.text if figure else "",
                 value=figure.value if figure else None,
-                note=pgettext("clauses", ", ").join(filter(None, notes)),
+                note=join_clauses(filter(None, notes)),
                 url=self.url(group, rule.by),
             )
         if rest := groups[len(shown) :]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, as_sentence, translate_term
 from generator.core.language.translate import cached_per_language
 from generator.core.values.answer_rule import pieces_of
 from generator.render.answers.figures import Rows
@@ -41,7 +41,7 @@ def beside_figure(wording: str, figure: str, heading: str) -> str:
             # "A, B and C" without C is "A and B".
             joints[-1] = joint
     text = "".join(joint + clause for joint, clause in zip(joints, clauses, strict=True))
-    return _("{text}.").format(text=text) if text else ""
+    return as_sentence(text) if text else ""
 
 
 def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Container, Iterator, Mapping, Sequence
 from typing import Any
 
 from generator.check.books.own_bodies import is_own_body
-from generator.core.language import _, pgettext, translate_message, translate_term
+from generator.core.language import _, as_sentence, join_list, pgettext, translate_message, translate_term
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.answer_rule import (
     COUNT,
@@ -206,7 +206,7 @@ class DeclaredAnswer:
             yield text, further
         if rule.each:
             phrases = (*due_phrases(self._village, self._figures.tables, rows), self._figures.own_note(rows))
-            yield from ((_("{text}.").format(text=text), None) for text in phrases if text)
+            yield from ((as_sentence(text), None) for text in phrases if text)
         if rule.remark:
             yield translate_term(rule.remark), None
 
@@ -335,12 +335,12 @@ def _with_conditions(text: str, choice: RowChoice, columns: list[str], count: st
     """Return the sentence ``text`` with which rows it counts, and how many."""
     conditions = (
         _("{column} is “{words}”").format(
-            column=translate_term(name), words=_(", ").join(map(translate_term, choice.where[name]))
+            column=translate_term(name), words=join_list(map(translate_term, choice.where[name]))
         )
         for name in columns
     )
     return _("{text} (counting only the {count} where {conditions}).").format(
-        text=text.rstrip("。."), conditions=_(", ").join(conditions), count=count
+        text=text.rstrip("。."), conditions=join_list(conditions), count=count
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from functools import reduce
 
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, in_quotes, join_list, ngettext, translate_term
 from generator.core.values.answer_rule import (
     COUNT,
     SPAN,
@@ -166,10 +166,10 @@ class RuleSentences:
         lead = rows.schema.name_of("lead")
         for name, count in rows.unsure:
             pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
-            labels = [_("“{label}”").format(label=label) for label, cell in pairs if label and cell is None]
+            labels = [in_quotes(label) for label, cell in pairs if label and cell is None]
             if self._resource.item.things is not None and len(labels) == count <= _MOST_TOLD:
                 yield _("“{column}” is blank for {rows}.").format(
-                    rows=_(", ").join(labels), column=translate_term(name)
+                    rows=join_list(labels), column=translate_term(name)
                 )
             else:
                 yield ngettext(
@@ -227,7 +227,7 @@ class RuleSentences:
         texts = (
             dated(
                 self._figures.filled(wording, group, choice) or blank,
-                _(", ").join(dict.fromkeys(filter(None, own_names))),
+                join_list(dict.fromkeys(filter(None, own_names))),
             )
             for own_names, group in zip(names, groups.values(), strict=True)
         )

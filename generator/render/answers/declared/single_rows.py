@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from datetime import date
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, translate_term, with_qualifier
 from generator.core.values.answer_rule import EACH_ROW, AnswerRule, Sentence, pieces_of
 from generator.core.values.item import ThingRule
 from generator.render.answers.figures import Rows, figure_of, listed
@@ -55,7 +55,7 @@ def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
         name = table.texts[column][index]
         if name and counts[name] > 1:
             cited = f"{translate_term(things.cited or things.key)} {table.texts[things.key][index]}"
-            name = _("{text} ({qualifiers})").format(text=name, qualifiers=cited)
+            name = with_qualifier(name, cited)
         names.append(name or None)
     filled = [name for name in names if name]
     figure = listed(rows, rows.schema.field_named(column), filled, len(names) - len(filled))
@@ -76,5 +76,5 @@ def with_their_rows(rows: Rows, column: str) -> str | None:
         if names is None:
             return None
         text = rate.text if rate else _("Not given")
-        sentences.append(_("{text} ({qualifiers})").format(text=text, qualifiers=names.text))
+        sentences.append(with_qualifier(text, names.text))
     return join_words(sentences)

@@ -6,7 +6,17 @@ import re
 from collections.abc import Iterator
 from itertools import groupby
 
-from generator.core.language import _, ngettext, pgettext, translate_message, translate_term
+from generator.core.language import (
+    _,
+    as_sentence,
+    join_clauses,
+    join_list,
+    join_statements,
+    ngettext,
+    pgettext,
+    translate_message,
+    translate_term,
+)
 from generator.core.values.item import STATUTORY_POSTS
 from generator.read.formats.cells.title_dates import find_dates
 from generator.render.answers.answer import Answer, Doubt
@@ -147,7 +157,7 @@ def outcome_of(vote: Election) -> str:
     elif vote.candidates:
         clauses.append(_counted_winners(vote))
     # A record without a list of candidates may still give the votes or the winners in its notes.
-    return pgettext("clauses", ", ").join(clauses) or _("see the record for details")
+    return join_clauses(clauses) or _("see the record for details")
 
 
 def _counted_winners(vote: Election) -> str:
@@ -208,7 +218,7 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
         span=last.period.title,
         start=first.period.start,
         end=last.period.end,
-        source=_("; ").join(source_of(village_data, vote.resource) for vote in team.votes),
+        source=join_statements(source_of(village_data, vote.resource) for vote in team.votes),
         url=village_data.resource_url(last) if first is last else village_data.item_url(last.item.name),
         nameless=_stop(occasion),
     ).noting(_remarks(village_data, team, is_certain=team.is_certain))
@@ -290,7 +300,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         won = _("{name} elected {post}").format(
             name=chair.winner.name, post=post_name(chair.winner.post.name)
         )
-        won = pgettext("clauses", ", ").join((dated_kind(chair.vote), won))
+        won = join_clauses((dated_kind(chair.vote), won))
         head = answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
         yield head._replace(holders=(chair.winner.name,))
     yield from _post_answers(village_data, whole)
@@ -300,12 +310,12 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         "day",
         _("When was the last vote?"),
         last,
-        pgettext("clauses", ", ").join(days) if days[1:] else occasion_of(last),
+        join_clauses(days) if days[1:] else occasion_of(last),
     )
     for vote in [election for election in votes if election.candidates][-1:]:
         for name, question, sentences in _counts(vote):
             if sentences:
-                yield answer(name, question, winners_of(vote), _("; ").join(sentences))
+                yield answer(name, question, winners_of(vote), join_statements(sentences))
     for vote in [election for election in votes if election.is_by_election][-1:]:
         yield answer("by_election", _("Who won the by-election?"), winners_of(vote))
     for vote in [election for election in votes if election.recalls][-1:]:
@@ -336,7 +346,7 @@ def _won_by_vote(holders: list[Holder]) -> Iterator[str]:
             name=join_words([holder.winner.name for holder in seated]),
             post=post_name(holders[0].winner.post.name),
         )
-        yield _stop(pgettext("clauses", ", ").join((occasion, won)))
+        yield _stop(join_clauses((occasion, won)))
 
 
 def _counts(vote: Election) -> Iterator[tuple[str, str, list[str]]]:
@@ -344,7 +354,7 @@ def _counts(vote: Election) -> Iterator[tuple[str, str, list[str]]]:
     won = {winner.name for winner in vote.winners}
     is_complete = all(candidate.outcome or candidate.name in won for candidate in vote.candidates)
     names = dict.fromkeys(candidate.name for candidate in vote.candidates_by_post)
-    lost = _(", ").join(name for name in names if name not in won)
+    lost = join_list(name for name in names if name not in won)
     sentence = _("{vote}: the voters did not elect {names}").format(vote=dated_kind(vote), names=lost)
     yield "lost", _("Who was not elected?"), [sentence] if lost and is_complete else []
     rates = []
@@ -451,4 +461,4 @@ def _on(when: str, event: str) -> str:
 
 
 def _stop(text: str) -> str:
-    return _("{text}.").format(text=text)
+    return as_sentence(text)

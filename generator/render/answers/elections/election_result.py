@@ -12,7 +12,16 @@ from generator.check.elections.elected_body import statutes_for
 from generator.check.elections.election_form import form_of
 from generator.check.elections.quorum import share_words
 from generator.core.config.catalogue.statutes import Statutes
-from generator.core.language import _, ngettext, pgettext, translate_message, translate_term
+from generator.core.language import (
+    _,
+    as_sentence,
+    join_clauses,
+    join_list,
+    ngettext,
+    pgettext,
+    translate_message,
+    translate_term,
+)
 from generator.core.values.resource import Resource
 from generator.render.answers.elections.voters import (
     VOTERS,
@@ -95,7 +104,7 @@ def with_votes(candidate: Candidate) -> str:
 def _result(race: Race) -> str:
     winners = list(map(with_votes, race.winners))
     if winners:
-        return _("{title}: {names} elected").format(title=_title(race), names=_(", ").join(winners))
+        return _("{title}: {names} elected").format(title=_title(race), names=join_list(winners))
     if all(candidate.outcome for candidate in race.candidates):
         return _("{title}: nobody elected").format(title=_title(race))
     return _title(race)
@@ -127,7 +136,7 @@ def _turnout(election: Election, poll: Round, law: Statutes) -> str:
         text += _share_verdict(required, poll.voted)
     if proxies := poll.counts.get("proxies"):
         text += _(". Of these, {proxies} voted by proxy").format(proxies=proxies)
-    return join_sentences(_("{text}.").format(text=text), _stated(poll, {}))
+    return join_sentences(as_sentence(text), _stated(poll, {}))
 
 
 def _stated(poll: Round, voters: Mapping[str, str]) -> str:
@@ -144,7 +153,7 @@ def _stated(poll: Round, voters: Mapping[str, str]) -> str:
         for role, text in {**voters, **ballots}.items()
         if role in poll.counts
     ]
-    return _("{text}.").format(text=pgettext("clauses", ", ").join(clauses)) if clauses else ""
+    return as_sentence(join_clauses(clauses)) if clauses else ""
 
 
 def _seats_in_all(election: Election) -> Iterator[str]:
@@ -182,7 +191,7 @@ def _next_step(races: Sequence[Race], later: Round | None) -> Iterator[str]:
     if not missing:
         yield _("All seats have been filled.")
         return
-    posts = _(", ").join(
+    posts = join_list(
         pgettext("vacant seats", "{post}: {missing}").format(post=post, missing=number)
         for post, number in missing
     )
@@ -229,5 +238,5 @@ def _recall(motion: Motion, law: Statutes) -> ElectionRound:
         candidate=motion.name, post=motion.post.written, outcome=motion.outcome
     )
     clauses = (petition_of(motion, law), turnout, votes, effect_of(motion))
-    notes = tuple(_("{text}.").format(text=text) for text in clauses)
+    notes = tuple(as_sentence(text) for text in clauses)
     return ElectionRound(_("Recall vote"), (result,), notes, ())

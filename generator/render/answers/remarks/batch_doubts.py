@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from generator.core.language import _
+from generator.core.language import with_label
 from generator.core.values.resource import Resource
 from generator.render.answers.answer import Doubt
 from generator.render.answers.remarks.caveats import list_doubts, remarks_on
@@ -33,4 +33,4 @@ def list_total_doubts(village_data: VillageData, resource: Resource) -> list[Dou
 def _titled_doubts(village_data: VillageData, resource: Resource) -> list[Doubt]:
     remarks = list_doubts(resource) if resource.item.is_private else remarks_on(village_data, [resource])
     doubts = (remark for remark in remarks if isinstance(remark, Doubt))
-    return [Doubt(_("{row}: {request}").format(row=resource.title, request=doubt)) for doubt in doubts]
+    return [Doubt(with_label(resource.title, doubt)) for doubt in doubts]

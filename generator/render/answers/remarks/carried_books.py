@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, publishable
 from generator.core.values.table import ZERO
@@ -89,7 +89,7 @@ def _sentence(period: Period, accounts: Sequence[AccountBalance], balance: Villa
             "The balance includes the {amount} last reported for them in {period}."
         )
     amount = number(yuan_in(accounts) or ZERO, YUAN).text
-    return wording.format(entity=_(", ").join(names), amount=amount, period=period.title)
+    return wording.format(entity=join_list(names), amount=amount, period=period.title)
 
 
 def _name(account: AccountBalance, balance: VillageBalance) -> str:

@@ -11,7 +11,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import Continuity, left_behind
-from generator.core.language import N_, _, translate_again, translate_message, translate_term
+from generator.core.language import N_, _, translate_again, translate_message, translate_term, with_label
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.book_names import book_name
 from generator.core.values.finding import Finding
@@ -109,7 +109,7 @@ def list_doubts(resource: Resource) -> list[Doubt]:
 
 
 def _with_periods(remark: str, periods: set[Period]) -> str:
-    text = _("{row}: {request}").format(row=_named(periods), request=remark)
+    text = with_label(_named(periods), remark)
     return Doubt(text) if isinstance(remark, Doubt) else text
 
 

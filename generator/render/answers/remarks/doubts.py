@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from generator.check.elections.election_form import form_of
 from generator.check.elections.quorum import SHORT_VOTES
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import as_sentence, ngettext, translate_term, with_label
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Resource
 from generator.core.values.spoken_references import ENTRY, key_at
@@ -34,7 +34,7 @@ def record_doubts(resource: Resource) -> Iterator[Doubt]:
         post = _post_of(resource, warning)
         text = warning_text(resource, warning)
         if post and "post" not in warning.facts:
-            text = _("{row}: {request}").format(row=translate_term(post), request=text)
+            text = with_label(translate_term(post), text)
         by_post.setdefault(post, []).append(text)
     for post, texts in by_post.items():
         for text in _shortened(list(dict.fromkeys(texts))):
@@ -53,7 +53,7 @@ def _post_of(resource: Resource, warning: Finding) -> str:
 def _shortened(texts: list[str]) -> Iterator[str]:
     """Yield the first ``texts`` as sentences, and then the number of the others."""
     for text in texts[:_MOST_QUOTED]:
-        yield _("{text}.").format(text=text)
+        yield as_sentence(text)
     if count := len(texts[_MOST_QUOTED:]):
         wording = ngettext(
             "{count} more point needs explaining.", "{count} more points need explaining.", count

@@ -9,7 +9,7 @@ from operator import itemgetter
 
 from generator.check.arithmetic.balances import RunningBalance, balance_check
 from generator.check.arithmetic.continuity import Continuity, carried_flows
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.book_names import book_name
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
@@ -103,7 +103,7 @@ def _dropped(village_data: VillageData, item_name: str) -> dict[Period, list[_En
 def _entry_remarks(entries: Sequence[_Entry]) -> Iterator[str]:
     for period, group in groupby(entries, key=lambda entry: entry[0].period):
         names = [_entry_name(resource, index) for resource, index, _closing in group]
-        listed = _(", ").join(names[:_MOST_NAMED])
+        listed = join_list(names[:_MOST_NAMED])
         yield _(
             "The table for {period} also listed {entries}. This was not carried forward and is not included."
         ).format(
@@ -130,7 +130,7 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     if None in gone.values():
         return [
             _("There are no accounts for {entity} in this period, so it is not included.").format(
-                entity=_(", ").join(map(account_name, gone))
+                entity=join_list(map(account_name, gone))
             )
         ]
     if not (accounts := left_out_accounts(village_data, ledger)):
@@ -139,7 +139,7 @@ def _account_remarks(village_data: VillageData, ledger: Resource) -> list[str]:
     remark = _(
         "There are no accounts for {entity} in this period, so it is not included ({period}: {amount})."
     ).format(
-        entity=_(", ").join(dict.fromkeys(account_name(name) for name, _period in accounts)),
+        entity=join_list(dict.fromkeys(account_name(name) for name, _period in accounts)),
         period=periods.pop().title if len(periods) == 1 else _("Before"),
         amount=number(sum(accounts.values()), YUAN).text,
     )

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_statements, translate_term
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.read.tables.row_doubts import list_warnings
@@ -61,7 +61,7 @@ def _names(lists: Iterable[Batch]) -> str:
     by_name: dict[str, list[Batch]] = {}
     for batch in lists:
         by_name.setdefault(translate_term(batch.name) or batch.resource.subject, []).append(batch)
-    return _("; ").join(qualified(name, _amount(batches)) for name, batches in by_name.items())
+    return join_statements(qualified(name, _amount(batches)) for name, batches in by_name.items())
 
 
 def _amount(batches: Sequence[Batch]) -> list[str]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.resource import Resource, SkippedTable, only_held_back, publishable
 from generator.render.answers.time_spans import (
     awaiting_remark,
@@ -67,7 +67,7 @@ def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> st
     sources = _with_sources(village_data, counted)
     periods = {source.period for source in sources if any(_shares_days(table, source) for table in skipped)}
     if periods:
-        titles = _(", ").join(period.title for period in sorted(periods))
+        titles = join_list(period.title for period in sorted(periods))
         return _("Another table for {period} is not counted.").format(period=titles)
     # A table of an unknown period is mentioned once, beside the newest figures.
     undated = {table.item for table in skipped if table.period is None}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from generator.core.language import pgettext
+from generator.core.language import join_clauses
 from generator.core.values.resource import Resource
 from generator.core.values.spoken_references import reference_of, row_references
 from generator.core.values.table import Table
@@ -68,7 +68,7 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
             cells = (str(record[name] or "") if name else "" for name in (answer, stage))
             words = [next(filter(None, cells), ""), day(record[date_column])]
             title = str(record[title_column] or "") if title_column else ""
-            note = pgettext("clauses", ", ").join(filter(None, words))
+            note = join_clauses(filter(None, words))
             yield str(record[reference_column]), Reply("", title, note, resource, row_anchor(key))
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from datetime import date
 from typing import NamedTuple
 
-from generator.core.language import _
+from generator.core.language import _, as_sentence
 from generator.core.values.resource import Resource
 from generator.render.answers.expired_list import lookup_sentence
 from generator.render.answers.time_spans import begun
@@ -69,5 +69,5 @@ def _link(village_data: VillageData, resource: Resource) -> LatestList:
         last = display.end if display.is_running else None
         state = _("The display period has ended")
     url = village_data.resource_url(resource)
-    closed = join_sentences(_("{text}.").format(text=state), lookup_sentence(village_data))
+    closed = join_sentences(as_sentence(state), lookup_sentence(village_data))
     return LatestList(resource.title, url, _schemes(resource), bool(resource.item.schemes), last, closed)

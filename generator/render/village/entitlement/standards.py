@@ -7,7 +7,16 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import (
+    _,
+    join_clauses,
+    join_list,
+    pgettext,
+    translate_term,
+    with_period,
+    with_qualifier,
+    with_term,
+)
 from generator.core.values.item import EntitlementRule
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.units import money_factor
@@ -69,7 +78,7 @@ class RateView(NamedTuple):
     def label(self) -> str:
         """Return ``who``, after the band of ages if an English reader cannot read the record's words."""
         if self.band and is_english_page() and not is_in_page_language(self.who):
-            return _("{text} ({qualifiers})").format(text=self.band.capitalize(), qualifiers=self.who)
+            return with_qualifier(self.band.capitalize(), self.who)
         return self.who
 
 
@@ -224,7 +233,7 @@ def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> I
                 warning = _(
                     "The table for {period} does not list {names}. "
                     "Ask the village committee or the township what is paid now, if anything."
-                ).format(period=resource.period.title, names=_(", ").join(names))
+                ).format(period=resource.period.title, names=join_list(names))
                 title = _("Only in the table for {period}").format(period=before.period.title)
                 source = source_link(village_data, before)
                 yield StandardsCard(
@@ -250,9 +259,7 @@ def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]
         (row.get(rule.age_from) or 0) <= age <= (row.get(rule.age_to) or age) for row in same
     ):
         return ""
-    return _("{name} ({unit})").format(
-        name=name, unit=old.get(rule.who) or _("aged {number}").format(number=age)
-    )
+    return with_term(name, old.get(rule.who) or _("aged {number}").format(number=age))
 
 
 def source_link(village_data: VillageData, resource: Resource) -> ListLink:
@@ -267,17 +274,13 @@ def _wording(
     """Return for each kind of card its title, its question, and what it says to a wrong number."""
     entity = resource.item.schema.name_of("entity")
     owner = translate_term(records[0][entity] or "") if entity and records else ""
-    owner = (
-        own_name
-        if own_name.startswith(owner)
-        else pgettext("clauses", ", ").join(filter(None, (owner, own_name)))
-    )
-    dividend = _("{what}, {period}").format(period=resource.period.title, what=name)
+    owner = own_name if own_name.startswith(owner) else join_clauses(filter(None, (owner, own_name)))
+    dividend = with_period(name, resource.period.title)
     number = _("Enter a number of 0 or more, such as 3 or 3.5.")
     area = translate_term(rule.area)
     return {
         SHARES: (
-            _("{name} ({unit})").format(name=dividend, unit=owner) if owner else dividend,
+            with_term(dividend, owner) if owner else dividend,
             _("How many shares?"),
             number,
         ),
@@ -340,7 +343,7 @@ def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
         if not bands or first > bands[-1][1] + 1:
             bands.append([first, last])
         bands[-1][1] = max(bands[-1][1], last)
-    return _(", ").join(
+    return join_list(
         (_("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")).format(
             first=first, last=last
         )

@@ -7,7 +7,7 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.period import Period
 from generator.core.values.site import Page
 from generator.core.values.table import ZERO
@@ -155,9 +155,7 @@ def _other_words(kind: MoneyKind, year: KindYear) -> Iterator[str]:
     labels = map(translate_term, sorted(year.labels[kind] - {kind.category}))
     words = [word for word in labels if word.casefold() != kind.name.casefold()]
     if words and not kind.is_misplaced:
-        yield _("This includes entries that the ledger files under “{words}”.").format(
-            words=_(", ").join(words)
-        )
+        yield _("This includes entries that the ledger files under “{words}”.").format(words=join_list(words))
 
 
 def _refund_note(village_data: VillageData, kind: MoneyKind, year: KindYear) -> Iterator[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
 
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term, with_term
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.units import money_factor
 from generator.render.answers.remarks.caveats import entities_of, remarks_on
@@ -51,8 +51,8 @@ def kind_plan(village_data: VillageData, kind: MoneyKind, year: KindYear) -> Kin
     percent = 0
     if not year.entities[kind] <= planners.keys():
         # The sum includes the money of an entity that these rows do not plan for.
-        names = _(", ").join(map(translate_term, planners))
-        sentence = _("{name} ({unit})").format(name=sentence, unit=names) if names else sentence
+        names = join_list(map(translate_term, planners))
+        sentence = with_term(sentence, names) if names else sentence
     elif current > 0 and _is_year_to_date(village_data, kind, year):
         percent = _percent(total, current)
         if percent:

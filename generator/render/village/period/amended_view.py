@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from generator.core.language import _
+from generator.core.language import _, as_sentence
 from generator.read.documents.amendments.change_marks import KeyRole
 from generator.render.answers.amendments import (
     action_mark,
@@ -59,7 +59,7 @@ def articles_in_force(rules: AmendedRules) -> tuple[ShownArticle, ...]:
 
 
 def _repealed(article: Article) -> Article:
-    return article._replace(lines=(ArticleLine(_("{text}.").format(text=action_mark(KeyRole.REPEAL))),))
+    return article._replace(lines=(ArticleLine(as_sentence(action_mark(KeyRole.REPEAL))),))
 
 
 def marked_by_amendments(rules: AmendedRules) -> tuple[tuple[MarkedArticle, ...], tuple[ShownArticle, ...]]:

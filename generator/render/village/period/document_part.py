@@ -8,7 +8,7 @@ from typing import Any
 
 from markupsafe import Markup
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.render.answers.documents import (
@@ -127,7 +127,7 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
         yield (
             translate_term(str(record[stage or ""] or "")),
             day(record[when]) if when else "",
-            pgettext("clauses", ", ").join(notes),
+            join_clauses(notes),
         )
 
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from generator.check.elections.elected_body import may_elect_other_body, statutes_for
 from generator.check.elections.quorum import share_words
 from generator.core.config.catalogue.statutes import Statutes
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import _, as_sentence, join_clauses, ngettext, translate_term
 from generator.core.values.resource import Resource
 from generator.render.answers.elections.election_answers import (
     current_team,
@@ -302,7 +302,7 @@ def _recalls(law: Statutes, vote: Election) -> Iterator[Office]:
     for motion in vote.recalls:
         agreed = (_("For the recall"), motion.yes, "", motion.has_passed)
         opposed = (_("Against the recall"), motion.poll.counts["no"], "", False)
-        outcome = pgettext("clauses", ", ").join((translate_term(motion.outcome), effect_of(motion)))
+        outcome = join_clauses((translate_term(motion.outcome), effect_of(motion)))
         chart = _chart(law, motion.poll, [agreed, opposed], rule)._replace(title=outcome)
         title = _("Recall of {post} {name}").format(post=post_name(motion.post.name), name=motion.name)
-        yield title, 0, [chart], _("{text}.").format(text=petition_of(motion, law))
+        yield title, 0, [chart], as_sentence(petition_of(motion, law))

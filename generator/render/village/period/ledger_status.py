@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from generator.check.bank_marks.bank_ledger import book_title
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.resource import Resource
 from generator.render.answers.ledger_wording import flows_sentence
 from generator.render.answers.passing_money import passing_remarks, passing_sums
@@ -52,7 +52,7 @@ def reconciled_text(village_data: VillageData, resource: Resource) -> str:
         if mark.entities
         else _("Reconciled with the bank ({day})")
     )
-    return form.format(entities=_(", ").join(map(book_title, mark.entities)), day=day(mark.day))
+    return form.format(entities=join_list(map(book_title, mark.entities)), day=day(mark.day))
 
 
 def ledger_notes(

@@ -11,7 +11,7 @@ from markupsafe import Markup, escape
 from generator.check.arithmetic.totals import total_row
 from generator.check.elections.ballots import Ballots
 from generator.check.elections.majorities import Majority
-from generator.core.language import _, translate_message, translate_term
+from generator.core.language import _, translate_message, translate_term, with_term
 from generator.core.language.translate import current_language
 from generator.core.values.book_names import book_name
 from generator.core.values.item import Field, TableSchema
@@ -342,7 +342,7 @@ def named_openings(
     )
     for row in openings:
         owner = " ".join(escape_html(book_name(column[row])) for column in differing if column[row])
-        cells[row] = _("{name} ({unit})").format(name=cells[row], unit=owner) if owner else cells[row]
+        cells[row] = with_term(cells[row], owner) if owner else cells[row]
     return {label_column: cells}
 
 

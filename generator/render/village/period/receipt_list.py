@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 
 from markupsafe import Markup, escape
 
-from generator.core.language import _, ngettext
+from generator.core.language import _, ngettext, with_note
 from generator.core.values.receipt import ROLE, Receipt, Stored, receipts_in
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
@@ -110,7 +110,7 @@ def _entry(village_data: VillageData, receipt: Receipt, link: Callable[[str], st
     target = link(receipt_path(village_data, stored))
     if stored.kind == "pdf":
         size = _("PDF, {size} kB").format(size=max(1, round(stored.size / 1000)))
-        named = escape(_("{caption} ({size})").format(caption=receipt.caption, size=size))
+        named = escape(with_note(receipt.caption, size))
         return f'<p><a href="{target}">{named}</a></p>'
     return (
         f'<figure><a href="{target}"><img src="{target}" alt="{caption}" loading="lazy" decoding="async" '

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import left_behind
 from generator.compare.corrections.correction_kinds import CorrectionKind
-from generator.core.language import _, translate_term
+from generator.core.language import _, join_list, translate_term
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Resource
 from generator.render.answers.remarks.caveats import conflicting_sum
@@ -85,8 +85,8 @@ def followed_link(village_data: VillageData, resource: Resource) -> ListLink | N
     else:
         wording = _("These figures were recalculated after {period} was corrected")
     text = wording.format(
-        period=_(", ").join(record.period.title for record in corrected),
-        withdrawn=_(", ").join(period.title for period in withdrawn),
+        period=join_list(record.period.title for record in corrected),
+        withdrawn=join_list(period.title for period in withdrawn),
     )
     return ListLink(text, "", None, url)
 

@@ -11,7 +11,15 @@ from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.corrections.cell_values import value_text
 from generator.compare.corrections.correction_phrases import reason_line, row_reason_text
 from generator.compare.corrections.row_lives import RowLife, RowVersion
-from generator.core.language import _, ngettext, pgettext, translate_term
+from generator.core.language import (
+    _,
+    join_clauses,
+    join_list,
+    join_statements,
+    ngettext,
+    pgettext,
+    translate_term,
+)
 from generator.core.values.resource import UNREGISTERED, UNSTATED, Resource
 from generator.core.values.table import Table
 from generator.privacy.detectors.masking import without_any_name
@@ -83,7 +91,7 @@ class _Fold:
         marks = [_("Added after publication")] if _is_addition(self._life.versions[0]) else []
         if self._changes:
             marks.append(of_changes)
-        return _("; ").join(marks)
+        return join_statements(marks)
 
     def _count(self) -> str:
         if count := len(self._corrections):
@@ -134,7 +142,7 @@ class _Fold:
             for name, cell in self._life.first.items()
             if name in self._fields and self._fields[name].role in MONEY_ROLES
         )
-        return pgettext("clauses", ", ").join((event, *amounts))
+        return join_clauses((event, *amounts))
 
     def _step(self, version: RowVersion) -> Markup:
         correction = version.made
@@ -180,8 +188,8 @@ class _Fold:
             if shown := [
                 role_text(role) for role in roles if role in known and without_any_name(role) == role
             ]:
-                phrases.append(text.format(role=_(", ").join(shown)))
-        return redact_text(pgettext("clauses", ", ").join(phrases), "", offices_of(self._village_data))
+                phrases.append(text.format(role=join_list(shown)))
+        return redact_text(join_clauses(phrases), "", offices_of(self._village_data))
 
 
 def _lines(*texts: str) -> Markup:

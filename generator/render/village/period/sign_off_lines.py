@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from generator.core.language import _
+from generator.core.language import _, as_aside
 from generator.core.language.translate import cached_per_language
 from generator.core.values.resource import ONLINE, UNREGISTERED, UNSTATED, Resource, postings_of
 from generator.read.grids.heading.footers import is_preparer_label
@@ -76,4 +76,4 @@ def posting_text(posted_from: date | None, posted_to: date | None, location: str
     posted = _("Posted from {start}").format(start=day(posted_from))
     if posted_to is not None:
         posted = _("Posted {start} to {end}").format(start=day(posted_from), end=day(posted_to))
-    return posted + (_(" ({place})").format(place=location) if location else "")
+    return posted + (as_aside(location) if location else "")

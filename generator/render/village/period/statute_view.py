@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup, escape
 
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, join_clauses, translate_term
 from generator.core.values.resource import Resource
 from generator.core.values.text_layout import without_spaces
 from generator.render.answers.amendments import amendment_name, edition_amended_by, rules_before
@@ -252,7 +252,7 @@ def _uncompared(village_data: VillageData, former: AmendedRules) -> str:
     wording = _("The articles are not compared with {former}, which was changed by {amendments}.")
     return wording.format(
         former=edition_name(village_data, former.edition.resource),
-        amendments=pgettext("clauses", ", ").join(map(amendment_name, former.unapplied)),
+        amendments=join_clauses(map(amendment_name, former.unapplied)),
     )
 
 

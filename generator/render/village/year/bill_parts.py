@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import left_behind
-from generator.core.language import _, pgettext, translate_term
+from generator.core.language import _, pgettext, translate_term, with_term
 from generator.core.values.book_names import book_name
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO, known_sum
@@ -154,9 +154,9 @@ def _balance_labels(summaries: Sequence[LedgerSummary]) -> dict[str, tuple[str, 
         opening = pgettext("short", "Opening balance")
         closing = pgettext("short", "Closing balance")
         if entity_periods[0] != summaries[0].resource.period:
-            opening = _("{name} ({unit})").format(name=opening, unit=entity_periods[0].title)
+            opening = with_term(opening, entity_periods[0].title)
         if entity_periods[-1] != summaries[-1].resource.period:
-            closing = _("{name} ({unit})").format(name=closing, unit=entity_periods[-1].title)
+            closing = with_term(closing, entity_periods[-1].title)
         labels[entity] = (opening, closing)
     return labels
 

@@ -12,7 +12,7 @@ from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import left_behind
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.period import Period, month_name
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
@@ -344,10 +344,10 @@ def _findings(
             and len({flow.period.kind for flow in flows}) == 1
             and len(peaks) < min(len(totals), _MOST_PEAKS + 1)
         ):
-            yield wording.format(period=_(", ").join(peaks), amount=rounded_amount(most))
+            yield wording.format(period=join_list(peaks), amount=rounded_amount(most))
     if negative := [names[index] for index, flow in totals.items() if min(flow.income, flow.expense) < 0]:
         yield _("A total for {period} is negative and is not shown in the chart; see the table below").format(
-            period=_(", ").join(negative)
+            period=join_list(negative)
         )
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_list, pgettext, with_term
 from generator.core.values.book_kinds import OwnerKind, owner_identity, owner_rank
 from generator.core.values.book_names import book_name
 from generator.core.values.item import TableSchema
@@ -259,11 +259,11 @@ def _with_sum(village_data: VillageData, money: OwnerMoney, summaries: Sequence[
 def _last_balance(money: OwnerMoney) -> SumLine:
     """Return the only line of an idle owner, whose income and spending in this period nobody has stated."""
     periods = dict.fromkeys(account.reported for account in money.accounts)
-    return SumLine(_earlier_closing(_(", ").join(periods)), _closing([money]) or ZERO, role="closing")
+    return SumLine(_earlier_closing(join_list(periods)), _closing([money]) or ZERO, role="closing")
 
 
 def _earlier_closing(period: str) -> str:
-    return _("{name} ({unit})").format(name=pgettext("short", "Closing balance"), unit=period)
+    return with_term(pgettext("short", "Closing balance"), period)
 
 
 def _closing(owners: Sequence[OwnerMoney]) -> Decimal | None:

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from generator.core.language import _, ngettext, npgettext, pgettext
+from generator.core.language import _, join_list, ngettext, npgettext, pgettext
 from generator.core.values.site import Page
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import kept_remarks
@@ -114,7 +114,7 @@ class YearPayments:
             if kind_rows:
                 yield PaymentKind(
                     anchor,
-                    _(", ").join(names) or _("Entries that mention hospitality"),
+                    join_list(names) or _("Entries that mention hospitality"),
                     len(kind_rows),
                     money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else "",
                     tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows)),

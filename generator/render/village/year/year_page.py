@@ -9,7 +9,16 @@ from functools import partial
 from typing import NamedTuple
 
 from generator.check.calendar.obligations import ObligationStatus
-from generator.core.language import _, ngettext, npgettext, pgettext, translate_term
+from generator.core.language import (
+    _,
+    join_list,
+    ngettext,
+    npgettext,
+    pgettext,
+    translate_term,
+    with_label,
+    with_period,
+)
 from generator.core.values.site import NavEntry, Page
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import Answer
@@ -195,7 +204,7 @@ def year_view(
     """Return the view of ``year``, one of the village's ``years``."""
     items = [year.item, year.ledgers.item] if year.ledgers else [year.item]
     titles = {name: translate_term(village_data.latest_item(name).title) for name in items}
-    item_title = _(", ").join(titles.values())
+    item_title = join_list(titles.values())
     links = (
         *(
             ListLink(_("See and download the tables"), titles[name], None, village_data.item_url(name))
@@ -271,7 +280,7 @@ def _with_absent_books(village_data: VillageData, lead: Answer, year: LedgerYear
     ]
     for remark in absent_book_remarks(village_data, files):
         if not any(remark in other for other in lead.remarks):
-            lead = with_remark(lead, _("{row}: {request}").format(row=last.title, request=remark))
+            lead = with_remark(lead, with_label(last.title, remark))
     return lead
 
 
@@ -319,7 +328,7 @@ def _lead(village_data: VillageData, year: LedgerYear, span: str, item_title: st
         span=span,
         start=year.summaries[0].resource.period.start,
         end=year.summaries[-1].resource.period.end,
-        source=_("{what}, {period}").format(period=span, what=item_title),
+        source=with_period(item_title, span),
         url=year.url,
         heading=sums.choose(_("Total spending"), _("Total money out")),
         value=sums.total("expense"),

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import ROUND_HALF_UP, Decimal
 from typing import NamedTuple
 
-from generator.core.language import _, npgettext, pgettext, translate_term
+from generator.core.language import _, join_clauses, join_list, npgettext, pgettext, translate_term
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
 from generator.render.data.lookups.thing_finder import Thing, ThingMention
@@ -65,14 +65,14 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
     states = Counter(row.figure or _("No status given") for row in rows)
     tables = dict.fromkeys(entry.resource.title for _thing, entry, _paid in projects)
     return YearProjects(
-        finding=pgettext("clauses", ", ").join(
+        finding=join_clauses(
             npgettext("projects", "{state}: {count} project", "{state}: {count} projects", count).format(
                 state=state, count=count
             )
             for state, count in states.items()
         ),
         rows=rows,
-        source=_("The status and amount paid come from “{tables}”.").format(tables=_(", ").join(tables)),
+        source=_("The status and amount paid come from “{tables}”.").format(tables=join_list(tables)),
         questions=tuple(
             _left_open(
                 village_data,

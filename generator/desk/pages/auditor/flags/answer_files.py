@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from flask import request
 
-from generator.core.language import _
+from generator.core.language import _, with_hint
 from generator.core.values.village import Village
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import BadFormError, display_file_name
@@ -30,6 +30,6 @@ def answer_files(context: AppContext, village: Village) -> dict[str, tuple[str, 
         upload = UploadedFile(display_file_name(file.filename or ""), file.stream.read(FILE_LIMIT + 1), "")
         passed = guard.check(upload, covers=not ocr_problem())
         if error := next((finding for finding in passed.findings if finding.is_error), None):
-            raise BadFormError(error.place.file + _(": ") + error.message + _(". ") + error.desk_hint)
+            raise BadFormError(error.place.file + _(": ") + with_hint(error.message, error.desk_hint))
         files[passed.sha256] = passed.kind, passed.content
     return files

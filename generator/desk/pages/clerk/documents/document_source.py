@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from generator.core.language import join_list, with_hint
 from generator.core.language.translate import _, desk_term
 from generator.core.values.item import DisclosureItem
 from generator.desk.stores.county_cache import CountySnapshot
@@ -60,13 +61,13 @@ def source_view(context: AppContext, upload: Upload, item: DisclosureItem) -> So
     lines = []
     dispositions = []
     for line in recognised.lines:
-        fields = _(", ").join(desk_term(titles.get(field) or field) for field in line.fields)
+        fields = join_list(desk_term(titles.get(field) or field) for field in line.fields)
         lines.append((line.text, fields))
         dispositions.append((line, _disposition_words(line, fields)))
     name = next(iter(upload.files))
     warnings = list(recognised.notes)
     if any(line.disposition == OPEN for line in recognised.lines):
-        warnings += (error.desk_message + _(". ") + error.desk_hint for error in recognised.tally_errors)
+        warnings += (with_hint(error.desk_message, error.desk_hint) for error in recognised.tally_errors)
     return SourceView(
         name=_("Pasted text") if name == PASTED else name,
         lines=tuple(lines),

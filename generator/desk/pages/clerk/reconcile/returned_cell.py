@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from generator.core.language import _
+from generator.core.language import with_label
 from generator.desk.pages.views.table_rows import row_cards
 from generator.importer.import_results import ImportedTable
 from generator.read.formats.cells.grid import cell_name
@@ -43,7 +43,7 @@ def _ticked_records(reason: str, table: ImportedTable) -> Iterator[Record]:
     if len(cards) != len(records):
         return
     for card, record in zip(cards, records, strict=True):
-        if _("{row}: {request}").format(row=card.key, request="") in reason:
+        if with_label(card.key, "") in reason:
             yield record
 
 

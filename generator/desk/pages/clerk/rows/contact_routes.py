@@ -12,7 +12,7 @@ from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.values.village import Contact, Village
 from generator.desk.pages.clerk.submitting.submission_accounts import note_handed_in
 from generator.desk.pages.views.submission_view import submission_named, submission_slug
@@ -120,7 +120,7 @@ def hand_in(village: str) -> AnyResponse:
         else:
             flash(
                 _("Submitted, waiting for a second person's review: {titles}.").format(
-                    titles=_(", ").join(submission.titles)
+                    titles=join_list(submission.titles)
                 )
             )
             return redirect(url_for("review.show_submission", name=submission_slug(submission.name)))
@@ -177,7 +177,7 @@ def _submit(context: AppContext, village: Village, content: bytes, offices: Sequ
         "to replace them with those below, submit again."
     )
     present = contacts_in(content) or ()
-    numbers = _(", ").join(f"{entry.title} {entry.phone}" for entry in present) or _("None")
+    numbers = join_list(f"{entry.title} {entry.phone}" for entry in present) or _("None")
     if request.form.get("seen") != _digest(content):
         raise BadFormError(changed_meanwhile.format(numbers=numbers))
     if tuple(offices) == contacts_in(content):

@@ -10,7 +10,7 @@ from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.compare.changes.rows.row_updates import is_kept_by_row, status_columns
-from generator.core.language import _, pgettext
+from generator.core.language import _, join_clauses
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
 from generator.desk.pages.clerk.edit_conflicts import Form, apply_edit
@@ -94,9 +94,7 @@ def choose(village: str, item: str) -> str:
 
 def _status(item: DisclosureItem, row: Mapping[str, str]) -> str:
     names = status_columns(item)
-    return pgettext("clauses", ", ").join(
-        worded_cell(cell, item, name) for name, cell in row.items() if cell and name in names
-    )
+    return join_clauses(worded_cell(cell, item, name) for name, cell in row.items() if cell and name in names)
 
 
 def _requested_row(context: AppContext, village: str, item: str) -> RowDraft:

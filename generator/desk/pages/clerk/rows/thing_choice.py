@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from generator.check.books.things import things_of
 from generator.check.books.village_books import Books
 from generator.compare.changes.rows.row_updates import is_kept_by_row
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import join_texts, translate_term, with_term
 from generator.core.values.item import DisclosureItem
 from generator.core.values.spoken_references import is_sayable
 from generator.core.values.village import Village
@@ -74,7 +74,7 @@ def thing_choice(
             ref = Ref(rule.cited, row[rule.key])
             citation = ref.citation_in(language)
             reference = join_texts(" ", (link_word(rule.cited), row[rule.key]))
-            label = _("{name} ({unit})").format(name=name, unit=reference)
+            label = with_term(name, reference)
             choices.append(Choice(name + citation, label))
             written = [text for text in (citation, ref.citation_in("")) if text in fields.get(column, "")]
             if not chosen and written:

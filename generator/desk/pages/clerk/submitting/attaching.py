@@ -8,7 +8,7 @@ from flask import redirect, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.language import _
+from generator.core.language import _, with_hint
 from generator.core.language.translate import ngettext
 from generator.core.values.receipt import Receipt
 from generator.desk.pages.views.cover_view import PictureToCover, pictures_to_cover
@@ -110,7 +110,7 @@ def show_attached(
             ).format(count=duplicates)
         )
     for finding in outcome.findings:
-        flash(finding.place.file + _(": ") + finding.message + _(". ") + finding.desk_hint)
+        flash(finding.place.file + _(": ") + with_hint(finding.message, finding.desk_hint))
     return redirect(receipts_url(key, imported_table, row.key, "row"))
 
 

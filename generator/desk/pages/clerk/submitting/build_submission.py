@@ -12,7 +12,7 @@ from datetime import date
 from pathlib import Path
 
 from generator.core.config.county_language import in_county_language
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, join_list, join_texts, translate_term, with_label
 from generator.core.values.resource import WORDS, Publication, RegisterKind
 from generator.core.values.village import Village
 from generator.desk.pages.clerk.submitting.clerk_answers import document_answers, sheet_answers
@@ -245,9 +245,7 @@ def _uncompared(table: ImportedTable) -> Iterator[str]:
             if lacking[0].opening is None
             else _("Not compared with the passbook or the cash")
         )
-        accounts = _(", ").join(join_texts(" ", map(translate_term, sums.names)) for sums in lacking)
-        yield (
-            text if len(lacking) == len(tallies) else _("{row}: {request}").format(row=accounts, request=text)
-        )
+        accounts = join_list(join_texts(" ", map(translate_term, sums.names)) for sums in lacking)
+        yield (text if len(lacking) == len(tallies) else with_label(accounts, text))
     if table.verdict.guessed:
         yield _("Some categories were filled in from the descriptions, and cannot be checked")

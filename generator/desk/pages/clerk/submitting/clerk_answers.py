@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from generator.core.language import _, in_user_language, pgettext, translate_term
+from generator.core.language import _, in_user_language, join_list, pgettext, translate_term
 from generator.core.language.stored_notes import translatable_note
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.names import names_in
@@ -199,4 +199,4 @@ def _joined_rows(rows: Iterable[int]) -> str:
 
 def _joined_locations(locations: Iterable[str]) -> str:
     listed = list(locations)
-    return _(", ").join(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")
+    return join_list(listed[:_LISTED_PLACES]) + ("…" if len(listed) > _LISTED_PLACES else "")

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from generator.core.config.county_language import county_language
-from generator.core.language import WORDING, _, ngettext, translate_term
+from generator.core.language import WORDING, _, join_list, ngettext, translate_term, with_label
 from generator.core.language.languages import ENGLISH
 from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import desk_term, translated_as
@@ -77,7 +77,7 @@ def _notes(
         if not is_of_row and not cell_finding.is_read_back:
             place = _place(cell_finding, columns, bool(records))
             if place:
-                text = _("{row}: {request}").format(row=place, request=text)
+                text = with_label(place, text)
         rows = grouped.setdefault(
             (BY_RULE if cell_finding.is_read_back else REMINDED, cell_finding.finding.code, text), []
         )
@@ -85,7 +85,7 @@ def _notes(
             rows.append(index + 1)
     for (kind, code, text), rows in grouped.items():
         more = _(" ({count} such rows)").format(count=len(rows)) if len(rows) > _LISTED else ""
-        numbers = _(", ").join(map(str, rows[:_LISTED]))
+        numbers = join_list(map(str, rows[:_LISTED]))
         yield kind, f"{code} [{numbers}] {text}{more}"
 
 
@@ -129,7 +129,7 @@ def without_contents(
         is_position = placeholder[1] in _POSITIONS and all(map(_POSITION.fullmatch, parts))
         is_columns = all(part in columns for part in parts)
         if value and (is_position or is_columns):
-            return _(", ").join(map(desk_term, parts))
+            return join_list(map(desk_term, parts))
         column = next((name for name in columns if value and cells.get(name) == value), None)
         return _OMITTED if column is None else f"{{{names.column(column)}}}"
 
@@ -159,10 +159,10 @@ def _cells_of(table: Table, index: int) -> dict[str, str]:
 def by_rule_in(notes: Iterable[tuple[str, str]]) -> Iterator[str]:
     """Yield what a table's notes say was filled in by rule."""
     for _code, numbers, note in _parsed(notes, BY_RULE):
-        listed = _(", ").join(map(str, numbers))
+        listed = join_list(map(str, numbers))
         rows = ngettext("Row {numbers}", "Rows {numbers}", len(numbers)).format(numbers=listed)
         text = _with_cells(note, {})
-        yield _("{row}: {request}").format(row=rows, request=text) if numbers else text
+        yield with_label(rows, text) if numbers else text
 
 
 def _parsed(notes: Iterable[tuple[str, str]], wanted: str) -> Iterator[tuple[str, list[int], str]]:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from generator.check.figures import money
-from generator.core.language import _, join_texts, translate_term
+from generator.core.language import _, as_aside, join_texts, translate_term
 from generator.desk.stores.import_cache import ImportedUpload
 
 
@@ -40,7 +40,7 @@ def replaced_closings(imported: ImportedUpload) -> ReplacedClosings:
         title = join_texts(" ", (table.draft.period.title, translate_term(table.draft.item.title)))
         for was, now in table.replaced_closings:
             change = _("closing {before} → {after}").format(before=money(was), after=money(now))
-            lines.append(title + _(" ({place})").format(place=change))
+            lines.append(title + as_aside(change))
         for later in table.later:
             if later.closing is not None and later.resource.path in following:
                 lines.append(later.titled_text)

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from generator.check.calendar.obligations import nil_lines
 from generator.check.succession import outside_text
 from generator.compare.changes.later_changes import later_changes
-from generator.core.language import _
+from generator.core.language import _, join_statements
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, RegisterKind
 from generator.desk.pages.clerk.submitting.barred_months import months_barred_by
@@ -154,7 +154,7 @@ def review_notices(context: AppContext, submission: Submission) -> list[OtherTab
     notices = [OtherTableNotice(text) for text in earlier_notices(context, submission.paths)]
     notices += map(OtherTableNotice, rival_notices(context, submission.paths, submission.nil_paths))
     for overwritten_table in context.office.details.overwritten_by(submission.name):
-        changes = _("; ").join(overwritten_table.changes[:_LISTED_CHANGES]) + (
+        changes = join_statements(overwritten_table.changes[:_LISTED_CHANGES]) + (
             "…" if overwritten_table.changes[_LISTED_CHANGES:] else ""
         )
         text = _("“{title}” replaces what {role} submitted before: {changes}. Ask which is right.")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from generator.core.language import _, join_texts
+from generator.core.language import _, join_list, join_texts
 from generator.desk.accounts.account import AccountRole
 from generator.desk.submissions.submission import Submission
 from generator.desk.web.app_context import AppContext
@@ -40,4 +40,4 @@ def accounts_line(context: AppContext, submission: Submission) -> str:
         account.name for account in accounts if account.role is AccountRole.SUPERVISOR and submission.commit
     ][-1:]
     phrases = ((_("Submitted by account: {names}"), authors), (_("Approved by account: {names}"), signers))
-    return join_texts(" · ", (text.format(names=_(", ").join(names)) for text, names in phrases if names))
+    return join_texts(" · ", (text.format(names=join_list(names)) for text, names in phrases if names))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from generator.core.language import join_list, join_statements
 from generator.core.language.translate import _, ngettext
 from generator.desk.pages.board.month_board import Banner, MonthBoard
 from generator.desk.pages.board.states import State
@@ -53,7 +54,7 @@ def _banner(board: MonthBoard, handouts: Sequence[Handout]) -> Banner | None:
             "There is also {count} correction.", "There are also {count} corrections.", corrections
         ).format(count=corrections)
     if others := list(_other_villages(board)):
-        text += _("; ").join(others) + _(". ")
+        text += join_statements(others) + _(". ")
     return Banner(heading, text)
 
 
@@ -63,7 +64,7 @@ def _other_villages(board: MonthBoard) -> Iterator[str]:
         names = [line.name for line in board.ledgers if line.entry and line.entry.state is state]
         if not names or state is State.LIVE:
             continue
-        villages = _(", ").join(names[:_MOST_NAMED])
+        villages = join_list(names[:_MOST_NAMED])
         if len(names) > _MOST_NAMED:
             villages = _("{names} and others ({count} villages)").format(names=villages, count=len(names))
         yield _("{villages}: {state}").format(villages=villages, state=state.word)

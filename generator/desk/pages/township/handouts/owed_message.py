@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from generator.core.language import _
+from generator.core.language import _, join_list, with_label, with_note
 from generator.core.language.translate import translated_as
 from generator.core.values.period import Period, month_name
 from generator.desk.pages.board.entries import BoardEntry, Turn
@@ -71,10 +71,10 @@ def _lines(villages: Sequence[tuple[str, Sequence[BoardEntry]]], turn: Turn, mon
         if titles := tuple(dict.fromkeys(_title(entry, month) for entry in entries if entry.turn is turn)):
             by_tables.setdefault(titles, []).append(name)
     for titles, names in by_tables.items():
-        tables = _(", ").join(titles[:_MOST_NAMED])
+        tables = join_list(titles[:_MOST_NAMED])
         if len(titles) > _MOST_NAMED:
             tables = _("{names} and others ({count} in total)").format(names=tables, count=len(titles))
-        yield _("{village}: {tables}").format(village=_(", ").join(names), tables=tables)
+        yield with_label(join_list(names), tables)
 
 
 def _title(entry: BoardEntry, month: Period) -> str:
@@ -88,4 +88,4 @@ def _title(entry: BoardEntry, month: Period) -> str:
         title = translated_as(title.removeprefix(f"{entry.period.title} "), title)
     if entry.state in (State.DUE, State.WAITING):
         return title
-    return _("{title} ({state})").format(title=title, state=entry.task or entry.state.word)
+    return with_note(title, entry.task or entry.state.word)

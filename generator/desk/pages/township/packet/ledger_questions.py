@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations
 
-from generator.core.language import _, join_texts, pgettext
+from generator.core.language import _, join_list, join_texts, pgettext
 from generator.core.values.table import ZERO
 from generator.desk.pages.board.entries import Button
 from generator.desk.pages.clerk.reconcile.comparison import opening_gaps
@@ -128,7 +128,7 @@ def sheet_questions(context: AppContext, draft: DraftLedger) -> list[SheetQuesti
 def unplaced_question(imported: ImportedUpload) -> RowQuestion:
     """Return the question about a file in which no table could be identified."""
     upload = imported.upload
-    file = _(", ").join(upload.files)
+    file = join_list(upload.files)
     error = next(
         (cell_finding.finding for _file, cell_finding in imported.findings if cell_finding.finding.is_error),
         None,

@@ -13,7 +13,7 @@ from werkzeug.wrappers import Response
 from generator.audit.bank.reconcile import reconciliations
 from generator.audit.bank.sheets import sheets_of
 from generator.check.bank_marks.lines import BankError, Override
-from generator.core.language import for_user
+from generator.core.language import for_user, join_list, with_label
 from generator.core.language.translate import _, ngettext
 from generator.core.values.period import Period
 from generator.desk.accounts.rights import Action
@@ -104,12 +104,11 @@ def _drop_messages(context: AppContext, taken: Drop) -> Iterator[str]:
             yield text.format(file=statement.file, month=statement.months[-1].title)
     for upload in taken.ledgers:
         if upload.found.is_published:
-            yield _("{name}: {problem}").format(
-                name=_(", ").join(upload.files),
-                problem=_("Same as what is published, no need to submit it again"),
+            yield with_label(
+                join_list(upload.files), _("Same as what is published, no need to submit it again")
             )
     if taken.others:
-        names = _(", ").join(name for upload in taken.others for name in upload.files)
+        names = join_list(name for upload in taken.others for name in upload.files)
         yield _("These files are under “Subsidies and other tables”: {files}.").format(files=names)
 
 

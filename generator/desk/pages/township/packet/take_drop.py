@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import combinations
 
-from generator.core.language import _
+from generator.core.language import with_label
 from generator.desk.pages.bank.waiting_statements import file_approved
 from generator.desk.pages.board.owed_line import fill_from_line
 from generator.desk.pages.clerk.documents.begin_files import begin_files
@@ -47,7 +47,7 @@ def take_drop(context: AppContext, files: Iterable[tuple[str, bytes]], line: Tab
         try:
             uploads += begin_drafts(context, [(name, content)], line)
         except BadFormError as refusal:
-            drop.refusals.append(_("{name}: {problem}").format(name=name, problem=refusal))
+            drop.refusals.append(with_label(name, refusal))
     _sort_drafts(context, uploads, drop)
     drop.ledgers = _without_copies(context, drop.ledgers)
     file_approved(context, [statement.village for statement in drop.statements])
