@@ -98,10 +98,10 @@ def extract_chinese() -> bytes:
 @cache
 def message_uses() -> list[tuple]:
     """Return the file, line, message, comments and context of each call that has a message."""
-    found = extract_from_dir(
+    messages = extract_from_dir(
         ROOT / "generator", _METHODS, _OPTIONS, keywords=MARKS, directory_filter=lambda _path: True
     )
-    return list(found)
+    return list(messages)
 
 
 @cache
@@ -177,8 +177,8 @@ def _drawn(source: Catalog) -> bytes:
     for entry in source:
         if entry.id:
             # Chinese has one form for every number.
-            one = entry.id[0] if isinstance(entry.id, tuple) else entry.id
-            drawn = (traditional(one),) if isinstance(entry.id, tuple) else traditional(one)
+            singular = entry.id[0] if isinstance(entry.id, tuple) else entry.id
+            drawn = (traditional(singular),) if isinstance(entry.id, tuple) else traditional(singular)
             catalogue.add(entry.id, drawn)
     head = (
         'msgid ""\nmsgstr ""\n"Content-Type: text/plain; charset=utf-8\\n"\n'

@@ -30,8 +30,8 @@ def _pairs() -> list[tuple[str, str]]:
     import opencc
 
     simplify = opencc.OpenCC("t2s").convert
-    found = [(mark, simplify(mark)) for mark in map(chr, range(0x3400, 0xA000))]
-    return [(old, new) for old, new in found if old != new and len(new) == 1 and _is_in(new, "gbk")]
+    pairs = [(mark, simplify(mark)) for mark in map(chr, range(0x3400, 0xA000))]
+    return [(old, new) for old, new in pairs if old != new and len(new) == 1 and _is_in(new, "gbk")]
 
 
 def draw_in_names() -> str:

@@ -36,8 +36,8 @@ def _may_work_in(folder: Path) -> bool:
     try:
         if shutil.disk_usage(folder).free < _ENOUGH:
             return False
-        with tempfile.TemporaryDirectory(dir=folder) as own:
-            script = Path(own) / "run"
+        with tempfile.TemporaryDirectory(dir=folder) as temporary:
+            script = Path(temporary) / "run"
             script.write_text("#!/bin/sh\nexit 0\n", encoding="ascii")
             script.chmod(0o700)
             return subprocess.run([script], check=False).returncode == 0

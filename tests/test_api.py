@@ -77,10 +77,10 @@ def test_every_table_of_the_sample_is_a_dataframe(county: CountyRecords):
 
 
 def test_a_document_gives_its_lists(county: CountyRecords):
-    found = [table.parts for table in county.tables(village="qingshi") if table.parts]
+    parts = [table.parts for table in county.tables(village="qingshi") if table.parts]
 
-    assert found
-    assert all(isinstance(rows, list) for parts in found for rows in parts.values())
+    assert parts
+    assert all(isinstance(rows, list) for parts in parts for rows in parts.values())
 
 
 def test_a_program_checks_and_builds_a_county(tmp_path: Path):
@@ -89,7 +89,7 @@ def test_a_program_checks_and_builds_a_county(tmp_path: Path):
     (root / LEDGER).write_text(text.replace("2026-09-01", "2026-13-01", 1), encoding="utf-8")
     county = open_county(root)
 
-    (finding,) = [one for one in county.check(AS_OF).findings if one["code"] == "cell-type"]
+    (finding,) = [finding for finding in county.check(AS_OF).findings if finding["code"] == "cell-type"]
     report = county.build(AS_OF)
 
     assert (finding["file"], finding["line"]) == (LEDGER, 2)
@@ -111,7 +111,9 @@ def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(t
 
     table = county.table("finance", village="xi", period="2026-02")
 
-    reported = [one["code"] for one in county.check(counties.AS_OF).findings if one["file"] == table.path]
+    reported = [
+        finding["code"] for finding in county.check(counties.AS_OF).findings if finding["file"] == table.path
+    ]
     assert "running-balance" in reported
     assert sorted(finding.code for finding in table.findings) == sorted(reported)
     assert table.is_held_back

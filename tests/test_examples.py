@@ -78,7 +78,7 @@ def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(co
     hints = [finding.hint for finding in verdict.findings if finding.message == message]
     # The manual breaks off a long list of words, and omits a first sentence that depends on the file.
     assert hints
-    assert "……" in hint or any(own.endswith(hint) for own in hints)
+    assert "……" in hint or any(expected_hint.endswith(hint) for expected_hint in hints)
     words = "".join(finding.message + finding.hint for finding in verdict.findings)
     assert not [blank for blank in ("None", "（）", "例如 。") if blank in words]
 
@@ -89,9 +89,9 @@ def test_a_made_example_shows_what_it_promises_and_nothing_else(code: str, tmp_p
 
     promised = MAKERS[code](root)
 
-    found = verdict_on(root).lines
-    assert found == sorted(promised)
-    assert code in {line.rpartition(":")[2] for line in found}
+    lines = verdict_on(root).lines
+    assert lines == sorted(promised)
+    assert code in {line.rpartition(":")[2] for line in lines}
 
 
 @pytest.mark.parametrize("name", examples("good", ()))

@@ -43,7 +43,7 @@ ASIDE = {"--quiet", "--disable-pip-version-check", "--no-cache-dir", "--target",
 
 def ways_to_install() -> dict[tuple[str, ...], str]:
     """Return the options with which pip is given a lock anywhere, and a file that does so."""
-    found = {}
+    versions = {}
     for name in FILES:
         text = (ROOT / name).read_text(encoding="utf-8").replace("\\\n", " ")
         lines = [
@@ -52,8 +52,8 @@ def ways_to_install() -> dict[tuple[str, ...], str]:
         assert lines, name
         for line in lines:
             options = re.findall(r"--[a-z-]+", line)
-            found[tuple(option for option in options if option not in ASIDE)] = name
-    return found
+            versions[tuple(option for option in options if option not in ASIDE)] = name
+    return versions
 
 
 def package(folder: Path, name: str, version: str, *facts: str, script: str = "") -> str:
@@ -93,11 +93,11 @@ def lines(tmp_path: Path) -> dict[str, str]:
 
 def run(command: list[str], folder: Path, **settings: str) -> subprocess.CompletedProcess[str]:
     """Run a command for which pip finds nothing but what is on offer."""
-    found = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(folder / "offer")}
+    pip_variables = {"PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(folder / "offer")}
     return subprocess.run(
         command,
         cwd=folder,
-        env={**os.environ, **found, **settings},
+        env={**os.environ, **pip_variables, **settings},
         capture_output=True,
         text=True,
         check=False,

@@ -40,14 +40,14 @@ DOMAINS = ("cunwu", "schemas")
 
 def entries(catalogue: Catalog) -> dict[str, tuple[str, ...]]:
     """Return the forms of each message."""
-    found = {}
+    messages = {}
     for entry in catalogue:
         if entry.id:
             message = entry.id[0] if isinstance(entry.id, tuple) else entry.id
-            found[message] = (
+            messages[message] = (
                 tuple(entry.string) if isinstance(entry.string, tuple | list) else (entry.string or "",)
             )
-    return found
+    return messages
 
 
 def template(domain: str) -> set[str]:
@@ -63,9 +63,9 @@ def test_the_quick_reader_of_shipped_catalogues_agrees_with_babel(name: str):
         plural = entry.id[1] if entry.pluralizable else ""
         expected.append((entry.context or "", message, plural, *forms))
 
-    _header, found = read_shipped(LOCALE / name)
+    _header, entries = read_shipped(LOCALE / name)
 
-    assert found == expected
+    assert entries == expected
 
 
 def test_the_words_of_schemas_law_and_settings_are_current():
@@ -94,13 +94,13 @@ def test_no_simplified_character_is_left_in_the_traditional_words(domain: str):
 @pytest.mark.parametrize("domain", DOMAINS)
 @pytest.mark.parametrize("language", ["en", "zh_Hant"])
 def test_every_message_is_translated_and_can_be_filled_in(language: str, domain: str):
-    found = shipped_translations(language, domain)[1]
+    translations = shipped_translations(language, domain)[1]
 
-    assert template(domain) - {message for message, forms in found.items() if all(forms)} == set()
-    assert set(found) - template(domain) == set(), "these messages are gone"
+    assert template(domain) - {message for message, forms in translations.items() if all(forms)} == set()
+    assert set(translations) - template(domain) == set(), "these messages are gone"
     broken = {
         m: placeholder_problem(m, form)
-        for m, forms in found.items()
+        for m, forms in translations.items()
         for form in forms
         if placeholder_problem(m, form)
     }
@@ -109,10 +109,10 @@ def test_every_message_is_translated_and_can_be_filled_in(language: str, domain:
 
 @pytest.mark.parametrize("domain", DOMAINS)
 def test_english_has_chinese_only_in_its_placeholders(domain: str):
-    found = shipped_translations("en", domain)[1]
+    translations = shipped_translations("en", domain)[1]
     loose = [
         form
-        for message, forms in found.items()
+        for message, forms in translations.items()
         for form in forms
         if message not in _SHOWN_AS_THEY_ARE and _HAN.search(_BRACED.sub("", form))
     ]
@@ -121,9 +121,9 @@ def test_english_has_chinese_only_in_its_placeholders(domain: str):
 
 
 def test_english_counts_one_thing_and_several():
-    found = shipped_translations("en", "cunwu")[1]
+    translations = shipped_translations("en", "cunwu")[1]
 
-    assert found["{count} 条"] == ("{count} entry", "{count} entries")
+    assert translations["{count} 条"] == ("{count} entry", "{count} entries")
 
 
 def import_time_calls(source: str, marks: tuple[str, ...]) -> list[int]:
@@ -149,18 +149,18 @@ def import_time_calls(source: str, marks: tuple[str, ...]) -> list[int]:
 
 
 def test_no_message_is_translated_at_import():
-    said = tuple(
+    marks = tuple(
         mark
         for mark in (*MARKS, "translate_message", "translate_counted", "said", "retold", "month_name")
         if mark not in ("N_", "NN_", "NP_")
     )
-    found = {
+    offenders = {
         path.relative_to(ROOT).as_posix(): lines
         for path in sorted((ROOT / "generator").rglob("*.py"))
-        if (lines := import_time_calls(path.read_text(encoding="utf-8"), said))
+        if (lines := import_time_calls(path.read_text(encoding="utf-8"), marks))
     }
 
-    assert found == {}, "mark these with N_ and call translate_message where they are used"
+    assert offenders == {}, "mark these with N_ and call translate_message where they are used"
 
 
 @pytest.mark.parametrize(

@@ -43,8 +43,10 @@ def ledger_rows(village: str, quarter: Period) -> list[dict[str, object]]:
 
 
 def rows_of(village: str, item: str, quarter: Period) -> list[dict[str, object]]:
-    found = [resource for resource in resources_of(_PACKAGES[village], item) if resource.period == quarter]
-    return [record for resource in found for record in resource.table.records()]
+    resources = [
+        resource for resource in resources_of(_PACKAGES[village], item) if resource.period == quarter
+    ]
+    return [record for resource in resources for record in resource.table.records()]
 
 
 @pytest.mark.parametrize(("village", "quarter"), WHOLE, ids=str)

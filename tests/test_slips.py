@@ -47,14 +47,14 @@ class Slip:
 
 def slips() -> list[Slip]:
     """Return every slip of every file, in order."""
-    found = []
+    results = []
     for path in sorted(FOLDER.glob("*.yaml")):
         for entry in read_yaml(path.read_text(encoding="utf-8")).value:
             texts = {key: entry[key] for key in ("file", "old", "new", "code")}
             line = int(entry["line"]) if "line" in entry else None
             slip = Slip(path.stem, entry.get("row", ""), **texts, line=line, column=entry.get("column"))
-            found.append(slip)
-    return found
+            results.append(slip)
+    return results
 
 
 SLIPS = slips()
@@ -88,11 +88,11 @@ class Sample:
     def findings(self, file: str) -> list[Finding]:
         """Return everything found in the village to which ``file`` belongs."""
         village = self._village(file)
-        found: tuple[Finding, ...] = check_village(
+        findings: tuple[Finding, ...] = check_village(
             self.package_reader.read_package(village), self.config, AS_OF
         ).findings
         # Any change of a sealed list breaks its seal: that is no finding about the slip.
-        return [finding for finding in found if finding.code != "seal-stale"]
+        return [finding for finding in findings if finding.code != "seal-stale"]
 
     def sound(self, file: str) -> list[Finding]:
         """Return everything found there as long as no slip is made."""
@@ -133,13 +133,13 @@ def test_a_slip_is_found_by_its_check_alone(slip: Slip, sample: Sample):
     before = sample.sound(slip.file)
     path.write_text(text.replace(slip.old, slip.new, 1), encoding="utf-8", newline="")
     try:
-        found = sample.findings(slip.file)
+        findings = sample.findings(slip.file)
     finally:
         path.write_text(text, encoding="utf-8", newline="")
 
-    assert tallied(found) - tallied(before) == Counter({(slip.file, slip.code): 1})
+    assert tallied(findings) - tallied(before) == Counter({(slip.file, slip.code): 1})
     if slip.line is not None:
-        assert (slip.line, slip.column) in places(found, slip) - places(before, slip)
+        assert (slip.line, slip.column) in places(findings, slip) - places(before, slip)
 
 
 def test_every_institution_has_a_slip_that_one_of_its_checks_finds():
@@ -149,7 +149,7 @@ def test_every_institution_has_a_slip_that_one_of_its_checks_finds():
         for institution in institutions
     }
 
-    assert [row for row, found in by_row.items() if not found] == []
+    assert [row for row, findings in by_row.items() if not findings] == []
     for institution in institutions:
         for slip in by_row[institution.row]:
             assert slip.code in institution.checks, f"{institution.row}: {slip.code}"

@@ -91,10 +91,10 @@ def test_python_of_the_bundle_looks_nowhere_but_in_the_bundle(bundle: Path):
 
 @pytest.mark.soak
 def test_nothing_in_the_bundle_names_the_machine_that_made_it(bundle: Path):
-    own = [*bundle.glob("lib/cunwu-*/*"), *bundle.glob("lib/generator/**/*")]
+    packaged = [*bundle.glob("lib/cunwu-*/*"), *bundle.glob("lib/generator/**/*")]
 
-    assert own
-    assert not [path for path in own if path.is_file() and str(ROOT).encode() in path.read_bytes()]
+    assert packaged
+    assert not [path for path in packaged if path.is_file() and str(ROOT).encode() in path.read_bytes()]
     assert not list(bundle.glob("lib/cunwu-*/uv_cache.json"))
 
 
@@ -166,8 +166,8 @@ def test_the_start_file_and_the_read_me_name_the_oldest_windows(script: ModuleTy
 @pytest.fixture
 def county(system_tools: None, tmp_path: Path) -> Path:
     root = tmp_path / "county"
-    made = cunwu("init", root, "--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-    assert made.returncode == 0
+    result = cunwu("init", root, "--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
+    assert result.returncode == 0
     return root
 
 

@@ -90,8 +90,8 @@ def test_a_purge_takes_the_earlier_backups_with_it_and_a_copy_of_one_is_not_rest
     assert server.night().returncode == 0
     shutil.copytree(server.disk, server.folder / "copy")
     (server.folder / "name").write_text(NAME, "utf-8")
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
-    server.run("privacy", "purge", "--value-from", server.folder / "name", *told, "--yes", "--push")
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
+    server.run("privacy", "purge", "--value-from", server.folder / "name", *purge_options, "--yes", "--push")
 
     (only,) = server.stored()
     server.git("clone", "--quiet", str(only / "county.bundle"), str(only / "clone"))

@@ -84,9 +84,9 @@ def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_reported(county: Hoo
     before = logged(county, "content/")
     MISTAKES[name](county)
 
-    said = publish(county)
+    output = publish(county)
 
-    assert "请改好再推送" in said
+    assert "请改好再推送" in output
     assert "维修水渠" in county.page(MONTH)
     assert "修剪竹林" in county.page(NEXT_DOOR)
     assert logged(county, "content/") == before
@@ -103,9 +103,9 @@ def test_a_kept_village_loses_its_expired_list_and_leaves_when_it_is_dropped(cou
     assert "维修水渠" in county.page(MONTH)
     assert LISTED[0] not in pages
 
-    said = publish(county, "--drop", "qingshi")
+    output = publish(county, "--drop", "qingshi")
 
-    assert "qingshi 有公开过的网页撤下了" in said
+    assert "qingshi 有公开过的网页撤下了" in output
     assert not (county.www / "current/qingshi").exists()
     assert logged(county, VILLAGE) == {}
     county.verify()
@@ -141,10 +141,10 @@ def test_a_deleted_record_and_one_that_an_error_holds_back_are_named(county: Hoo
     county.edit(NEIGHBOURS, "1000.00", "1000.0o")
     county.edit(NEIGHBOURS, "修剪竹林", "某某")
 
-    said = publish(county)
+    output = publish(county)
 
-    assert f"撤下了 1 份公开过的记录，写进更正记录：{AUGUST}" in said
-    assert "/zhuyuan/finance/2026-08.csv 现在有错误" in said
+    assert f"撤下了 1 份公开过的记录，写进更正记录：{AUGUST}" in output
+    assert "/zhuyuan/finance/2026-08.csv 现在有错误" in output
     assert "金额共 1,000.00 元" in county.page("qingshi/corrections/index.html")
 
 
@@ -153,9 +153,9 @@ def test_a_village_that_was_not_built_stays_in_the_log_as_it_is_served(county: H
     county.edit(AUGUST, "维修水渠", "电话 1391234" + "5670")
     county.edit(NEIGHBOURS, "修剪竹林", "补种竹苗")
 
-    said = publish(county)
+    output = publish(county)
 
-    assert "qingshi 的网页保持上一次公开的样子" in said
+    assert "qingshi 的网页保持上一次公开的样子" in output
     assert "补种竹苗" in county.page(NEXT_DOOR)
     assert logged(county, VILLAGE) == before
 
@@ -244,12 +244,12 @@ def test_sync_and_the_nightly_job_fail_while_old_pages_are_kept(server: HookedSe
     server.append(OWN, 'household: "386"\n')
     server.commit()
     synced, night = cunwu("sync", cwd=server.root), server.night()
-    said = synced.stderr
+    errors = synced.stderr
     assert synced.returncode == 1
     assert "已同步" not in synced.stdout
     server.edit(OWN, "household:", "households:")
 
-    assert f"{OWN} 有错" in said
+    assert f"{OWN} 有错" in errors
     assert f"{OWN} 有错" in night.stdout
     assert night.returncode == 1
     assert "请改好再推送" not in server.push()

@@ -26,9 +26,9 @@ WHY = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "
 
 
 def entries(folder: Path) -> list[LogEntry]:
-    found, faults = read_log((folder / LOG).read_bytes())
+    entries, faults = read_log((folder / LOG).read_bytes())
     assert not faults
-    return found
+    return entries
 
 
 def holders(folder: Path, name: str) -> list[Path]:
@@ -53,11 +53,11 @@ def local(tmp_path: Path) -> BackedUp:
 @pytest.fixture
 def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     """A server whose backups fail from now on, since their disk is away."""
-    made, _lists = server_with_lists(tmp_path_factory)
-    made.run("backup", made.store)
-    shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
-    made.disk = made.disk.rename(made.folder / "away")
-    return made
+    server, _lists = server_with_lists(tmp_path_factory)
+    server.run("backup", server.store)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
+    server.disk = server.disk.rename(server.folder / "away")
+    return server
 
 
 def test_an_erased_receipt_stays_erased_after_a_revert(local):

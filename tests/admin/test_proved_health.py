@@ -31,17 +31,19 @@ PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 @pytest.fixture
 def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
-    made, _lists = server_with_lists(tmp_path_factory)
-    made.run("backup", made.store)
-    shutil.copy(made.folder / "srv/county-keys/backup", made.secret)
-    return made
+    server, _lists = server_with_lists(tmp_path_factory)
+    server.run("backup", server.store)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
+    return server
 
 
 def faults(server: BackedUp) -> set[str]:
     done = cunwu("doctor", server.store, "--format", "json")
-    found = {one["name"] for one in json.loads(done.stdout)["readings"] if one["state"] == "bad"}
-    assert done.returncode == bool(found)
-    return found
+    bad_readings = {
+        reading["name"] for reading in json.loads(done.stdout)["readings"] if reading["state"] == "bad"
+    }
+    assert done.returncode == bool(bad_readings)
+    return bad_readings
 
 
 @contextmanager
@@ -121,11 +123,11 @@ def test_a_sync_with_a_code_host_succeeds_and_says_that_nothing_is_published_yet
     for name in ("host.git", "host-private.git"):
         county.git("init", "--quiet", "--bare", "--initial-branch=main", str(tmp_path / name))
 
-    said = county.run("sync", tmp_path / "host.git")
+    output = county.run("sync", tmp_path / "host.git")
 
-    assert "不算发布" in said
-    assert "流水线" in said
-    assert "已同步" not in said
+    assert "不算发布" in output
+    assert "流水线" in output
+    assert "已同步" not in output
 
 
 @pytest.mark.soak

@@ -22,6 +22,10 @@ def test_a_purged_reason_stays_with_its_change_and_adds_no_correction(tmp_path: 
     server.run("privacy", "purge", "--value-from", tmp_path / "name", *why, "--yes", "--push")
     server.follow()
 
-    (found,) = server.corrections()
-    assert (found["money"], found["reason"][-3:], found["reviewed"]) == ("300.00", "少记了", "村务监督委员会")
+    (correction,) = server.corrections()
+    assert (correction["money"], correction["reason"][-3:], correction["reviewed"]) == (
+        "300.00",
+        "少记了",
+        "村务监督委员会",
+    )
     assert server.served("corrections/index.html").count('<div class="fix">') == 1

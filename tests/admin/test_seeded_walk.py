@@ -62,8 +62,8 @@ def _text(markup: str) -> str:
 
 def _amounts(pages: dict[str, tuple[str, ...]]) -> dict[str, str]:
     """Return what the one expense of each ledger is on its page."""
-    found = {page: _SPENT.search(" ".join(text)) for page, text in pages.items() if "/finance/" in page}
-    return {page: match[1].replace(",", "") for page, match in found.items() if match}
+    spending = {page: _SPENT.search(" ".join(text)) for page, text in pages.items() if "/finance/" in page}
+    return {page: match[1].replace(",", "") for page, match in spending.items() if match}
 
 
 def _check_answers(pages: dict[str, tuple[str, ...]], years: dict[str, tuple[str, ...]]) -> None:
@@ -78,14 +78,19 @@ def _check_answers(pages: dict[str, tuple[str, ...]], years: dict[str, tuple[str
 
 def _paid(text: tuple[str, ...]) -> Decimal:
     """Return the yuan that a page's answer says were spent; 0 without an answer."""
-    found = _PAID.search(text[0])
-    return Decimal(found[1].replace(",", "")) * (10_000 if found[2] else 1) if found else Decimal(0)
+    match = _PAID.search(text[0])
+    return Decimal(match[1].replace(",", "")) * (10_000 if match[2] else 1) if match else Decimal(0)
 
 
-def _facts(told: dict[str, Any]) -> tuple[str, ...]:
+def _facts(correction: dict[str, Any]) -> tuple[str, ...]:
     """Return what the report may never say otherwise; a later unit changes sums, and a mask words."""
-    moved = _MOVED.search("\n".join(told["changes"]))
-    return canonical_path(told["file"]), told["kind"], told["day"], moved[0] if moved else ""
+    moved = _MOVED.search("\n".join(correction["changes"]))
+    return (
+        canonical_path(correction["file"]),
+        correction["kind"],
+        correction["day"],
+        moved[0] if moved else "",
+    )
 
 
 class Walk:
@@ -119,12 +124,12 @@ class Walk:
         self.held -= {path.split("/")[2] for path in touched} if is_local else set(VILLAGES)
         self.server.send_lists()
         if self.through_hooks:
-            said = self.server.push()
+            output = self.server.push()
         else:
             done = self.server.deliver()
-            said = done.stdout + done.stderr
-        assert "没有发布，" not in said, said
-        self._compare(said, still=self.held)
+            output = done.stdout + done.stderr
+        assert "没有发布，" not in output, output
+        self._compare(output, still=self.held)
 
     def rewind(self) -> None:
         tip = self.server.git("rev-parse", "HEAD")
@@ -172,30 +177,30 @@ class Walk:
         self.held.clear()
         self._compare(done.stdout + done.stderr, is_erasure=True)
 
-    def _compare(self, said: str, still: set[str] | None = None, *, is_erasure: bool = False) -> None:
+    def _compare(self, output: str, still: set[str] | None = None, *, is_erasure: bool = False) -> None:
         """Check everything that must hold after a step which printed ``said``; ``still`` may not change."""
         earlier, self.report = self.report, self.server.corrections()
-        (pages, years), told = self._pages(), self._corrections()
+        (pages, years), corrections = self._pages(), self._corrections()
         if not is_erasure:
             self._check_report(earlier, pages)
         self.spent |= _amounts(pages)
-        new = set(told if is_erasure else told - self.told)
+        new = set(corrections if is_erasure else corrections - self.told)
         for page, before in self.pages.items():
             now = pages.get(page)
             is_expired = "/subsidy/" in page and LISTED[0] in self.forbidden and now is not None
             if now == before or is_expired:
                 continue
             print("   ", page)
-            assert page.partition("/")[0] not in (still or ()), f"{page} did not stay\n{said}"
-            assert now is not None or re.search("撤下|已退回", said), f"{page} went unannounced\n{said}"
+            assert page.partition("/")[0] not in (still or ()), f"{page} did not stay\n{output}"
+            assert now is not None or re.search("撤下|已退回", output), f"{page} went unannounced\n{output}"
             if now is not None and _only_gained_receipts(before, now):
                 continue
-            assert any(_tells(path, page) for path, _line in new), f"{page}: {before} → {now}\n{said}"
+            assert any(_tells(path, page) for path, _line in new), f"{page}: {before} → {now}\n{output}"
         _check_answers(pages, years)
         for slug in still or ():
-            assert years.get(slug) == self.years.get(slug), f"the year of {slug} did not stay\n{said}"
-        self.pages, self.years, self.told = pages, years, told
-        assert self._holders() == [], said
+            assert years.get(slug) == self.years.get(slug), f"the year of {slug} did not stay\n{output}"
+        self.pages, self.years, self.told = pages, years, corrections
+        assert self._holders() == [], output
         assert (self.server.www / "current" / LOG).read_bytes() == (self.server.root / LOG).read_bytes()
         self.server.verify()
 
@@ -203,16 +208,20 @@ class Walk:
         """Check that the report keeps what it said, and that what it adds of a ledger was served."""
         # A line of the register that stands by itself goes when the register loses it.
         before, now = (
-            Counter(_facts(one) for one in report if one["is_published"] and one["kind"] != "更正")
+            Counter(
+                _facts(correction)
+                for correction in report
+                if correction["is_published"] and correction["kind"] != "更正"
+            )
             for report in (earlier, self.report)
         )
-        for one in self.report:
-            if moved := _MOVED.search(_facts(one)[-1]):
-                assert one["reason"] in ("", f"应为{moved[2]}"), one
+        for correction in self.report:
+            if moved := _MOVED.search(_facts(correction)[-1]):
+                assert correction["reason"] in ("", f"应为{moved[2]}"), correction
         assert not before - now, (before - now, now - before)
         today = days_of(read_log((self.server.root / LOG).read_bytes())[0])[-1].isoformat()
         new, spent = now - before, _amounts(pages)
-        sums = [(_facts(one), Decimal(one["money"])) for one in self.report]
+        sums = [(_facts(correction), Decimal(correction["money"])) for correction in self.report]
         for facts, count in new.items():
             file, kind, day, changes = facts
             page = file.removeprefix("content/qingxi/").removesuffix(".csv")
@@ -239,20 +248,23 @@ class Walk:
         return pages, years
 
     def _corrections(self) -> Counter[tuple[str, str]]:
-        told = Counter((_facts(one)[0], json.dumps([one["kind"], one["changes"]])) for one in self.report)
+        reported = Counter(
+            (_facts(correction)[0], json.dumps([correction["kind"], correction["changes"]]))
+            for correction in self.report
+        )
         # The report lists a change that waits behind a rollback at once; the page does when it is served.
         for slug in VILLAGES:
             for page in (self.server.www / "current" / slug).glob("*/20*/index.html"):
-                told[page.parent.as_posix(), "on its page"] = page.read_text("utf-8").count(
+                reported[page.parent.as_posix(), "on its page"] = page.read_text("utf-8").count(
                     '<div class="fix">'
                 )
-        return told
+        return reported
 
     def _holders(self) -> list[Path]:
         """Return the files on the served disk, of any release, that hold an erased or expired name."""
         spellings = [name.encode(codec) for name in self.forbidden for codec in ("utf-8", "unicode_escape")]
         files = (path for path in self.server.www.rglob("*") if spellings and path.is_file())
-        return [path for path in files if any(one in _unpacked(path) for one in spellings)]
+        return [path for path in files if any(spelling in _unpacked(path) for spelling in spellings)]
 
 
 def _unpacked(path: Path) -> bytes:

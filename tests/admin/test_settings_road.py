@@ -174,12 +174,12 @@ def test_a_setting_goes_through_push_build_publish_and_verify(
     switch, path, words = SWITCHES[name]
     switch(server)
 
-    said = server.push()
+    output = server.push()
     night = server.deliver(is_night=True)
 
-    assert "没有发布" not in said, said
-    assert "以前的样子" not in said, said
-    assert "撤下" not in said, said
+    assert "没有发布" not in output, output
+    assert "以前的样子" not in output, output
+    assert "撤下" not in output, output
     assert night.returncode == 0, night.stderr
     assert words in server.page(path)
     server.verify()

@@ -35,9 +35,9 @@ def test_a_hook_that_cannot_run_is_reported_by_sync_and_doctor(tmp_path_factory)
 
     assert done.returncode == 1
     assert "钩子没有运行" in done.stderr
-    told = cunwu("doctor", server.store).stdout
-    assert "要改  钩子不在" in told
-    assert "要改  网站上的不是最新" in told
+    output = cunwu("doctor", server.store).stdout
+    assert "要改  钩子不在" in output
+    assert "要改  网站上的不是最新" in output
 
 
 @pytest.mark.soak

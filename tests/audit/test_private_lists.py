@@ -104,12 +104,12 @@ def test_expiry_does_not_name_a_closed_flag(county):
 
 def test_cached_flags_cannot_be_read_without_the_private_folder(county):
     county.run("build", "--workers", "1")
-    config, found = load_county(county.root)
+    config, walked = load_county(county.root)
     file = county.root / "build/flags/cache.sqlite"
 
     def cached() -> list[object]:
         with open_database(file) as database:
-            cache = FlagCache(database, date(2026, 7, 1), config, found.villages)
+            cache = FlagCache(database, date(2026, 7, 1), config, walked.villages)
             return [cache.load("qingshi"), cache.load_summary("qingshi")]
 
     assert all(examined.found.facts for examined in cached())

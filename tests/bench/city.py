@@ -250,8 +250,8 @@ def _portal_pages(county: Path) -> Iterator[Path]:
 
 def _available_memory() -> int:
     lines = Path("/proc/meminfo").read_text(encoding="ascii").splitlines()
-    found = next(line for line in lines if line.startswith("MemAvailable:"))
-    return int(found.split()[1]) * 1024
+    line = next(line for line in lines if line.startswith("MemAvailable:"))
+    return int(line.split()[1]) * 1024
 
 
 def _arguments() -> argparse.Namespace:

@@ -67,11 +67,11 @@ def _server_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
     yield _publish("server: a changed row", roads)
     for road in roads:
         road.hand_in()
-    yield (one := _publish("server: a new record", roads))
+    yield (single := _publish("server: a new record", roads))
     for road in roads:
         road.hand_in(count - 1)
     yield (many := _publish(f"server: new records of {count - 1} villages", roads))
-    further = [(more - less) / (count - 2) for more, less in zip(many.seconds, one.seconds, strict=True)]
+    further = [(more - less) / (count - 2) for more, less in zip(many.seconds, single.seconds, strict=True)]
     yield Row("server: a further village in one push", further)
 
 

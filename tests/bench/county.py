@@ -204,7 +204,7 @@ def add_earlier_years(county: Path, years: int) -> None:
     public, private = county / "content" / village.folder, county / "content_private" / village.folder
 
     def earlier(periods: Sequence[str]) -> list[str]:
-        return [f"{int(one[:4]) - back}{one[4:]}" for back in range(years, 0, -1) for one in periods]
+        return [f"{int(period[:4]) - back}{period[4:]}" for back in range(years, 0, -1) for period in periods]
 
     months, register = earlier(ledgers.MONTHS), _publications().splitlines()
     books = replace(ledgers.Books.opened(village.is_community, chance), first_month=months[0])
@@ -310,8 +310,8 @@ def _git(folder: Path, *arguments: str, stream: bytes = b"") -> None:
     environment |= {"GIT_CONFIG_GLOBAL": os.devnull, "GIT_CONFIG_SYSTEM": os.devnull}
     for role in ("AUTHOR", "COMMITTER"):
         environment |= {f"GIT_{role}_{what}": value for what, value in COMMITTER.items()}
-    own = (f"--git-dir={folder / '.git'}", f"--work-tree={folder}")
-    subprocess.run(("git", *own, *arguments), input=stream, env=environment, check=True)
+    git_options = (f"--git-dir={folder / '.git'}", f"--work-tree={folder}")
+    subprocess.run(("git", *git_options, *arguments), input=stream, env=environment, check=True)
 
 
 def add_county_option(parser: argparse.ArgumentParser, default: str) -> None:

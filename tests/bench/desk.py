@@ -150,7 +150,9 @@ def under_load(
         "hand_ins": sum(office.has_handed_in for office in offices),
         "approvals": sum(office.is_approved for office in offices),
         "approvals_in_time": sum(office.is_approved and office.confirmed_at <= until for office in offices),
-        "waiting_pages": sum(one.clerk.waiting_pages + one.supervisor.waiting_pages for one in offices),
+        "waiting_pages": sum(
+            office.clerk.waiting_pages + office.supervisor.waiting_pages for office in offices
+        ),
         "with_server_mb": memory.result(),
         **{f"{kind}_p95_s": percentile(times) for kind, times in tally.seconds.items()},
         "errors": len(tally.errors) + server.log.read_text("utf-8").count("Traceback"),

@@ -68,10 +68,10 @@ def _daff() -> Callable[[Path, Path], int]:
                 tables.append(daff.PythonTableView(list(csv.reader(file))))
         flags = daff.CompareFlags()
         flags.addPrimaryKey("编号")
-        told: list[list[str]] = []
+        changes: list[list[str]] = []
         difference = daff.TableDiff(daff.compareTables(*tables, flags).align(), flags)
-        difference.hilite(daff.PythonTableView(told))
-        return sum(1 for row in told if row[0] == "->")
+        difference.hilite(daff.PythonTableView(changes))
+        return sum(1 for row in changes if row[0] == "->")
 
     return compare
 
@@ -83,9 +83,9 @@ def _run(side: str, before: str, after: str) -> None:
 
     compare = {"ours": _ours, "csv_diff": _csv_diff, "daff": _daff}[side]()
     started = time.perf_counter()
-    found = compare(Path(before), Path(after))
+    difference = compare(Path(before), Path(after))
     seconds = time.perf_counter() - started
-    print(seconds, found, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024)
+    print(seconds, difference, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024)
 
 
 if __name__ == "__main__":

@@ -30,9 +30,9 @@ def diff_figures(folder: Path) -> dict[str, float]:
     best: dict[str, float] = {}
     for _turn in range(RUNS):
         for side in ("ours", *(peer for peer in PEERS if (PEER_FOLDER / peer).is_dir())):
-            seconds, found, memory = _measured(side, before, after)
-            if found != CHANGED:
-                raise RunFailed(f"{side} found {found} changed rows instead of {CHANGED}")
+            seconds, count, memory = _measured(side, before, after)
+            if count != CHANGED:
+                raise RunFailed(f"{side} found {count} changed rows instead of {CHANGED}")
             name = "diff_s" if side == "ours" else f"diff_{side}_s"
             best[name] = min(seconds, best.get(name, seconds))
             if side == "ours":
@@ -82,5 +82,5 @@ def _measured(side: str, before: Path, after: Path) -> tuple[float, int, float]:
     done = subprocess.run(command, capture_output=True, text=True, check=False, env=environment)
     if done.returncode != 0:
         raise RunFailed(f"{side} ended with {done.returncode}:\n{done.stderr}")
-    seconds, found, memory = done.stdout.split()
-    return float(seconds), int(found), float(memory)
+    seconds, count, memory = done.stdout.split()
+    return float(seconds), int(count), float(memory)

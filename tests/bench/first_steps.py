@@ -48,7 +48,7 @@ def commit_figures(folder: Path) -> dict[str, float]:
     """Return the seconds of the quickest of three commits."""
     county = EnglishCounty(folder)
     runs = [run_measured(county.prepare_commit(), folder / "commit.log") for _turn in range(3)]
-    return {"commit_s": min(one.seconds for one in runs)}
+    return {"commit_s": min(run.seconds for run in runs)}
 
 
 def make_figures(folder: Path, baseline: str | None) -> dict[str, float]:
@@ -62,6 +62,6 @@ def make_figures(folder: Path, baseline: str | None) -> dict[str, float]:
 def _first_make(clone: Path, commit: str) -> float:
     run("git", "clone", ROOT, clone)
     run("git", "-C", clone, "checkout", "--detach", commit)
-    made = run_measured(isolated("PIP_NO_CACHE_DIR=1", "make", "-C", clone), clone.with_suffix(".log"))
-    tell(f"make at {commit}", made)
-    return made.seconds
+    make_run = run_measured(isolated("PIP_NO_CACHE_DIR=1", "make", "-C", clone), clone.with_suffix(".log"))
+    tell(f"make at {commit}", make_run)
+    return make_run.seconds

@@ -16,11 +16,11 @@ from tests.support.clusters import started
 
 def years_figures(folder: Path) -> dict[str, float]:
     """Return what a changed row costs in a village of ten years."""
-    one, ten = write_county(folder / "one", 1), write_county(folder / "ten", 1)
-    add_earlier_years(ten, 9)
+    one_year, ten_years = write_county(folder / "one", 1), write_county(folder / "ten", 1)
+    add_earlier_years(ten_years, 9)
     # A build caches nothing about files that were written a moment ago.
     time.sleep(RACY_NS / 1e9)
-    short, long = _row(one, folder / "one-logs"), _row(ten, folder / "ten-logs")
+    short, long = _row(one_year, folder / "one-logs"), _row(ten_years, folder / "ten-logs")
     return {
         "ten_years_row_s": long.seconds,
         "ten_years_vs_one": long.seconds / short.seconds,

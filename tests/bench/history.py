@@ -92,7 +92,7 @@ def give_history(county: Path, total: int | None = None) -> None:
 
 def _commits(county: Path, branch: str, turns: int) -> Iterator[bytes]:
     content, number = county / "content", 0
-    villages = [sorted((one.parent / "finance").glob("*.csv"))[-_FILES:] for one in village_files(county)]
+    villages = [sorted((file.parent / "finance").glob("*.csv"))[-_FILES:] for file in village_files(county)]
     for turn in range(turns):
         for ledgers in villages:
             path = ledgers[turn % _FILES]

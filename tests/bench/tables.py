@@ -110,10 +110,10 @@ def _require(rows: Sequence[Sequence[str]], page: Path, *, in_order: bool) -> No
         raise RunFailed(f"{page} was not written") from None
     at = 0
     for cell in (cell for row in rows for cell in row if cell):
-        found = shown.find(_plain(cell), at)
-        if found < 0:
+        position = shown.find(_plain(cell), at)
+        if position < 0:
             raise RunFailed(f"{page} does not show {cell}")
-        at = found if in_order else 0
+        at = position if in_order else 0
 
 
 def _plain(text: str) -> str:

@@ -23,8 +23,8 @@ def made_up_names() -> Iterator[None]:
 def test_thousands_of_villages_have_names_codes_and_folders_of_their_own() -> None:
     villages = plan_villages(city.VILLAGES, None)
 
-    for own in ("name", "code", "slug", "folder"):
-        assert len({getattr(village, own) for village in villages}) == city.VILLAGES
+    for key in ("name", "code", "slug", "folder"):
+        assert len({getattr(village, key) for village in villages}) == city.VILLAGES
     assert all(len(village.code) == len(village.township_code) == 12 for village in villages)
     assert len({village.code[:6] for village in villages}) > 20
     townships = {village.township: village.township_code for village in villages}
@@ -52,10 +52,10 @@ def test_a_disk_that_is_too_small_is_refused_before_anything_is_written(
 
     assert city.main() == 2
 
-    told = capsys.readouterr()
-    assert "900,000,000 villages × 40 pages need about" in told.out
-    assert "GB are needed" in told.err
-    assert "inodes are needed" in told.err
+    captured = capsys.readouterr()
+    assert "900,000,000 villages × 40 pages need about" in captured.out
+    assert "GB are needed" in captured.err
+    assert "inodes are needed" in captured.err
     assert not place.exists()
 
 

@@ -38,10 +38,10 @@ def test_both_sides_read_every_row_of_the_county_and_find_nothing_wrong(county: 
 def test_both_sides_find_the_same_damaged_rows(county: Path, tmp_path: Path) -> None:
     tables = sorted(copy_tables(county, tmp_path / "wrong", is_damaged=True).glob("*/*.csv"))
 
-    found = [validate(side, county, tables)[2] for side in SIDES]
+    results = [validate(side, county, tables)[2] for side in SIDES]
 
-    assert found[0] == found[1]
-    assert len(found[0]) == 8
+    assert results[0] == results[1]
+    assert len(results[0]) == 8
 
 
 @pytest.mark.soak

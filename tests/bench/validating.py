@@ -51,9 +51,9 @@ def validating_figures(folder: Path) -> dict[str, float]:
     check = float("inf")
     for _turn in range(RUNS):
         for side in SIDES:
-            seconds, rows, found = run_side(side, county, right)
-            if found:
-                raise RunFailed(f"{side} finds something wrong with the county's own tables: {found[:3]}")
+            seconds, rows, count = run_side(side, county, right)
+            if count:
+                raise RunFailed(f"{side} finds something wrong with the county's own tables: {count[:3]}")
             best[side] = max(best[side], rows / seconds)
         check = min(check, _checked(county))
     return {
@@ -97,9 +97,9 @@ def with_cell(text: str, column: int, cell: str) -> str:
 
 def require_one_verdict(county: Path, tables: Path) -> None:
     """Raise RunFailed unless both sides find the same rows of ``tables`` wrong, and find some."""
-    found = [run_side(side, county, tables)[2] for side in SIDES]
-    if not found[0] or found[0] != found[1]:
-        raise RunFailed(f"the verdicts differ: {found[0][:3]} and {found[1][:3]}")
+    results = [run_side(side, county, tables)[2] for side in SIDES]
+    if not results[0] or results[0] != results[1]:
+        raise RunFailed(f"the verdicts differ: {results[0][:3]} and {results[1][:3]}")
 
 
 def run_side(side: str, county: Path, tables: Path) -> tuple[float, int, list[list[object]]]:

@@ -25,12 +25,12 @@ periods = st.sampled_from(["2026", "2026-02", "2024-02-29", "1000", "2999"])
 
 
 @pytest.mark.parametrize("trial", TRIALS, ids=lambda trial: f"{trial.law}-{'-'.join(trial.rule)}")
-@given(own=st.lists(rows, max_size=6), there=st.lists(rows, max_size=6), period=periods)
+@given(own_rows=st.lists(rows, max_size=6), there=st.lists(rows, max_size=6), period=periods)
 @settings(max_examples=scaled(30), suppress_health_check=[HealthCheck.too_slow])
 def test_no_row_is_too_odd_for_a_law(
-    trial: Trial, own: list[tuple[object, ...]], there: list[tuple[object, ...]], period: str
+    trial: Trial, own_rows: list[tuple[object, ...]], there: list[tuple[object, ...]], period: str
 ):
-    resource = resource_of(table_of(HEAD, own), period=period, slug="b")
+    resource = resource_of(table_of(HEAD, own_rows), period=period, slug="b")
     others = [
         resource_of(table_of(HEAD, there), period=period, item="other"),
         resource_of(table_of(HEAD, there), period=period, slug="a"),
@@ -39,6 +39,6 @@ def test_no_row_is_too_odd_for_a_law(
     context = context_of(*trial.articles, thresholds=trial.thresholds, others=others)
 
     for finding in findings_of(trial.law, trial.rule, resource, context):
-        assert finding.place.line in range(2, len(own) + 2)
+        assert finding.place.line in range(2, len(own_rows) + 2)
         assert "None" not in finding.message
         assert "E+" not in finding.message

@@ -37,7 +37,7 @@ def checked(root: Path, files: dict[str, str]) -> dict[str, Resource]:
     county = SmallCounty(root)
     for stem, text in files.items():
         county.put(f"finance/{stem}.csv", text)
-    return {one.stem: one for one in county.book().checked_village.package.resources}
+    return {resource.stem: resource for resource in county.book().checked_village.package.resources}
 
 
 @pytest.mark.parametrize(
@@ -186,7 +186,7 @@ def test_no_balance_is_computed_from_a_mistaken_month(tmp_path: Path):
 
     ledgers = checked(tmp_path, files)
 
-    assert [stem for stem, one in ledgers.items() if one.errors] == ["2026-02", "2026-03"]
+    assert [stem for stem, ledger in ledgers.items() if ledger.errors] == ["2026-02", "2026-03"]
     assert list(ledgers["2026-04"].table.column("结余")) == [None]
 
 
@@ -216,11 +216,15 @@ def honest_year(chance: Random) -> dict[str, str]:
 
 @pytest.mark.soak
 def test_at_most_one_honest_ledger_in_200_meets_one_of_these_errors(tmp_path: Path):
-    ledgers = [record_of(one) for words in (USUAL, UNHEARD) for _seed, one in sheets("ledger", words, 8, 100)]
+    ledgers = [
+        record_of(ledger_sheet)
+        for words in (USUAL, UNHEARD)
+        for _seed, ledger_sheet in sheets("ledger", words, 8, 100)
+    ]
     for seed in range(20):
         ledgers += checked(tmp_path / str(seed), honest_year(Random(seed))).values()
 
-    refused = [one for one in ledgers if CODES.intersection(error.code for error in one.errors)]
+    refused = [ledger for ledger in ledgers if CODES.intersection(error.code for error in ledger.errors)]
 
     assert len(ledgers) == 400
     assert len(refused) <= 2

@@ -53,15 +53,17 @@ def reading(resource: Resource) -> str:
 
 def test_every_name_in_the_published_list_of_accounts_is_in_the_chart():
     codes = sample_config().codes
-    names = [name for one in codes.accounts for name in (one.name, *one.formerly)]
-    names += [one.name for one in codes.retired]
+    names = [name for account in codes.accounts for name in (account.name, *account.formerly)]
+    names += [account.name for account in codes.retired]
 
     assert len(codes.accounts) == 42
     assert [read_title(name) for name in names] == [(name, ()) for name in names]
 
 
 def test_the_chart_and_the_published_list_agree_on_former_names():
-    pairs = [(former, one.name) for one in sample_config().codes.accounts for former in one.formerly]
+    pairs = [
+        (former, account.name) for account in sample_config().codes.accounts for former in account.formerly
+    ]
     differing = {former for former, name in pairs if getattr(read_title(former), "account", "") != name}
 
     # The chart keeps this former account apart, because it gives a narrower category than its successor.
@@ -130,9 +132,9 @@ def test_words_csv_overrides_the_chart(heading: str, words: dict[str, str], expe
 
 
 def test_money_against_depreciation_is_an_error():
-    found = rows_without_money(ledger("科目", f"管理费用,{WENT}", "累计折旧,,70"), ())
+    findings = rows_without_money(ledger("科目", f"管理费用,{WENT}", "累计折旧,,70"), ())
 
-    assert [(one.code, one.place.line) for one in found] == [("account-no-money", 3)]
+    assert [(finding.code, finding.place.line) for finding in findings] == [("account-no-money", 3)]
 
 
 @HEADINGS
@@ -142,7 +144,7 @@ def test_an_import_writes_what_a_commit_reads(heading: str):
     (table,) = put(("石桥村村集体2026年10月银行存款日记账.csv", sheet(heading, *rows))).placed
 
     assert "覃某庚".encode() not in table.target.content
-    assert [one.cells["类别"] for one in table.draft.records] == ["内部往来", "管理费用-办公费"]
+    assert [record.cells["类别"] for record in table.draft.records] == ["内部往来", "管理费用-办公费"]
 
 
 def test_a_version_that_cannot_be_read_is_compared_without_its_names():
@@ -164,9 +166,9 @@ def test_a_village_is_told_once_of_cut_sub_accounts_and_in_each_file_of_a_name()
         replace(ledger("科目", f"管理费用-{word},{WENT}"), path=str(at)) for at, word in enumerate(words)
     ]
 
-    found = sub_account_findings(Package(files[0].village, tuple(files), (), ()))
+    findings = sub_account_findings(Package(files[0].village, tuple(files), (), ()))
 
-    assert [(one.place.file, one.code) for one in found] == [
+    assert [(finding.place.file, finding.code) for finding in findings] == [
         ("1", "sub-account-cut"),
         ("3", "sub-account-name"),
         ("4", "sub-account-name"),
@@ -198,7 +200,7 @@ def test_the_reading_that_a_commit_prints_warns_of_a_name_without_quoting_it():
 
     (printed,) = Readings([read.path], sample_config()).of_village(checked)
 
-    assert "sub-account-name" in [one.code for one in printed.warnings]
+    assert "sub-account-name" in [warning.code for warning in printed.warnings]
     assert "覃某庚" not in str(printed)
 
 
@@ -266,9 +268,9 @@ def test_words_csv_still_maps_a_custom_category_with_its_name():
 def test_every_row_with_a_name_is_reported():
     file = ledger("科目", "内部往来-覃某庚,,30", "管理费用-杂项,,41", "应负款-覃某庚,,52")
 
-    found = sub_account_findings(Package(file.village, (file,), (), ()))
+    findings = sub_account_findings(Package(file.village, (file,), (), ()))
 
-    assert [one.place.line for one in found] == [2, 4]
+    assert [finding.place.line for finding in findings] == [2, 4]
 
 
 STATEMENT = "content/dong/xi/finance_summary/2026Q4.csv"

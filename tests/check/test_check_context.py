@@ -28,9 +28,9 @@ ROWS = CheckedRows(resource_of(TABLE), context_of(article()), TABLE, range(len(T
 def test_a_rule_speaks_of_the_rows_that_hold_one_word_in_each_column(
     where: dict[str, list[str]], rows: list[int]
 ):
-    table, found = Rule(where=where).select(resource_of(TABLE))
+    table, findings = Rule(where=where).select(resource_of(TABLE))
 
-    assert (table, list(found)) == (TABLE, rows)
+    assert (table, list(findings)) == (TABLE, rows)
 
 
 def test_a_rule_with_a_part_speaks_of_that_part():

@@ -66,7 +66,7 @@ class County:
         figures = [GivenFigure(total)] if total else []
         options = ImportOptions(asked, figures=figures, writes=False)
         report = import_tables([("list.csv", text.encode())], self.config, options, TODAY, self.county)
-        return [found.finding for _file, found in (*report.all_findings(), *report.read_back())]
+        return [cell_finding.finding for _file, cell_finding in (*report.all_findings(), *report.read_back())]
 
 
 @pytest.fixture(scope="module")
@@ -143,34 +143,36 @@ def disagreements(
     ],
 )
 def test_a_corrupted_record_gets_the_findings_that_the_manual_promises(county: County, name: str, model):
-    found = list(disagreements(name, model, partial(county.check, name=name)))
+    mismatches = list(disagreements(name, model, partial(county.check, name=name)))
 
-    assert not found, "\n".join(found)
+    assert not mismatches, "\n".join(mismatches)
 
 
 @pytest.mark.parametrize("total", [None, Decimal(850)])
 def test_a_corrupted_list_gets_the_findings_that_the_manual_promises(county: County, total: Decimal | None):
     model = partial(subsidy_rules, total=total)
 
-    found = list(disagreements("../", model, partial(county.import_list, total=total)))
+    mismatches = list(disagreements("../", model, partial(county.import_list, total=total)))
 
-    assert not found, "\n".join(found)
+    assert not mismatches, "\n".join(mismatches)
 
 
 @pytest.mark.parametrize("day", ["2026-07-40", "7月32日"])
 def test_an_impossible_date_is_reported_at_its_cell_without_a_closing_balance(county: County, day: str):
     ledger = f"日期,摘要,收入,支出\n2026-07-01,上月结转,100,\n2026-07-03,Rent,80,\n{day},Canal,,30\n"
 
-    errors = [one for one in county.check(ledger, "finance/2026-07.csv") if one.is_error]
+    errors = [finding for finding in county.check(ledger, "finance/2026-07.csv") if finding.is_error]
 
-    assert [(one.place.line, one.place.column, one.code) for one in errors] == [(4, "日期", "cell-type")]
+    assert [(error.place.line, error.place.column, error.code) for error in errors] == [
+        (4, "日期", "cell-type")
+    ]
 
 
 @pytest.mark.parametrize(("total", "is_refused"), [(400, False), (600, True)])
 def test_the_total_of_a_list_is_net_of_recoveries(county: County, total: int, is_refused: bool):
     findings = county.import_list("name,amount\nZhang Jia,500\nLi Yi,-100\n", Decimal(total))
 
-    assert any(one.is_error for one in findings) == is_refused
+    assert any(finding.is_error for finding in findings) == is_refused
 
 
 @pytest.mark.parametrize(("effective", "count"), [("2026-09-24", 1), ("2026-09-25", 0)])
@@ -179,4 +181,6 @@ def test_rules_do_not_take_effect_before_their_adoption(county: County, effectiv
 
     findings = county.check(rules, "village_rules/2026.yaml")
 
-    assert [one.place.line for one in findings if one.code != "publication-missing"] == [2] * count
+    assert [finding.place.line for finding in findings if finding.code != "publication-missing"] == [
+        2
+    ] * count

@@ -64,7 +64,7 @@ def test_a_corrected_amount_is_one_line_and_nothing_else_has_to_follow(tmp_path)
 
 
 def sample_summary(slug: str):
-    package = next(one for one in sample_packages()[1] if one.village.slug == slug)
+    package = next(package for package in sample_packages()[1] if package.village.slug == slug)
     table = package.of_item("finance_summary")[-1].table
     return [row["金额"] for row in table.records() if (row["主体"], row["项目"]) == ("村委会", "现金")]
 
@@ -106,14 +106,14 @@ def test_only_what_a_law_tells_may_be_called_derived(tmp_path):
     root = county_at(tmp_path)
     changed(root, "schemas/finance.yaml", ("role: income", "role: income\n    derived: true"))
 
-    with pytest.raises(SetupError) as told:
+    with pytest.raises(SetupError) as caught:
         verdict_on(root)
 
-    assert (told.value.file, told.value.key) == ("schemas/finance.yaml", "fields.收入")
+    assert (caught.value.file, caught.value.key) == ("schemas/finance.yaml", "fields.收入")
 
 
 def test_a_cell_that_does_not_follow_is_never_called_redundant():
-    package = next(one for one in sample_packages()[1] if one.village.slug == "qingshi")
+    package = next(package for package in sample_packages()[1] if package.village.slug == "qingshi")
     first = package.of_item("finance")[0]
     alone = replace(package, resources=(first,))
 

@@ -49,11 +49,11 @@ def cost(trial: Trial, number: int) -> tuple[float, int]:
     try:
         for _run in range(3):
             start = process_time()
-            found = len(findings_of(trial.law, trial.rule, resource, context))
+            count = len(findings_of(trial.law, trial.rule, resource, context))
             times.append(process_time() - start)
     finally:
         gc.enable()
-    return min(times), found
+    return min(times), count
 
 
 @pytest.mark.soak
@@ -61,11 +61,11 @@ def cost(trial: Trial, number: int) -> tuple[float, int]:
 def test_four_times_the_rows_cost_less_than_eight_times_the_time(trial: Trial):
     # Whoever shares the machine's caches disturbs one measurement, or two; a law that is too slow fails all.
     for _time in range(5):
-        (few, _), (many, found) = cost(trial, FEW), cost(trial, MANY)
+        (few, _), (many, count) = cost(trial, FEW), cost(trial, MANY)
         # Where a run is shorter than a clock can tell, it is quick enough.
         if many < 8 * max(few, 0.002):
             return
-    pytest.fail(f"{trial}: {few:.4f} s, {many:.4f} s, {found} findings")
+    pytest.fail(f"{trial}: {few:.4f} s, {many:.4f} s, {count} findings")
 
 
 @pytest.mark.parametrize("length", [500, 5_000])

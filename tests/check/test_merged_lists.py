@@ -50,12 +50,16 @@ class County:
     def shown(self) -> tuple[list[int], list[str]]:
         """Return the number of rows in each published list, and the codes of the findings about lists."""
         checked = check_as_shown(self.reader.read_package(self.village), self.config, date(2026, 1, 20))
-        rows = [len(one.table) for one in checked.package.of_item("subsidy") if not one.is_held_back]
-        return rows, [one.code for one in checked.findings if "/subsidy/" in one.place.file]
+        rows = [
+            len(resource.table)
+            for resource in checked.package.of_item("subsidy")
+            if not resource.is_held_back
+        ]
+        return rows, [finding.code for finding in checked.findings if "/subsidy/" in finding.place.file]
 
     def expire(self, day: str) -> list[str]:
         deleted = expire_lists(self.config, walk_county(self.config), date.fromisoformat(day))
-        return [Path(one.path).stem for one in deleted]
+        return [Path(resource.path).stem for resource in deleted]
 
 
 @pytest.fixture

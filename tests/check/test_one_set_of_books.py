@@ -49,7 +49,11 @@ def two_books(cash_rows: str, bank_rows: str) -> dict[str, str]:
 
 
 def codes_of(village: VillageData) -> list[str]:
-    return [finding.code for one in village.checked_village.package.resources for finding in one.findings]
+    return [
+        finding.code
+        for resource in village.checked_village.package.resources
+        for finding in resource.findings
+    ]
 
 
 def balance_sheet(year: int, money: int) -> str:
@@ -180,8 +184,8 @@ def test_a_balance_sheet_is_compared_with_the_balance_that_pages_show(tmp_path, 
 
     findings = village.items["balance_sheet"][0].findings
     assert [books.closing for books in newest_books(village)] == [f"{shown}.00"]
-    assert [one.code for one in findings] == codes
-    assert all("49,000.00" in one.message for one in findings)
+    assert [finding.code for finding in findings] == codes
+    assert all("49,000.00" in finding.message for finding in findings)
 
 
 def test_a_balance_sheet_that_includes_an_omitted_account_says_so(tmp_path):
@@ -201,7 +205,7 @@ def test_a_copied_file_is_found_although_every_cell_is_stated(tmp_path):
 
     village = village_of(tmp_path, {"2026-11": ledger, "2026-11--2": ledger})
 
-    assert [[error.code for error in one.errors] for one in village.items["finance"]] == [
+    assert [[error.code for error in ledger.errors] for ledger in village.items["finance"]] == [
         [],
         ["book-repeated"],
     ]
@@ -272,8 +276,8 @@ def month_files(layout: str, month: str, cash: int, bank: int, entries: list[Ent
         return {month: head + "".join(sorted(cash_rows + bank_rows))}
     head = f"日期,摘要,类别,现金收入,现金支出,银行收入,银行支出\n{month}-01,上月结转,,{cash},,{bank},\n"
     rows = (
-        f"{month}-{one.day:02},{one.summary},{one.category},{sides(one.cash)},{sides(one.bank)}\n"
-        for one in entries
+        f"{month}-{entry.day:02},{entry.summary},{entry.category},{sides(entry.cash)},{sides(entry.bank)}\n"
+        for entry in entries
     )
     return {month: head + "".join(rows)}
 
@@ -327,9 +331,9 @@ def sums_called_earnings(site: Site) -> list[tuple[str, str, Decimal]]:
     answers = json.loads(file_at(site, "search/answers.json"))
     texts["search"] = str([answer.get("neutral", answer) for answer in answers])
     return [
-        (url, found[0], Decimal(found[1].replace(",", "")) * (10_000 if found[2] else 1))
+        (url, match[0], Decimal(match[1].replace(",", "")) * (10_000 if match[2] else 1))
         for url, text in texts.items()
-        for found in CALLED_EARNINGS.finditer(re.sub(r"<[^>]*>|[\s\u2060]", "", text))
+        for match in CALLED_EARNINGS.finditer(re.sub(r"<[^>]*>|[\s\u2060]", "", text))
     ]
 
 
@@ -344,9 +348,9 @@ def test_over_years_earnings_include_no_other_money_and_all_pages_give_one_balan
     assert set(codes_of(village)) <= {"threshold-exceeded"}
     earnings = sums_called_earnings(site)
     assert len(earnings) > len(MONTHS)
-    assert [one for one in earnings if one[2] >= PASSING] == []
+    assert [match for match in earnings if match[2] >= PASSING] == []
     assert {
-        one.year: tuple(map(one.sums.total, SIDES)) for one in ledger_years(village)
+        year.year: tuple(map(year.sums.total, SIDES)) for year in ledger_years(village)
     } == years.sums_by_year
 
     assert [
@@ -357,7 +361,7 @@ def test_over_years_earnings_include_no_other_money_and_all_pages_give_one_balan
     assert home.balance.value == last
     assert [books.closing for books in newest_books(village)] == [f"{last}.00"]
     line = balance_line(
-        [village.summaries[one.path] for one in village.items["finance"]],
+        [village.summaries[ledger.path] for ledger in village.items["finance"]],
         village.covered_until,
         item_coverage(village, "finance"),
     )

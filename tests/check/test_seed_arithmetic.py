@@ -202,7 +202,7 @@ def test_parts_of_a_donation_are_neither_added_to_it_nor_need_they_make_it_up(
 
 
 @pytest.mark.parametrize(
-    ("own", "in_kind", "is_wrong"),
+    ("own_funds", "in_kind", "is_wrong"),
     [
         ("146000000.00", "82000000.00", False),
         ("627000000.00", "82000000.00", False),
@@ -210,8 +210,8 @@ def test_parts_of_a_donation_are_neither_added_to_it_nor_need_they_make_it_up(
         ("1460000000.00", "82000000.00", True),
     ],
 )
-def test_parts_are_wrong_only_where_they_exceed_their_whole(own: str, in_kind: str, is_wrong: bool):
-    text = DONATED.replace("146000000.00", own).replace("82000000.00", in_kind)
+def test_parts_are_wrong_only_where_they_exceed_their_whole(own_funds: str, in_kind: str, is_wrong: bool):
+    text = DONATED.replace("146000000.00", own_funds).replace("82000000.00", in_kind)
 
     findings = found(resource_in("finance_summary", "2025Q4", text))
 

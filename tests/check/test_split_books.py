@@ -44,13 +44,15 @@ def village_with(root: Path, files: dict[str, str]) -> VillageData:
 
 def balances(village: VillageData) -> list[tuple[object, object]]:
     periods = by_period(village.summaries.values())
-    assert [in_yuan(one).closing for one in periods] == [balance_of([one]).total for one in periods]
-    return [(in_yuan(one).opening, in_yuan(one).closing) for one in periods]
+    assert [in_yuan(period).closing for period in periods] == [
+        balance_of([period]).total for period in periods
+    ]
+    return [(in_yuan(period).opening, in_yuan(period).closing) for period in periods]
 
 
 def codes(village: VillageData) -> list[str]:
-    findings = (one for one in village.checked_village.findings if "/finance/2" in one.place.file)
-    return [one.code for one in findings if one.code != "publication-missing"]
+    findings = (finding for finding in village.checked_village.findings if "/finance/2" in finding.place.file)
+    return [finding.code for finding in findings if finding.code != "publication-missing"]
 
 
 SPLITS = {
@@ -223,7 +225,9 @@ def test_only_the_part_that_does_not_follow_is_asked_about(tmp_path: Path):
         "2026-10--3": plain(f"{PAPER}9250"),
     }
 
-    [finding] = (one for one in village_with(tmp_path, files).checked_village.findings if one.is_error)
+    [finding] = (
+        finding for finding in village_with(tmp_path, files).checked_village.findings if finding.is_error
+    )
 
     assert finding.place.file.endswith("2026-10--3.csv")
     assert (finding.facts["opening"], finding.facts["closing"]) == ("9,300.00", "9,400.00")
@@ -241,4 +245,4 @@ def test_the_bank_is_compared_with_the_whole_month(tmp_path: Path):
 
     [months] = bank_ledger(Books(village.checked_village.package, village.config, TODAY)).values()
 
-    assert [(one.opening, one.closing) for one in months.values()] == TRUE[:1]
+    assert [(month.opening, month.closing) for month in months.values()] == TRUE[:1]

@@ -42,12 +42,12 @@ def new(slug: str, since: date | None = FIRST) -> Village:
 def test_villages_that_share_a_successor_are_looked_at_together(
     villages: list[Village], expected: list[tuple[str, str]]
 ):
-    found = [
+    pairs = [
         ("".join(v.slug for v in closed), "".join(v.slug for v in heirs))
         for closed, heirs in successions(villages)
     ]
 
-    assert found == expected
+    assert pairs == expected
 
 
 def package(slug: str, *tables: Resource) -> Package:
@@ -73,9 +73,11 @@ def test_the_new_villages_open_with_all_that_the_old_ones_had(
         package("b", ledger("2026-02", {BANK: "50", CASH: "5"})),
     ]
 
-    found = succession_findings(closed, [package("c", ledger("2026-03", own, "期初")) for own in heirs])
+    findings = succession_findings(
+        closed, [package("c", ledger("2026-03", opening, "期初")) for opening in heirs]
+    )
 
-    assert [finding.message for finding in found] == expected
+    assert [finding.message for finding in findings] == expected
 
 
 def test_after_a_missing_month_nobody_knows():
@@ -88,5 +90,5 @@ def test_check_tells_of_it_whichever_of_the_villages_is_asked_for(tmp_path: Path
     root = county_at(tmp_path, EXAMPLES / "bad/balance-handed-on")
 
     for below in ([], ["content/dong/xin"]):
-        found = check_county(root, as_of=AS_OF, workers=1, below=below).findings
-        assert "balance-handed-on" in [finding.code for finding in found]
+        findings = check_county(root, as_of=AS_OF, workers=1, below=below).findings
+        assert "balance-handed-on" in [finding.code for finding in findings]

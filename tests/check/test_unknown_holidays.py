@@ -24,10 +24,10 @@ def test_a_list_whose_working_days_cannot_be_counted_is_reported_with_the_year(t
     with (root / "content/dong/xi/publications.csv").open("a", encoding="utf-8") as register:
         register.write(f"低保特困救助公示,{day},1,公开,民政专干,监委会,{day},{day},{day},公开栏,\n")
 
-    said = cunwu("check", "--as-of", day, cwd=root).stdout
+    output = cunwu("check", "--as-of", day, cwd=root).stdout
 
-    told = [line for line in said.splitlines() if "holidays-unknown" in line]
-    assert [f"没有 {lacking} 年" in line for line in told] == [True] * bool(lacking)
+    warnings = [line for line in output.splitlines() if "holidays-unknown" in line]
+    assert [f"没有 {lacking} 年" in line for line in warnings] == [True] * bool(lacking)
 
 
 def test_the_doctor_asks_for_next_year_s_holidays_in_december():

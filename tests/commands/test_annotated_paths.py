@@ -19,13 +19,13 @@ PEOPLE = "records/site_config/people.yaml"
 def repo(empty_county: Path, tmp_path: Path) -> Repo:
     """Return a repository with a county in records/, whose last commit adds a ledger with an error."""
     (empty_county / ".git").rename(tmp_path / "former.git")
-    made = Repo(tmp_path / "repository")
-    empty_county.rename(made.root / "records")
-    made.write(PEOPLE, "editors:\n  - {name: clerk, role: 报账员, places: [qingxi/qingshi]}\n")
-    made.commit()
-    made.write(LEDGER, "日期,摘要,收入,支出\n2026-10-08,鱼塘租金,三千,\n")
-    made.commit()
-    return made
+    repository = Repo(tmp_path / "repository")
+    empty_county.rename(repository.root / "records")
+    repository.write(PEOPLE, "editors:\n  - {name: clerk, role: 报账员, places: [qingxi/qingshi]}\n")
+    repository.commit()
+    repository.write(LEDGER, "日期,摘要,收入,支出\n2026-10-08,鱼塘租金,三千,\n")
+    repository.commit()
+    return repository
 
 
 def annotated_errors(repo: Repo, *options: str) -> set[str]:

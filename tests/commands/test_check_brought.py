@@ -38,9 +38,9 @@ def edit(county: Repo, file: str, old: str, new: str) -> str:
 def brought(county: Repo, span: str = "HEAD~..HEAD", how: str = "--proposed", severity: str = "error"):
     options = ("--as-of", str(AS_OF), "--workers", "1", "--format", "json")
     done = cunwu("check", "--root", county.root, "--range", span, how, *options)
-    found = json.loads(done.stdout)
-    assert done.returncode == any(one["severity"] == "error" for one in found)
-    return [(one["file"], one["code"]) for one in found if one["severity"] == severity]
+    report = json.loads(done.stdout)
+    assert done.returncode == any(finding["severity"] == "error" for finding in report)
+    return [(finding["file"], finding["code"]) for finding in report if finding["severity"] == severity]
 
 
 def test_of_queued_pushes_only_the_breaking_one_fails(county: Repo):

@@ -39,9 +39,11 @@ def checked(root: Path, *options: str) -> tuple[int, list[tuple[object, ...]]]:
     done = cunwu(
         "check", "--root", root, "--as-of", str(AS_OF), "--workers", "1", "--format", "json", *options
     )
-    found = [one for one in json.loads(done.stdout) if one["code"].startswith("frictionless")]
-    assert "11800" not in str(found)
-    return done.returncode, [(one["file"], one["line"], one["column"], one["code"]) for one in found]
+    findings = [entry for entry in json.loads(done.stdout) if entry["code"].startswith("frictionless")]
+    assert "11800" not in str(findings)
+    return done.returncode, [
+        (finding["file"], finding["line"], finding["column"], finding["code"]) for finding in findings
+    ]
 
 
 @pytest.mark.soak

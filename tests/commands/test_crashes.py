@@ -107,7 +107,7 @@ def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(s
 
 @pytest.mark.parametrize("words", [("--verbose", "check"), ("check", "--verbose")])
 def test_verbose_tells_the_steps_and_leaves_the_output_as_it_is(small, words):
-    told, plain = cunwu(*words, cwd=small), cunwu("check", cwd=small)
+    with_traceback, plain = cunwu(*words, cwd=small), cunwu("check", cwd=small)
 
-    assert "] 读 qingxi/qingshi" in told.stderr
-    assert (told.stdout, plain.stderr) == (plain.stdout, "")
+    assert "] 读 qingxi/qingshi" in with_traceback.stderr
+    assert (with_traceback.stdout, plain.stderr) == (plain.stdout, "")

@@ -44,7 +44,7 @@ def test_an_answer_about_a_row_lets_the_sheet_in_and_the_next_month_asks_nothing
 
 
 @pytest.mark.parametrize(
-    ("options", "code", "said"),
+    ("options", "code", "expected"),
     [
         ((), 0, "未核对：表上没有"),
         (("--against", "11,149.50"), 0, "已核对：与您给的数相符"),
@@ -53,11 +53,13 @@ def test_an_answer_about_a_row_lets_the_sheet_in_and_the_next_month_asks_nothing
         (("--against", "11479.50", "--outstanding", "电费未扣"), 0, ",未达账项：电费未扣 "),
     ],
 )
-def test_the_passbook_s_figure_decides_what_the_command_says(root, tmp_path, options, code: int, said: str):
+def test_the_passbook_s_figure_decides_what_the_command_says(
+    root, tmp_path, options, code: int, expected: str
+):
     done = cunwu("import", month(tmp_path, 3, ("付电费", 330)), "--root", root, *options)
 
     assert (done.returncode, (root / MARCH).exists()) == (code, not code)
-    assert said in done.stdout
+    assert expected in done.stdout
 
 
 @pytest.mark.parametrize("options", [("--against", "很多"), ("--row", "F5=也许"), ("--outstanding", "未达")])
@@ -68,9 +70,9 @@ def test_an_answer_that_cannot_be_read_is_a_usage_error(root: Path, tmp_path: Pa
 def test_a_program_is_given_the_account_and_the_verdict(root: Path, tmp_path: Path):
     done = cunwu("import", month(tmp_path, 3, ("付电费", 330)), "--root", root, "--format", "json")
 
-    told = json.loads(done.stdout)
-    assert (told["tables"][0]["proved"], told["tables"][0]["sums"][0]["closing"]) == (False, "11149.50")
-    assert [(span["fate"], span["why"]) for span in told["account"] if span["cells"] == "F3"] == [
+    report = json.loads(done.stdout)
+    assert (report["tables"][0]["proved"], report["tables"][0]["sums"][0]["closing"]) == (False, "11149.50")
+    assert [(span["fate"], span["why"]) for span in report["account"] if span["cells"] == "F3"] == [
         ("taken", "支出")
     ]
 

@@ -112,7 +112,7 @@ def test_a_day_that_is_taken_from_the_signature_is_reported(county: Path):
 
     findings = imported(county, word_file(*text))[1]["findings"]
 
-    assert "document-inferred" in [found["code"] for found in findings]
+    assert "document-inferred" in [finding["code"] for finding in findings]
 
 
 def test_a_tally_needs_no_date_of_its_own_once_its_period_is_given(tmp_path: Path):

@@ -31,9 +31,9 @@ def county(tmp_path: Path) -> Repo:
 def erase(county: Repo, value: str = NAME) -> subprocess.CompletedProcess[str]:
     county.commit("记录")
     written(county.root.parent, "name", value)
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
     done = cunwu(
-        "privacy", "purge", "--root", county.root, "--value-from", county.root.parent / "name", *told
+        "privacy", "purge", "--root", county.root, "--value-from", county.root.parent / "name", *purge_options
     )
     assert value not in done.stdout + done.stderr
     return done

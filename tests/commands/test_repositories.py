@@ -37,14 +37,14 @@ def run(*arguments: str | Path) -> Result:
 def records(tmp_path: Path) -> Records:
     """Return a county of two commits whose log registered what each of them held."""
     root = lean(county_at(tmp_path / "county"))
-    found = Records(root)
-    found.commit("2026-01-31", "开始")
+    repository = Records(root)
+    repository.commit("2026-01-31", "开始")
     log = registered(root, b"")
     path = root / LEDGER
     path.write_bytes(path.read_bytes().replace(b"\n", b"\r\n"))
-    found.commit("2026-02-10", "换行")
+    repository.commit("2026-02-10", "换行")
     (root / LOG).write_bytes(registered(root, log))
-    return found
+    return repository
 
 
 def registered(root: Path, log: bytes) -> bytes:
@@ -69,8 +69,8 @@ def cloned(records: Records, target: Path, *options: str) -> Path:
 
 def small_site(folder: Path, **facts: str) -> Path:
     """Return a site of one file, with the manifest that it needs to be made anew, or put out."""
-    told = {"as_of": "2026-02-11", "engine": "1"} | facts
-    top = Manifest(manifest_of([File("index.html", b"")]).files, {}, told)
+    manifest_facts = {"as_of": "2026-02-11", "engine": "1"} | facts
+    top = Manifest(manifest_of([File("index.html", b"")]).files, {}, manifest_facts)
     folder.mkdir()
     (folder / "index.html").write_bytes(b"")
     (folder / "manifest.json").write_bytes(top.content())
@@ -193,9 +193,9 @@ def test_a_head_before_the_last_publication_lacks_what_was_published(records: Re
     records.git("checkout", "--quiet", "--detach", "HEAD~1")
     done = run("verify", "--root", records.root, "--format", "json")
 
-    found = json.loads(done.stdout)["findings"]
+    findings = json.loads(done.stdout)["findings"]
     assert done.exit_code == 1
-    assert [(one["file"], one["code"]) for one in found] == [(LEDGER, "history-rewritten")]
+    assert [(finding["file"], finding["code"]) for finding in findings] == [(LEDGER, "history-rewritten")]
 
 
 def test_a_clone_without_the_private_root_is_enough_to_verify_and_to_compare(
@@ -279,6 +279,6 @@ def test_a_log_that_was_tampered_with_is_named_line_by_line(records: Records, sp
     done = run("verify", "--root", records.root, "--format", "json")
 
     assert done.exit_code == 1
-    found = json.loads(done.stdout)["findings"]
-    assert code in [one["code"] for one in found]
-    assert all(one["hint"] and one["message"] for one in found)
+    findings = json.loads(done.stdout)["findings"]
+    assert code in [finding["code"] for finding in findings]
+    assert all(finding["hint"] and finding["message"] for finding in findings)

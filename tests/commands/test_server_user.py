@@ -55,8 +55,8 @@ class Place:
     def foreign(self) -> list[Path]:
         """Return what below the server's folders does not belong to its user."""
         uid = pwd.getpwnam(NAME).pw_uid
-        found = [path for top in ("git", "www") for path in (self.folder / top).rglob("*")]
-        return [path for path in found if path.lstat().st_uid != uid]
+        paths = [path for top in ("git", "www") for path in (self.folder / top).rglob("*")]
+        return [path for path in paths if path.lstat().st_uid != uid]
 
 
 @pytest.fixture(scope="module")
@@ -189,14 +189,14 @@ def test_systemd_understands_the_timer_of_the_night(tmp_path: Path):
     for name, content in NightlyJob(tmp_path / "county.git", script, "root").units().items():
         (tmp_path / name).write_text(content, encoding="utf-8")
 
-    told = subprocess.run(
+    output = subprocess.run(
         ["systemd-analyze", "verify", tmp_path / "cunwu-county.timer"],
         capture_output=True,
         text=True,
         check=False,
     )
 
-    assert "cunwu-county" not in told.stderr, told.stderr
+    assert "cunwu-county" not in output.stderr, output.stderr
 
 
 def test_without_systemd_and_cron_nothing_is_promised(tmp_path: Path):
@@ -237,16 +237,16 @@ def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(serv
     store = server.folder / "git/county.git"
     server.run("sh", store / "hooks/cunwu-night", user=NAME)
     certificate = server.folder / "old.pem"
-    made = ("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=cunwu.example", "-days", "3")
-    server.run("openssl", *made, "-keyout", "/dev/null", "-out", certificate)
+    request = ("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=cunwu.example", "-days", "3")
+    server.run("openssl", *request, "-keyout", "/dev/null", "-out", certificate)
     certificate.chmod(0o644)
 
     done = server.run(server.program, "doctor", store, "--certificate", certificate, "--format", "json")
 
-    told = json.loads(done.stdout)
-    readings = {reading["name"]: reading for reading in told["readings"]}
-    assert (done.returncode, told["good"]) == (0, True), done.stdout
-    assert {name for name, one in readings.items() if one["state"] != "good"} <= {
+    report = json.loads(done.stdout)
+    readings = {reading["name"]: reading for reading in report["readings"]}
+    assert (done.returncode, report["good"]) == (0, True), done.stdout
+    assert {name for name, reading in readings.items() if reading["state"] != "good"} <= {
         "address",
         "certificate",
         "private",

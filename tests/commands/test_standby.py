@@ -71,8 +71,10 @@ def started(command: list[str], name: str, folder: Path) -> Iterator[subprocess.
     """Yield a standby once it listens; the block's end closes its input and waits for it."""
     variables = os.environ | {"OWN": "yes"}
     with (
-        (folder / "said").open("wb") as said,
-        subprocess.Popen(command, stdin=subprocess.PIPE, stdout=said, stderr=said, env=variables) as process,
+        (folder / "said").open("wb") as output_file,
+        subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=output_file, stderr=output_file, env=variables
+        ) as process,
     ):
         wait_until(lambda: connected(name).close() is None, folder / "said")
         yield process
@@ -143,11 +145,13 @@ def test_neither_side_talks_to_another_user(standby: Standby):
             squatter.listen()
         finally:
             os.seteuid(0)
-        said = Standby(standby.process, f"{standby.name}-taken", standby.folder).ask().communicate(timeout=60)
+        streams = (
+            Standby(standby.process, f"{standby.name}-taken", standby.folder).ask().communicate(timeout=60)
+        )
 
         with stranger, squatter.accept()[0] as asked:
             stranger.settimeout(60)
-            assert (stranger.recv(1), asked.recv(1), said[0]) == (b"", b"", "by itself\n")
+            assert (stranger.recv(1), asked.recv(1), streams[0]) == (b"", b"", "by itself\n")
 
 
 @pytest.mark.soak
@@ -188,9 +192,9 @@ def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes
 
     with started(standby, name, tmp_path):
         push = ["git", "-C", server.root, "push", "origin", "main"]
-        said = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
+        stderr = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
 
     assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
-    assert "commands.standby" in said
-    assert "click" not in said
+    assert "commands.standby" in stderr
+    assert "click" not in stderr
     assert trace.read_text("utf-8").count("built-in: git") <= 136

@@ -178,7 +178,7 @@ def test_a_merged_township_keeps_villages_with_their_old_codes(tmp_path: Path):
 
 
 @pytest.mark.parametrize(
-    ("more", "said"),
+    ("more", "expected"),
     [
         ("白云乡,李村,999921200201", "第 5 行 C 列：代码 999921200201 写了两次，第 4 行"),
         ("白云乡,王村,999921200202", "第 5 行 B 列：白云乡已经有一个王村"),
@@ -198,12 +198,12 @@ def test_a_merged_township_keeps_villages_with_their_old_codes(tmp_path: Path):
         ("河西镇,李村,999922100201", "第 5 行 C 列：河西镇的代码 999922100000 不是本县的"),
     ],
 )
-def test_a_doubtful_row_is_one_error_at_its_cell(tmp_path: Path, more: str, said: str):
+def test_a_doubtful_row_is_one_error_at_its_cell(tmp_path: Path, more: str, expected: str):
     with pytest.raises(ListError) as raised:
         planned(listed(tmp_path, f"{PLAIN}{more}\n"))
 
     (_opening, problem) = str(raised.value).splitlines()
-    assert said in problem
+    assert expected in problem
 
 
 def test_two_lists_side_by_side_are_not_read_by_half(tmp_path: Path):
@@ -240,8 +240,8 @@ def test_villages_are_committed_as_they_are_made_and_a_list_adds_only_what_is_ne
 
     added = cunwu("new-village", "--villages", longer, "--root", root)
     again = cunwu("new-village", "--villages", longer, "--root", root)
-    one = ("河西镇", "licun", "李村", "999921300202", "--first-month", "2026-09")
-    cunwu("new-village", *one, "--commit", "--root", root)
+    village_arguments = ("河西镇", "licun", "李村", "999921300202", "--first-month", "2026-09")
+    cunwu("new-village", *village_arguments, "--commit", "--root", root)
 
     assert "新建了 1 个乡镇、1 个村" in added.stdout
     assert "不止一个青石村，网址名是 qingshi、hexi-qingshi" in added.stdout
@@ -274,7 +274,7 @@ def test_init_keeps_the_numbers_of_households_and_names_the_one_that_it_cannot_r
     done = cunwu("init", tmp_path / "county", "--code", "999921", "--name", "安和县", "--villages", path)
 
     villages = walk_county(load_config(tmp_path / "county")).villages
-    assert {one.slug: one.households for one in villages if one.kind != "township"} == {
+    assert {village.slug: village.households for village in villages if village.kind != "township"} == {
         "qingshi": 412,
         "qiaotou": None,
         "wangcun": None,

@@ -33,7 +33,7 @@ def publish_with(county: Public, day: str, receipts: str, rows: tuple[str, ...] 
 
 
 @pytest.mark.parametrize(
-    ("receipts", "rows", "told"),
+    ("receipts", "rows", "expected"),
     [
         (f"{INVOICE}；{SLIP}", ROWS, []),
         (SLIP, ROWS, ["changed 2026-10-12"]),
@@ -43,17 +43,17 @@ def publish_with(county: Public, day: str, receipts: str, rows: tuple[str, ...] 
     ids=["added", "replaced", "removed", "added with another amount"],
 )
 def test_only_an_added_receipt_is_no_correction(
-    county: Public, receipts: str, rows: tuple[str, ...], told: list[str]
+    county: Public, receipts: str, rows: tuple[str, ...], expected: list[str]
 ):
     publish_with(county, "2026-10-11", INVOICE)
     publish_with(county, "2026-10-12", receipts, rows)
 
-    assert county.told() == told
+    assert county.told() == expected
 
 
-@pytest.mark.parametrize("told", [[], ["changed 2026-10-11 补附票据"]], ids=["silent", "registered"])
-def test_a_site_with_an_added_receipt_agrees_with_its_log(county: Public, told: list[str]):
-    if told:
+@pytest.mark.parametrize("expected", [[], ["changed 2026-10-11 补附票据"]], ids=["silent", "registered"])
+def test_a_site_with_an_added_receipt_agrees_with_its_log(county: Public, expected: list[str]):
+    if expected:
         county.county.register(LINE, LINE.replace(",1,公开,", ",2,更正,") + "补附票据")
     publish_with(county, "2026-10-11", INVOICE)
     (replaced,) = replaced_file(county.book())
@@ -63,5 +63,5 @@ def test_a_site_with_an_added_receipt_agrees_with_its_log(county: Public, told: 
     }
     log = read_log((county.county.root / LOG).read_bytes())[0]
 
-    assert county.told() == told
+    assert county.told() == expected
     assert list(verify_corrections(site.get, log)) == []

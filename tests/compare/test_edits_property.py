@@ -180,9 +180,9 @@ class Trial:
             if not reports.is_refused(comment):
                 yield "comment: does not refuse the personal data"
             return
-        if any(one.needs_reason for one in corrections) and not reports.lists_a_record(comment):
+        if any(correction.needs_reason for correction in corrections) and not reports.lists_a_record(comment):
             yield "comment: lists no record"
-        yield from _missing(comment, (replace(one, texts=()) for one in corrections))
+        yield from _missing(comment, (replace(correction, texts=()) for correction in corrections))
         yield from self._untouched_in(comment)
         # A comment on several records also states their total, which no single amount exceeds.
         if (stated := max(reports.amounts_involved(comment), default=0)) != amount:
@@ -224,11 +224,11 @@ class Trial:
         if bool(entries) != bool(expected.corrections):
             yield f"report JSON: has {len(entries)} corrections for {len(expected.corrections)} changes"
         yield from _wrong_decisions(entries, expected.corrections)
-        for one in (report, text):
-            yield from _missing(one, expected.corrections, for_auditor=True)
-            yield from self._missing_reasons(one)
-            yield from self._untouched_in(one)
-            yield from self._secrets_in(one)
+        for output in (report, text):
+            yield from _missing(output, expected.corrections, for_auditor=True)
+            yield from self._missing_reasons(output)
+            yield from self._untouched_in(output)
+            yield from self._secrets_in(output)
 
     def _check_diff(self, diff: JsonReport, amount: Decimal) -> Iterator[str]:
         expected = self._whole
@@ -240,7 +240,7 @@ class Trial:
         # A line of the village's answers, or a reworded clause, may count as removed and added.
         answers = ("words.csv", "mappings.yaml", ".md") if expected.changes else ("words.csv",)
         removed = reports.removed_rows(diff, except_in=answers)
-        if removed and not any(one.is_removal for one in expected.changes):
+        if removed and not any(change.is_removal for change in expected.changes):
             yield f"diff JSON: counts {removed} removed rows, although none was removed"
         if amount not in expected.amounts:
             yield f"diff JSON: the amount is {amount}, not {_either(expected.amounts)}"
@@ -249,10 +249,10 @@ class Trial:
         text = reports.diff_text(self._county)
         if set(reports.amounts_involved(text)) - {amount} or (amount and not text.states(amount)):
             yield f"diff text: does not state the amount {amount}"
-        for one in (diff, text):
-            yield from _missing(one, expected.changes, for_auditor=True)
-            yield from self._untouched_in(one)
-            yield from self._secrets_in(one)
+        for output in (diff, text):
+            yield from _missing(output, expected.changes, for_auditor=True)
+            yield from self._untouched_in(output)
+            yield from self._secrets_in(output)
 
     def _check_pages(self) -> Iterator[str]:
         county, expected = self._county, self._expected
@@ -278,11 +278,11 @@ class Trial:
         if self._has_leak:
             return
         changes = [change for step in self._steps for change in step.changes]
-        yield from _missing(log, (one for one in changes if one.is_of_row), for_auditor=True)
+        yield from _missing(log, (change for change in changes if change.is_of_row), for_auditor=True)
         rows = log.values["rows"]
         if rows and not changes:
             yield f"log: lists {len(rows)} rows, although nothing changed"
-        if any(row["is_deleted"] for row in rows) and not any(one.is_removal for one in changes):
+        if any(row["is_deleted"] for row in rows) and not any(change.is_removal for change in changes):
             yield "log: calls a row deleted, although none was removed"
 
     def _check_flags(self, amount: Decimal) -> Iterator[str]:
@@ -292,7 +292,7 @@ class Trial:
         yield from self._secrets_in(flags)
         if flags.values and not corrections:
             yield "flags: raised, although nothing is corrected"
-        if any(one > amount for one in amounts):
+        if any(single_amount > amount for single_amount in amounts):
             yield f"flags: {max(amounts)} is more than the report's {amount}"
         if len(corrections) == 1 and amount >= LARGE and amount not in amounts:
             yield f"flags: none has the report's {amount}"
@@ -310,7 +310,11 @@ class Trial:
         for commit, step, gone in zip(self._commits, self._steps, self._gone_before, strict=False):
             visible = _visible(step, gone) if self._county.has_log else step
             reasons |= {change.key: commit.reason for change in visible.corrections}
-        explained = (one for one in self._expected.corrections if one.needs_reason and one.key in reasons)
+        explained = (
+            correction
+            for correction in self._expected.corrections
+            if correction.needs_reason and correction.key in reasons
+        )
         for reason in dict.fromkeys(reasons[change.key] for change in explained):
             if not report.states(reason):
                 yield f"{report.name}: lacks the reason {reason!r}"
@@ -335,12 +339,12 @@ def _missing(report: Report, changes: Iterable[Change], *, for_auditor: bool = F
 def _wrong_decisions(entries: Sequence[dict], corrections: Sequence[Change]) -> Iterator[str]:
     """Check that changes to elections and rules are called so, and come before all amounts."""
     decisions = [entry["decision"] for entry in entries]
-    found = set(filter(None, decisions))
+    decided = set(filter(None, decisions))
     expected = {change.decision for change in corrections if change.decision}
     # One correction of a tally may change both a count and the outcome.
     optional = {"tally"} if "election" in expected else set()
-    if found - optional != expected - optional:
-        yield f"report JSON: the decisions are {sorted(found)}, not {sorted(expected)}"
+    if decided - optional != expected - optional:
+        yield f"report JSON: the decisions are {sorted(decided)}, not {sorted(expected)}"
     if decisions != sorted(decisions, key=lambda decision: not decision):
         yield "report JSON: an amount comes before a decision"
 
@@ -363,8 +367,8 @@ def _visible(step: Prediction, gone: set[str]) -> Prediction:
 
 def _shares_a_correction(step: Prediction, whole: Prediction) -> bool:
     """Return whether a commit corrects something that is still corrected in the ``whole`` of the edits."""
-    keys = {one.key for one in step.corrections if one.needs_reason}
-    return not keys.isdisjoint(one.key for one in whole.corrections)
+    keys = {correction.key for correction in step.corrections if correction.needs_reason}
+    return not keys.isdisjoint(correction.key for correction in whole.corrections)
 
 
 def _either(amounts: set[int]) -> str:

@@ -77,5 +77,5 @@ def test_a_purged_name_returns_in_no_report_of_a_split(county: EditedCounty, tmp
     diff = reports.diff_json(county)
 
     assert report.values["money"] == diff.values["summary"]["amount"] == "70.00"
-    assert not [one.name for one in (report, diff, reports.row_log(county)) if one.states(NAME)]
+    assert not [output.name for output in (report, diff, reports.row_log(county)) if output.states(NAME)]
     assert not reports.public_files_with(county, (NAME,))

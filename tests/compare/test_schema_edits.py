@@ -140,7 +140,7 @@ def test_the_desk_reads_an_approved_change_with_the_schema_of_its_commit(county:
     edit(county, SCHEMA, "unit: 元", "unit: 万元")
     county.commit("")
     config = load_config(root)
-    [village] = (one for one in walk_county(config).villages if FOLDER.endswith(one.folder))
+    [village] = (village for village in walk_county(config).villages if FOLDER.endswith(village.folder))
     versions = {FEES: (before, before.replace(b"614", b"640"))}
 
     compared = ComparedTables(config, village, versions, date(2025, 12, 10), approved)

@@ -127,10 +127,10 @@ def test_a_new_table_of_a_new_period_lands_and_undoing_it_takes_it_away(county: 
     undone = county.office.undo(landed.name, CLERK, "公示前发现还要核对", after(9), reviewer.name, PASSPHRASE)
 
     assert (undone.state, undone.answer) == (SubmissionStatus.UNDONE, "公示前发现还要核对")
-    said = county.repo.git("log", "-1", "--format=%an|%B")
-    assert said.startswith(f"{CLERK}|撤回公开：青石村 财务收支 2026-10")
-    assert "撤回原因: 公示前发现还要核对" in said
-    assert f"审核: {COMMITTEE}（{reviewer.name}）" in said
+    output = county.repo.git("log", "-1", "--format=%an|%B")
+    assert output.startswith(f"{CLERK}|撤回公开：青石村 财务收支 2026-10")
+    assert "撤回原因: 公示前发现还要核对" in output
+    assert f"审核: {COMMITTEE}（{reviewer.name}）" in output
     assert not (county.root / new).exists()
     assert county.read(REGISTER) == before
     assert county.is_clean()
@@ -220,8 +220,8 @@ def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
 
     reviewer = county.enrol()
 
-    assert [one.name for one in county.office.keys.reviewers()] == ["a", reviewer.name]
-    assert [one.has_key for one in county.office.keys.reviewers()] == [False, True]
+    assert [reviewer.name for reviewer in county.office.keys.reviewers()] == ["a", reviewer.name]
+    assert [reviewer.has_key for reviewer in county.office.keys.reviewers()] == [False, True]
     assert county.read("site_config/people.yaml").startswith(
         b"# \xe5\x90\x8d\xe5\x8d\x95\nreviewers:\n  - {name: a,"
     )
@@ -231,7 +231,7 @@ def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
 
 
 @pytest.mark.parametrize(
-    ("places", "passphrase", "said"),
+    ("places", "passphrase", "message"),
     [
         (("qingxi/nowhere",), PASSPHRASE, "没有「qingxi/nowhere」"),
         ((), PASSPHRASE, "请选"),
@@ -240,9 +240,9 @@ def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
     ],
 )
 def test_a_reviewer_without_a_place_or_a_passphrase_is_refused(
-    county: DeskCounty, places: tuple[str, ...], passphrase: str, said: str
+    county: DeskCounty, places: tuple[str, ...], passphrase: str, message: str
 ):
-    with pytest.raises(GitRefusedError, match=said):
+    with pytest.raises(GitRefusedError, match=message):
         county.office.keys.enrol(COMMITTEE, places, passphrase, MORNING)
     assert county.office.keys.reviewers() == []
 
@@ -257,7 +257,7 @@ def test_a_second_clerk_is_shown_the_difference_and_nothing_is_lost(county: Desk
     assert len(clash.difference.added) == 2
     second = county.hand_in(other, minutes=2, over=(FINANCE,))
 
-    states = {one.name: one.state for one in county.office.submissions()}
+    states = {submission.name: submission.state for submission in county.office.submissions()}
     assert states == {first.name: SubmissionStatus.STALE, second.name: SubmissionStatus.WAITING}
     assert county.office.details.tables_of(first.name)[0][2] == county.table().content
     reviewer = county.enrol()
@@ -304,10 +304,10 @@ def test_a_concurrent_change_is_shown_to_the_reviewer_and_stays(county: DeskCoun
     county.repo.write(FINANCE, county.read(FINANCE) + b"\n")
     theirs = county.repo.commit("手工改动")
 
-    found = county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
+    submission = county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
 
-    assert not isinstance(found, Submission)
-    assert [(clash.path, clash.who) for clash in found] == [(FINANCE, "")]
+    assert not isinstance(submission, Submission)
+    assert [(clash.path, clash.who) for clash in submission] == [(FINANCE, "")]
     assert county.office.submissions()[0].state is SubmissionStatus.STALE
     assert county.repo.git("rev-parse", "main") == theirs
 
@@ -471,10 +471,10 @@ def test_a_confirmed_layout_lands_with_its_table(county: DeskCounty):
     reviewer = county.enrol()
     path = county.root / "mappings" / "qingxi" / "qingshi.yaml"
     text = "finance:\n  columns: {收入金额: 收入}\n".encode()
-    found = county.office.hand_in(NewSubmission((county.table(),), CLERK, beside={path: text}), MORNING)
-    assert isinstance(found, Submission)
+    submission = county.office.hand_in(NewSubmission((county.table(),), CLERK, beside={path: text}), MORNING)
+    assert isinstance(submission, Submission)
 
-    county.sign_off(found.name, reviewer)
+    county.sign_off(submission.name, reviewer)
 
     assert path.read_bytes() == text
     with pytest.raises(GitRefusedError, match="不能随表提交"):
@@ -554,7 +554,7 @@ def test_two_desks_in_one_folder_land_at_the_same_time(county: DeskCounty):
     with ThreadPoolExecutor() as pool:
         landed = list(pool.map(sign_off, range(2)))
 
-    assert [isinstance(one, Submission) and one.state for one in landed] == [
+    assert [isinstance(submission, Submission) and submission.state for submission in landed] == [
         SubmissionStatus.LANDED,
         SubmissionStatus.LANDED,
     ]

@@ -42,7 +42,7 @@ def imported(root: Path, options: str = "", **sheets: str) -> str:
 def totals(root: Path) -> tuple[Decimal, ...]:
     ledgers = verdict_on(root).checked_villages["xi"].package.of_item("finance")
     return tuple(
-        sum((amount for one in ledgers for amount in one.table.amounts(side)), Decimal(0))
+        sum((amount for ledger in ledgers for amount in ledger.table.amounts(side)), Decimal(0))
         for side in ("收入", "支出")
     )
 
@@ -167,7 +167,7 @@ def test_a_broken_mapping_is_the_only_error_of_the_ledgers_that_need_it(root):
     (root / FOLDER / "2025-05.csv").write_text(LATER.replace("-04-", "-05-"), "utf-8")
     (root / FOLDER).with_name("mappings.yaml").write_text("finance: [", "utf-8")
 
-    assert [one.code for one in verdict_on(root).findings if one.is_error] == ["mapping-invalid"]
+    assert [finding.code for finding in verdict_on(root).findings if finding.is_error] == ["mapping-invalid"]
 
 
 def test_the_english_report_on_an_english_sheet_has_english_terms(root):
@@ -267,7 +267,7 @@ def test_a_bare_first_receipt_that_is_the_whole_balance_is_asked_about(root, ans
     imported(root, f"--row a:C2={answer}", a=sheet)
 
     assert totals(root) == (income, 30)
-    assert not [one for one in verdict_on(root).findings if one.is_error]
+    assert not [finding for finding in verdict_on(root).findings if finding.is_error]
 
 
 def test_a_sheet_without_a_village_gets_its_proposals_and_that_question_together(root):

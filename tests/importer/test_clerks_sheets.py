@@ -100,9 +100,9 @@ BOOKS = [
 
 
 def test_the_cash_book_and_the_bank_book_of_a_month_are_one_period():
-    one = xlsx(CASH, sheet="现金日记账", more={"银行存款日记账": BANK})
+    workbook = xlsx(CASH, sheet="现金日记账", more={"银行存款日记账": BANK})
 
-    for files in ([("日记账.xlsx", one)], [("现金.xlsx", xlsx(CASH)), ("银行.xlsx", xlsx(BANK))]):
+    for files in ([("日记账.xlsx", workbook)], [("现金.xlsx", xlsx(CASH)), ("银行.xlsx", xlsx(BANK))]):
         report = put(*files, confirmed=said(主体="村委会"))
 
         assert errors(report) == []
@@ -202,7 +202,7 @@ def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register
 
     assert errors(report) == []
     assert "sheet-nothing" in told(report)
-    assert [one.register for one in report.nothing] == ["财务收支,2026-12,1,本期无,,,,,,,"]
+    assert [skipped.register for skipped in report.nothing] == ["财务收支,2026-12,1,本期无,,,,,,,"]
     assert "财务收支,2026-12,1,本期无" in "\n".join(report_lines(report, is_dry=True))
 
 

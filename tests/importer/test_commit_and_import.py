@@ -45,17 +45,25 @@ def imported(root: Path, sheets: dict[int, list[str]]) -> VillageData:
     for texts in sheets.values():
         files = [(f"账{number}.csv", text.encode()) for number, text in enumerate(texts)]
         report = import_tables(files, config, ImportOptions(), TODAY)
-        assert [one.finding.message for _file, one in report.all_findings() if one.finding.is_error] == []
+        assert [
+            cell_finding.finding.message
+            for _file, cell_finding in report.all_findings()
+            if cell_finding.finding.is_error
+        ] == []
     return county.book(TODAY)
 
 
 def assert_same_books(village: VillageData, month: Month) -> None:
-    files = [one.file for one in village.summaries.values() if one.resource.period.end.month == month.number]
+    files = [
+        summary.file
+        for summary in village.summaries.values()
+        if summary.resource.period.end.month == month.number
+    ]
     books = [totals for file in files for totals in file.books]
-    closings = {Book(one.book.owner.name, one.book.account.name): one.closing for one in books}
+    closings = {Book(book.book.owner.name, book.book.account.name): book.closing for book in books}
     assert closings == month.closings
-    assert sum(one.money_in for one in books) == month.money_in
-    assert sum(one.money_out for one in books) == month.money_out
+    assert sum(book.money_in for book in books) == month.money_in
+    assert sum(book.money_out for book in books) == month.money_out
 
 
 def omitted_books(page: str, month: Month) -> dict[Book, int]:
@@ -96,7 +104,7 @@ def test_both_workflows_give_the_model_s_books_and_balances(tmp_path: Path, seed
 
     for workflow in (committed, imported):
         village = workflow(tmp_path / workflow.__name__, sheets)
-        assert [one.message for table in village.items["finance"] for one in table.errors] == []
+        assert [error.message for table in village.items["finance"] for error in table.errors] == []
         site = draw(village)
         for month in months:
             assert_same_books(village, month)

@@ -39,7 +39,9 @@ def commit(county: SmallCounty, _root: Path, sheets: list[str]) -> list[Finding]
 def bring_in(_county: SmallCounty, root: Path, sheets: list[str]) -> list[Finding]:
     files = [(f"账{number}.csv", text.encode()) for number, text in enumerate(sheets)]
     report = import_tables(files, load_config(root), ImportOptions(), TODAY)
-    return [one.finding for _file, one in report.all_findings() if one.finding.is_error]
+    return [
+        cell_finding.finding for _file, cell_finding in report.all_findings() if cell_finding.finding.is_error
+    ]
 
 
 both_workflows = pytest.mark.parametrize("workflow", [commit, bring_in])

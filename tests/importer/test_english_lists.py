@@ -40,17 +40,17 @@ def list_schemes(county: NewCounty) -> None:
 def test_a_file_may_be_named_after_its_listed_scheme(county: NewCounty):
     list_schemes(county)
 
-    said = display(county, PAID, "--slug", "clean-stove", name="Clean stove grant 2026")
+    output = display(county, PAID, "--slug", "clean-stove", name="Clean stove grant 2026")
 
-    assert "Clean stove grant, 2026 Q3: commitment written; names are shown" in said
+    assert "Clean stove grant, 2026 Q3: commitment written; names are shown" in output
 
 
 def test_a_conflict_quotes_both_schemes_with_their_spaces(county: NewCounty):
     list_schemes(county)
 
-    said = display(county, PAID, "--slug", "clean-stove", name="School bus fares", code=1)
+    output = display(county, PAID, "--slug", "clean-stove", name="School bus fares", code=1)
 
-    assert "filed as “Clean stove grant”, but it also mentions “School bus fares”" in said
+    assert "filed as “Clean stove grant”, but it also mentions “School bus fares”" in output
 
 
 @pytest.mark.soak
@@ -67,9 +67,9 @@ def test_a_suggested_answer_works_when_it_is_pasted_into_a_shell(county: NewCoun
     asked = display(county, second, "--slug", "farmland", code=int(code != "sheet-words-unread"))
     (option,) = re.findall(rf"(--map \S+) \[{code}\]", asked)
 
-    said = display(county, second, "--slug", "farmland", *shlex.split(option))
+    output = display(county, second, "--slug", "farmland", *shlex.split(option))
 
-    assert code not in said
+    assert code not in output
 
 
 def test_no_english_message_puts_an_option_in_curly_quotes():
@@ -82,19 +82,19 @@ def test_a_heading_is_mapped_to_an_english_column_name_and_remembered(county: Ne
     stoves = "name,Stoves,amount\nChen Bing,2,900\nSun Ding,3,950\n"
     display(county, stoves, "--slug", "farmland", "--map", "Stoves=quantity")
 
-    said = display(county, stoves, "--slug", "paddy-rice")
+    output = display(county, stoves, "--slug", "paddy-rice")
 
     stored = next(county.root.parent.glob("county-private/content/**/*paddy-rice.csv"))
-    assert "Stoves" not in said
+    assert "Stoves" not in output
     assert "Chen Bing,2" in stored.read_text("utf-8")
 
 
 def test_a_correction_needs_no_replace_and_names_its_columns_in_english(county: NewCounty):
     display(county, PAID, "--slug", "farmland")
 
-    said = display(county, PAID.replace("Li Yi", "Li Er"), "--slug", "farmland")
+    output = display(county, PAID.replace("Li Yi", "Li Er"), "--slug", "farmland")
 
-    assert "~ 003: Head of household" in said
+    assert "~ 003: Head of household" in output
 
 
 def volunteers(county: NewCounty, unit: str, *options: str, code: int = 0) -> str:
@@ -122,10 +122,10 @@ def test_a_figure_that_nothing_can_be_compared_with_is_refused_as_such(county: N
 def test_account_numbers_are_reported_as_personal_under_any_heading(county: NewCounty, heading):
     paid = f"name,amount,{heading}\nChen Bing,900,6228480000000000010\nSun Ding,950,6228480000000000011\n"
 
-    said = display(county, paid, "--slug", "farmland")
+    output = display(county, paid, "--slug", "farmland")
 
-    assert re.search(r"list column C Warning: .*\[sheet-personal-column\]", said)
-    assert "remarks" not in said
+    assert re.search(r"list column C Warning: .*\[sheet-personal-column\]", output)
+    assert "remarks" not in output
 
 
 def test_a_heading_is_quoted_with_its_spaces(county: NewCounty):
@@ -141,10 +141,10 @@ def test_every_column_in_the_guide_is_imported(county: NewCounty):
         "002,Sun Ding,450,Group 2,1,machine,450,,Winter heating\n"
     )
 
-    said = display(county, paid)
+    output = display(county, paid)
 
     stored = next(county.root.parent.glob("county-private/content/**/subsidy/*.csv"))
-    assert "Winter heating, 2026 Q3: commitment written" in said
+    assert "Winter heating, 2026 Q3: commitment written" in output
     assert "001,Group 1,Chen Bing,2,台,450.00,900.00,Paid late" in stored.read_text("utf-8")
 
 

@@ -28,16 +28,16 @@ CHINESE_LEDGER = """\
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory):
+def new_county(tmp_path_factory):
     return EnglishCounty(tmp_path_factory.mktemp("english"))
 
 
 @pytest.fixture
-def county(made):
-    yield made
-    made.git("clean", "-fdq", "content", "mappings")
-    made.git("checkout", "-q", "content")
-    shutil.rmtree(load_config(made.root).settings.private_content / "qingxi", ignore_errors=True)
+def county(new_county):
+    yield new_county
+    new_county.git("clean", "-fdq", "content", "mappings")
+    new_county.git("checkout", "-q", "content")
+    shutil.rmtree(load_config(new_county.root).settings.private_content / "qingxi", ignore_errors=True)
 
 
 def import_ledger(county, text, *options):

@@ -111,8 +111,14 @@ def test_the_same_entries_come_out_of_every_shape(shape: str):
         (row["日期"], row["摘要"], row["主体"], row["账户"], row["收入"], row["支出"], row["结余"])
         for row in report.placed[0].rows()
     ] == [
-        (day, told, "村集体", "银行", *("" if a is None else f"{a:.2f}" for a in (income, expense, balance)))
-        for day, _number, told, income, expense, balance in ENTRIES
+        (
+            day,
+            description,
+            "村集体",
+            "银行",
+            *("" if a is None else f"{a:.2f}" for a in (income, expense, balance)),
+        )
+        for day, _number, description, income, expense, balance in ENTRIES
     ]
 
 
@@ -159,8 +165,8 @@ def test_a_longer_heading_is_matched_to_the_column_that_it_names():
 
     report = put(("资源.xlsx", xlsx([title, heading, row])))
 
-    found = report.placed[0].rows()[0]
-    assert (found["名称"], found["发包"], found["闲置"]) == ("五组水塘", "10", "0")
+    first_row = report.placed[0].rows()[0]
+    assert (first_row["名称"], first_row["发包"], first_row["闲置"]) == ("五组水塘", "10", "0")
     assert "sheet-heading-likely" in {finding.finding.code for _file, finding in report.read_back()}
 
 

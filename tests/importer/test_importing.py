@@ -442,9 +442,9 @@ def _asked(root: Path, *, village: str) -> GivenIdentity:
 
 def test_a_sheet_wide_expense_category_applies_only_to_expenses(root):
     rows = [[cells[:6] + cells[7:]] for cells in [HEADING, *ROWS]]
-    said = ColumnMapping(constants={"类别": "其他支出"})
+    mapping = ColumnMapping(constants={"类别": "其他支出"})
 
-    report = put(root, xlsx([TITLE, *(row for (row,) in rows)]), confirmed=said, writes=False)
+    report = put(root, xlsx([TITLE, *(row for (row,) in rows)]), confirmed=mapping, writes=False)
 
     assert [row["类别"] for row in report.placed[0].rows()] == ["上月结转", "上月结转", "其他支出"]
     errors = [

@@ -44,7 +44,9 @@ def put(root: Path, *rows: tuple[str, str], named: str = _NAMED, replaces: bool 
     config = load_config(root, needs_private=False)
     report = import_tables([("账.csv", sheet)], config, ImportOptions(replaces=replaces), date(2026, 11, 8))
     assert report.placed[0].is_sound, report.all_findings()
-    codes = {found.finding.code for _file, found in (*report.all_findings(), *report.read_back())}
+    codes = {
+        cell_finding.finding.code for _file, cell_finding in (*report.all_findings(), *report.read_back())
+    }
     return {code for code in codes if "parties" in code or code == "sheet-heading-left"}
 
 
@@ -108,8 +110,8 @@ def test_check_points_at_a_line_whose_row_was_changed_by_hand(root: Path) -> Non
     put(root, _RENT, ("2026-10-09,慰问患癌村民,福利慰问,,500", "张有财,,,"), _PAPER)
     (root / _PUBLIC).write_text((root / _PUBLIC).read_text().replace("买打印纸", "买墨盒"))
 
-    found = verdict_on(root, date(2026, 11, 8)).lines
-    assert [line for line in found if ".parties.csv" in line] == [f"{_PRIVATE}:4::parties-unfit"]
+    lines = verdict_on(root, date(2026, 11, 8)).lines
+    assert [line for line in lines if ".parties.csv" in line] == [f"{_PRIVATE}:4::parties-unfit"]
     assert "对不上账上的哪一笔" in cunwu("check", "--root", root).stdout
 
 

@@ -15,7 +15,7 @@ QUARTER = "石桥村2026年第四季度低保公示"
 
 
 def messages(report: ImportReport) -> str:
-    return "\n".join(found.finding.message for _file, found in report.all_findings())
+    return "\n".join(cell_finding.finding.message for _file, cell_finding in report.all_findings())
 
 
 @pytest.mark.parametrize("heading", ["户月保障金额（元）", "家庭月救助金", "每户每月低保金"])
@@ -121,9 +121,13 @@ def test_a_group_is_stored_without_the_village_s_name():
 
 def test_a_block_without_a_group_gets_one_warning():
     sheet = "序号,姓名,金额;一组,,;1,田某甲,150;2,李某乙,300;小计,,450;1,向某丙,90;2,冉某丁,70;小计,,160"
-    found = imported(LIST, sheet).all_findings()
+    findings = imported(LIST, sheet).all_findings()
 
-    assert [one.cell for _file, one in found if one.finding.code == "sheet-group-missing"] == ["7"]
+    assert [
+        cell_finding.cell
+        for _file, cell_finding in findings
+        if cell_finding.finding.code == "sheet-group-missing"
+    ] == ["7"]
 
 
 def test_a_second_row_of_headings_is_not_a_title():
@@ -133,7 +137,7 @@ def test_a_second_row_of_headings_is_not_a_title():
 
 
 def test_an_unknown_heading_is_quoted_unless_it_may_be_a_name():
-    said = messages(imported(LIST, "姓名,金额,代管,王小明;田某甲,150,甲,乙;李某乙,300,丙,丁"))
+    message_texts = messages(imported(LIST, "姓名,金额,代管,王小明;田某甲,150,甲,乙;李某乙,300,丙,丁"))
 
-    assert "代管" in said
-    assert "王小明" not in said
+    assert "代管" in message_texts
+    assert "王小明" not in message_texts

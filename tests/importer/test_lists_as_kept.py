@@ -120,7 +120,9 @@ def test_a_sheet_that_only_explains_the_others_is_passed():
     report = put(("表.xlsx", xlsx([["填表说明"], ["每年报一次"]], sheet="说明", more={"合同": table})))
 
     assert errors(report) == []
-    assert ("说明", "只有说明文字，没有表") in {(one.sheet, one.why) for _file, one in report.skipped}
+    assert ("说明", "只有说明文字，没有表") in {
+        (skipped.sheet, skipped.why) for _file, skipped in report.skipped
+    }
 
 
 def test_a_term_may_stand_in_two_columns_under_one_heading():
@@ -131,7 +133,7 @@ def test_a_term_may_stand_in_two_columns_under_one_heading():
     report = put(("表.xlsx", xlsx([["竹园村2026年合同登记簿"], top, below, row], merges=merges)))
 
     assert errors(report) == []
-    assert [(one["开始日"], one["到期日"]) for one in report.placed[0].rows()] == [
+    assert [(row["开始日"], row["到期日"]) for row in report.placed[0].rows()] == [
         ("2024-01-01", "2026-12-31")
     ]
 

@@ -36,10 +36,10 @@ RED, YELLOW = "FFFFC7CE", "FFFFEB9C"
 
 
 def remarks_of(content: bytes, file: str) -> list[CellFinding]:
-    found = read(content, file)
-    drafts = found.understanding.drafts
-    _workbook, said = open_workbook(content, file)
-    return [*said, *found.understanding.findings, *(r for draft in drafts for r in draft.findings)]
+    reading = read(content, file)
+    drafts = reading.understanding.drafts
+    _workbook, problems = open_workbook(content, file)
+    return [*problems, *reading.understanding.findings, *(r for draft in drafts for r in draft.findings)]
 
 
 def marked(content: bytes, file: str = "账.xlsx") -> bytes:
@@ -121,11 +121,11 @@ def test_a_copy_that_was_fixed_comes_in_and_its_list_is_no_table():
     buffer = io.BytesIO()
     book.save(buffer)
 
-    found = read(buffer.getvalue(), "待修改-账.xlsx")
+    reading = read(buffer.getvalue(), "待修改-账.xlsx")
 
-    assert found.tables
-    assert found.findings == [":sheet-notes"]
-    assert "要改的地方:上次导入列的单子，不是表" in found.skipped
+    assert reading.tables
+    assert reading.findings == [":sheet-notes"]
+    assert "要改的地方:上次导入列的单子，不是表" in reading.skipped
 
 
 def test_the_next_copy_marks_only_what_is_still_to_be_fixed():
@@ -166,8 +166,11 @@ def remarks_hiding(content: bytes) -> list[CellFinding]:
         CountyIndex(config.catalogue.versions, walked.villages),
         hides=lambda value: bool(detect(value, offices=frozenset())),
     )
-    found = recognise_tables(open_workbook(content, "账.xlsx")[0], GivenIdentity(), knowledge)
-    return [*found.findings, *(finding for draft in found.drafts for finding in draft.findings)]
+    understanding = recognise_tables(open_workbook(content, "账.xlsx")[0], GivenIdentity(), knowledge)
+    return [
+        *understanding.findings,
+        *(finding for draft in understanding.drafts for finding in draft.findings),
+    ]
 
 
 def test_a_text_that_looks_like_a_formula_stays_a_text():
@@ -226,7 +229,8 @@ def test_a_marked_copy_adds_missing_columns_with_their_choices():
     assert sheet["H3"].value == "发包收入"
     assert "账户" in sheet["G2"].comment.text
     choices = {
-        str(one.sqref).rpartition(":")[0]: one.formula1 for one in sheet.data_validations.dataValidation
+        str(validation.sqref).rpartition(":")[0]: validation.formula1
+        for validation in sheet.data_validations.dataValidation
     }
     assert choices["G3"] == '"现金,银行"'
     assert "福利慰问" in choices["H3"]

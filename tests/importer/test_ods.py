@@ -14,10 +14,10 @@ PLACE = "qingshi/finance/2026-03"
 
 
 def test_the_ledger_comes_out_as_from_any_other_file():
-    found = read(ods(TABLE), "账.ods")
+    reading = read(ods(TABLE), "账.ods")
 
-    assert found.tables == {PLACE: list(LEDGER)}
-    assert found.findings == []
+    assert reading.tables == {PLACE: list(LEDGER)}
+    assert reading.findings == []
 
 
 def test_a_flat_document_is_read_too():
@@ -43,9 +43,9 @@ def test_a_flat_document_is_read_too():
     ],
 )
 def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amount: str):
-    found = read(ods(changed(TABLE, 3, 7, (number, shown))))
+    reading = read(ods(changed(TABLE, 3, 7, (number, shown))))
 
-    assert found.tables[PLACE][1].split(",")[7] == amount
+    assert reading.tables[PLACE][1].split(",")[7] == amount
 
 
 @pytest.mark.parametrize(
@@ -61,10 +61,10 @@ def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amoun
     ],
 )
 def test_a_cell_that_shows_no_clear_amount_holds_the_table_back(number: float, shown: str | None, code: str):
-    found = read(ods(changed(TABLE, 3, 7, (number, shown))))
+    reading = read(ods(changed(TABLE, 3, 7, (number, shown))))
 
-    assert f"H4:{code}" in found.findings
-    assert not found.tables
+    assert f"H4:{code}" in reading.findings
+    assert not reading.tables
 
 
 def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
@@ -122,10 +122,10 @@ def test_a_note_is_no_part_of_a_cell():
         "<text:p>修水渠".encode(),
         "<office:annotation><text:p>先问会计</text:p></office:annotation><text:p>修水渠".encode(),
     )
-    found = read(zipped({"mimetype": MIME, "content.xml": noted}), "账.ods")
+    reading = read(zipped({"mimetype": MIME, "content.xml": noted}), "账.ods")
 
-    assert found.tables == {PLACE: list(LEDGER)}
-    assert found.findings == [":sheet-notes"]
+    assert reading.tables == {PLACE: list(LEDGER)}
+    assert reading.findings == [":sheet-notes"]
 
 
 def test_a_cell_repeated_without_end_is_refused_at_once():

@@ -145,7 +145,7 @@ def test_money_that_is_only_held_takes_no_category_from_its_other_words():
 def lists_named(*names: str) -> ImportReport:
     people = (("张大山", "李小河"), ("王树林", "赵田生"))
     title = ["石桥村2026年第四季度补贴发放名单"]
-    sheets = ([title, ["序号", "姓名", "金额"], [1, one, 300], [2, other, 80]] for one, other in people)
+    sheets = ([title, ["序号", "姓名", "金额"], [1, first, 300], [2, other, 80]] for first, other in people)
     return put(*((f"{name}.xlsx", xlsx(rows)) for name, rows in zip(names, sheets, strict=True)))
 
 

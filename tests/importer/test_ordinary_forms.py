@@ -41,14 +41,14 @@ def county(tmp_path: Path) -> SmallCounty:
 
 def imported(county: SmallCounty, files: dict[str, str], *, writes: bool = False) -> ImportReport:
     config = load_config(county.root)
-    village = next(one for one in walk_county(config).villages if one.slug == "liuhe")
+    village = next(village for village in walk_county(config).villages if village.slug == "liuhe")
     options = ImportOptions(asked=GivenIdentity(item="finance", village=village), writes=writes)
     return import_tables([(name, text.encode()) for name, text in files.items()], config, options, TODAY)
 
 
 def printed(report: ImportReport) -> list[str]:
-    findings = (one.finding for _file, one in findings_to_print(report))
-    return [one.code for one in findings if one.code != "publication-missing"]
+    findings = (cell_finding.finding for _file, cell_finding in findings_to_print(report))
+    return [finding.code for finding in findings if finding.code != "publication-missing"]
 
 
 def committed(county: SmallCounty, text: str) -> Resource:
@@ -117,7 +117,7 @@ def test_an_ordinary_form_is_read_alike_in_both_workflows(county: SmallCounty, n
 )
 def test_an_unclear_form_gets_one_question_in_both_workflows(county: SmallCounty, text: str, code: str):
     assert printed(imported(county, {"2026-11.csv": text})) == [code]
-    assert [one.code for one in committed(county, text).errors] == [code]
+    assert [error.code for error in committed(county, text).errors] == [code]
 
 
 def test_a_ledger_without_dates_is_asked_only_for_them(county: SmallCounty):
@@ -131,7 +131,9 @@ def test_a_currency_column_gives_the_ledger_and_its_findings_their_unit(county: 
     assert "EUR" in committed(county, text).errors[0].hint
     county.put("mappings.yaml", "finance:\n  - {headings: [date, description], currency: EUR}\n")
 
-    (warning,) = (one for one in committed(county, text).findings if one.code == "opening-undeclared")
+    (warning,) = (
+        finding for finding in committed(county, text).findings if finding.code == "opening-undeclared"
+    )
 
     assert "1,000.00 EUR" in warning.message
 
@@ -147,7 +149,7 @@ def test_a_published_ledger_with_a_late_opening_stays_on_the_site(county: SmallC
     ledger = committed(county, LATE_OPENING)
 
     assert not ledger.is_held_back
-    assert "shown-error" in [one.code for one in ledger.findings]
+    assert "shown-error" in [finding.code for finding in ledger.findings]
 
 
 def test_an_end_mark_is_not_a_household():

@@ -147,18 +147,20 @@ def test_a_list_is_stored_as_the_batch_that_it_states(county: NewCounty, sheet, 
 def test_a_doubtful_batch_gets_one_error_and_changes_nothing(county: NewCounty, sheet, options, finding):
     take(county, elderly("第三季度"))
 
-    found = take(county, sheet, *options, code=1)
+    output = take(county, sheet, *options, code=1)
 
-    assert [code for code in found if code not in ("sheet-remarks-unread", "sheet-heading-left")] == [finding]
+    assert [code for code in output if code not in ("sheet-remarks-unread", "sheet-heading-left")] == [
+        finding
+    ]
     assert totals(county) == {"2026Q3--elderly": 150}
 
 
 def test_a_typed_slug_keeps_both_lists_of_equal_rows_with_a_warning(county: NewCounty):
     take(county, elderly("第三季度"))
 
-    found = take(county, f"柳树村2026年第三季度稻谷补贴名单;{ROWS}", "--slug", "paddy-rice")
+    output = take(county, f"柳树村2026年第三季度稻谷补贴名单;{ROWS}", "--slug", "paddy-rice")
 
-    assert found == ["sheet-batch-alike"]
+    assert output == ["sheet-batch-alike"]
     assert totals(county) == {"2026Q3--elderly": 150, "2026Q3--paddy-rice": 150}
 
 
@@ -180,9 +182,9 @@ def test_a_supplement_is_added_if_the_total_that_was_paid_includes_it(county: Ne
 def test_a_negative_amount_without_a_label_gets_a_warning(county: NewCounty):
     take(county, elderly("第三季度"))
 
-    found = take(county, elderly("10月", "组,姓名,金额;一组,田某甲,-10;一组,向某乙,20"))
+    output = take(county, elderly("10月", "组,姓名,金额;一组,田某甲,-10;一组,向某乙,20"))
 
-    assert "sheet-recovery-by-sign" in found
+    assert "sheet-recovery-by-sign" in output
 
 
 def test_welfare_that_is_stored_from_its_own_file_is_not_added_again(county: NewCounty):

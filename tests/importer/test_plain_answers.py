@@ -61,10 +61,10 @@ def test_above_a_list_of_persons_only_the_words_of_its_form_are_repeated():
 
 def test_a_word_of_the_list_is_never_taken_for_another_of_it():
     both = Field("类别", "string", {}, constraints={"enum": ["其他", "其它"]})
-    one = Field("类别", "string", {}, constraints={"enum": ["其他"]})
+    single_choice = Field("类别", "string", {}, constraints={"enum": ["其他"]})
 
     assert ("类别", "其它") not in spellings_for(TableSchema((both,)), ColumnMapping(), {})
-    assert spellings_for(TableSchema((one,)), ColumnMapping(), {})["类别", "其它"] == "其他"
+    assert spellings_for(TableSchema((single_choice,)), ColumnMapping(), {})["类别", "其它"] == "其他"
 
 
 def test_the_former_name_of_an_account_means_today_s_unless_it_is_one_itself():

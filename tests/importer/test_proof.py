@@ -128,7 +128,7 @@ def test_an_answer_about_a_cell_that_is_not_there_is_an_error():
 
 
 @pytest.mark.parametrize(
-    ("row", "told", "likely"),
+    ("row", "expected", "likely"),
     [
         ("|合计|6000|1600", "D6:sheet-total", "第 4 行"),
         ("|合计|6000|6700", "D6:sheet-total", "第 4 行的 1500.00 如果是 5100.00"),
@@ -137,11 +137,11 @@ def test_an_answer_about_a_cell_that_is_not_there_is_an_error():
     ],
 )
 def test_a_difference_within_the_sheet_stops_it_and_points_at_the_likely_row(
-    row: str, told: str, likely: str
+    row: str, expected: str, likely: str
 ):
     report = sheet(LEDGER, *PLAIN, row)
 
-    assert errors(report) == [told]
+    assert errors(report) == [expected]
     assert likely in hint(report)
     assert not report.placed[0].is_sound
 
@@ -294,7 +294,7 @@ def test_a_wrong_amount_in_capitals_stops_the_import(row: str):
 
 
 @pytest.mark.parametrize(
-    ("row", "told"),
+    ("row", "expected"),
     [
         ("合计|5户|880", "B5:sheet-households"),
         ("合计|1户2人|880", "B5:sheet-households"),
@@ -302,8 +302,8 @@ def test_a_wrong_amount_in_capitals_stops_the_import(row: str):
         ("以上共2户，发放补贴2300元。", "A5:sheet-total"),
     ],
 )
-def test_a_list_must_have_the_households_and_the_sum_that_it_states(row: str, told: str):
-    assert errors(sheet(LIST, "序号|姓名|金额", "1|田某甲|550", "2|李某乙|330", row)) == [told]
+def test_a_list_must_have_the_households_and_the_sum_that_it_states(row: str, expected: str):
+    assert errors(sheet(LIST, "序号|姓名|金额", "1|田某甲|550", "2|李某乙|330", row)) == [expected]
 
 
 def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
@@ -336,7 +336,7 @@ def test_a_payment_that_is_called_a_sum_is_not_dropped_for_adding_up():
 
 
 @pytest.mark.parametrize(
-    ("note", "told"),
+    ("note", "expected"),
     [
         ("注：月底还剩133269.47元。", ["A6:sheet-figure-unplaced"]),
         ("注：收支相抵后净增2800元。", ["A6:sheet-figure-unplaced"]),
@@ -346,8 +346,8 @@ def test_a_payment_that_is_called_a_sum_is_not_dropped_for_adding_up():
         ("注：本月收入1笔，支出2笔。", []),
     ],
 )
-def test_a_note_stops_a_ledger_only_with_a_figure_that_contradicts_it(note: str, told: list[str]):
-    assert errors(sheet(LEDGER, *PLAIN, note)) == told
+def test_a_note_stops_a_ledger_only_with_a_figure_that_contradicts_it(note: str, expected: list[str]):
+    assert errors(sheet(LEDGER, *PLAIN, note)) == expected
 
 
 def test_rows_of_one_day_that_add_up_to_the_payment_above_them_are_asked_about():
@@ -446,9 +446,9 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
 
     account = classify_cells(grid, [0], {0: [{0: "摘要"}]}, ())
 
-    found = without_disposition(account, (), FindingFactory("表.xlsx", "表", bool))
-    assert [(finding.cell, finding.finding.code) for finding in found] == [("B1", "sheet-cell-unplaced")]
-    assert found[0].finding.is_error
+    findings = without_disposition(account, (), FindingFactory("表.xlsx", "表", bool))
+    assert [(finding.cell, finding.finding.code) for finding in findings] == [("B1", "sheet-cell-unplaced")]
+    assert findings[0].finding.is_error
 
 
 def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():

@@ -189,10 +189,10 @@ def saved(sheet: list[list[Any]], form: str) -> tuple[bytes, str]:
 def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
     sheet, _totals = laid_out(rows, noise)
 
-    found = read(*saved(sheet, noise.form))
+    reading = read(*saved(sheet, noise.form))
 
-    assert found.findings == []
-    assert found.tables == {PLACE: canonical(rows)}
+    assert reading.findings == []
+    assert reading.tables == {PLACE: canonical(rows)}
 
 
 @settings(max_examples=scaled(100), suppress_health_check=[HealthCheck.too_slow])
@@ -200,9 +200,9 @@ def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
 def test_all_money_on_the_sheet_is_in_the_rows_or_in_the_totals_left_out(rows: list[Row], noise: Noise):
     sheet, totals = laid_out(rows, noise)
 
-    found = read(*saved(sheet, noise.form))
+    reading = read(*saved(sheet, noise.form))
 
-    (draft,) = found.understanding.drafts
+    (draft,) = reading.understanding.drafts
     for position, name in enumerate(("收入", "支出")):
         kept = sum((Decimal(record.cells[name] or 0) for record in draft.records), Decimal(0))
         left_out = sum((Decimal(skipped.amounts.get(name, "0")) for skipped in draft.skipped), Decimal(0))
@@ -222,18 +222,18 @@ def test_one_wrong_total_is_found(rows: list[Row], noise: Noise, data: Any):
         sheet.pop()
     sheet.append([None] * noise.left + _total("总计", [wrong, Decimal(0)], noise, scale))
 
-    found = read(*saved(sheet, noise.form))
+    reading = read(*saved(sheet, noise.form))
 
-    assert any(remark.endswith(":sheet-total") for remark in found.findings)
-    assert found.tables == {}
+    assert any(remark.endswith(":sheet-total") for remark in reading.findings)
+    assert reading.tables == {}
 
 
 @settings(max_examples=scaled(150))
 @given(st.binary(max_size=300), st.sampled_from(["表.csv", "表.txt", "表.xlsx", "表.xls", "表.et"]))
 def test_no_bytes_bring_the_reader_down(content: bytes, file: str):
-    found = read(content, file)
+    reading = read(content, file)
 
-    assert found.findings or found.tables or found.understanding.skipped
+    assert reading.findings or reading.tables or reading.understanding.skipped
 
 
 CELL = st.one_of(
@@ -257,17 +257,17 @@ def test_no_cells_bring_the_reader_down_and_none_is_lost_in_silence(cells: list[
     except ValueError:  # what an old workbook cannot hold
         return
 
-    found = read(content, "账.xls")
+    reading = read(content, "账.xls")
 
-    told = {
+    reported_lines = {
         int(part)
-        for remark in found.findings
+        for remark in reading.findings
         if (part := remark.partition(":")[0].lstrip("ABCDEFGHIJKL")).isdigit()
     }
-    drafts = found.understanding.drafts
+    drafts = reading.understanding.drafts
     kept = {record.row + 1 for draft in drafts for record in draft.records}
     left = {skipped.row for draft in drafts for skipped in draft.skipped}
-    left |= {skipped.row for skipped in found.understanding.skipped}
+    left |= {skipped.row for skipped in reading.understanding.skipped}
     for number, row in enumerate(cells, start=3):
         if any(cell is not None and str(cell).strip() for cell in row):
-            assert number in kept | left | told
+            assert number in kept | left | reported_lines

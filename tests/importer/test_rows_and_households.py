@@ -116,7 +116,11 @@ def test_money_taken_back_for_last_year_is_asked_about():
 def test_an_english_column_that_is_left_out_is_named_as_it_was_written():
     report = imported(LAND, "Name,Amount,Plot name;Li Mou,285,North")
 
-    left = [one.finding for _file, one in report.all_findings() if one.finding.code == "sheet-heading-left"]
+    left = [
+        cell_finding.finding
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.code == "sheet-heading-left"
+    ]
     assert [finding.facts["heading"] for finding in left] == ["Plot name"]
 
 

@@ -40,7 +40,7 @@ def lists(county: NewCounty) -> list[Path]:
 
 
 @pytest.mark.parametrize(
-    ("name", "title", "options", "said"),
+    ("name", "title", "options", "expected"),
     [
         ("名单", "柳树村村委会关于2026年油菜种植补贴发放的公示", (), "油菜种植补贴：承诺已写好，姓名"),
         ("2026年玉米生产者补贴名单", "", (), "玉米生产者补贴：承诺已写好，姓名"),
@@ -64,8 +64,8 @@ def lists(county: NewCounty) -> list[Path]:
         ("名单", "柳树村农村低保金发放表", (), "低保：承诺已写好，姓名"),
     ],
 )
-def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, options, said):
-    assert f"第三季度 {said}" in display(county, f"{title}\n{PAID}", *options, name=name)
+def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, options, expected):
+    assert f"第三季度 {expected}" in display(county, f"{title}\n{PAID}", *options, name=name)
 
 
 @pytest.mark.soak
@@ -101,9 +101,9 @@ def test_a_doubtful_person_or_amount_is_never_guessed(county: NewCounty, table: 
 
 
 def test_a_column_s_scheme_outranks_the_file_s_name(county: NewCounty):
-    said = display(county, "姓名,政策,金额\n张大山,森林生态效益补偿,50\n", name="公益林补偿")
+    output = display(county, "姓名,政策,金额\n张大山,森林生态效益补偿,50\n", name="公益林补偿")
 
-    assert "森林生态效益补偿：承诺已写好，姓名" in said
+    assert "森林生态效益补偿：承诺已写好，姓名" in output
 
 
 def test_an_unknown_scheme_shows_names_only_once_the_county_lists_it(county: NewCounty):
@@ -188,9 +188,9 @@ def test_a_county_with_a_closed_list_of_schemes_refuses_another(county: NewCount
 
 
 def test_monthly_sums_are_never_published_as_a_quarter_s(county: NewCounty):
-    said = display(county, PAID.replace("金额", "月保障金额"), "--as-of", "2026-08-20", name="低保名单")
+    output = display(county, PAID.replace("金额", "月保障金额"), "--as-of", "2026-08-20", name="低保名单")
 
-    assert "sheet-monthly-roll" in said
+    assert "sheet-monthly-roll" in output
     assert [path.parts[-2:] for path in lists(county)] == [("welfare_list", "2026-08--dibao.csv")]
 
 
@@ -222,9 +222,9 @@ def test_a_person_paid_as_much_as_all_others_is_no_total(county: NewCounty):
 def test_a_possible_total_is_settled_by_the_payment_or_an_english_answer(county: NewCounty, options, code):
     file = county.write("../list.csv", LAST_IS_SUM)
 
-    said = county.run("import", "--display", str(file), *PLACE, "--slug", "farmland", *options, code=code)
+    output = county.run("import", "--display", str(file), *PLACE, "--slug", "farmland", *options, code=code)
 
-    assert ("sheet-row-doubt" if code else "1,800") in said
+    assert ("sheet-row-doubt" if code else "1,800") in output
 
 
 def test_the_english_report_of_a_list_has_english_answers_and_labels(county: NewCounty, monkeypatch):
@@ -232,10 +232,10 @@ def test_the_english_report_of_a_list_has_english_answers_and_labels(county: New
     unclear = county.write("../list.csv", LAST_IS_SUM)
 
     asked = county.run("import", str(unclear), *PLACE, code=1)
-    said = display(county, "name,amount\nChen Bing,900\nSun Ding,950\nTotal,1850\n", name="list")
+    output = display(county, "name,amount\nChen Bing,900\nSun Ding,950\nTotal,1850\n", name="list")
 
     assert "--row list:B4=entry; otherwise, add --row list:B4=total" in asked
-    assert "list row 4 not imported (Total: checked" in said
+    assert "list row 4 not imported (Total: checked" in output
 
 
 def test_totals_are_imported_as_totals(county: NewCounty):

@@ -30,12 +30,12 @@ ODS_STYLES = """<office:automatic-styles xmlns:number="urn:oasis:names:tc:opendo
 <style:style style:name="minus" style:family="table-cell" style:data-style-name="N1"/>"""
 
 
-def values(found: Read, name: str) -> list[str]:
-    return [record.cells[name] for record in found.understanding.drafts[0].records]
+def values(reading: Read, name: str) -> list[str]:
+    return [record.cells[name] for record in reading.understanding.drafts[0].records]
 
 
-def signs(found: Read) -> list[str]:
-    return [remark for remark in found.findings if remark.endswith(SIGNS)]
+def signs(reading: Read) -> list[str]:
+    return [remark for remark in reading.findings if remark.endswith(SIGNS)]
 
 
 def ledger(summary: str, balances: tuple[Any, Any] = (None, None)) -> list[list[Any]]:
@@ -82,22 +82,22 @@ def open_red(rows: list[list[Any]], marks: dict[int, str]) -> bytes:
     ids=["xlsx font", "xlsx format", "xls font", "xls format", "ods font"],
 )
 def test_a_red_figure_with_words_of_reversal_is_negative(book):
-    found = read(book(ledger("红字冲销多记水泥款")))
+    reading = read(book(ledger("红字冲销多记水泥款")))
 
-    assert (values(found, "支出"), signs(found)) == (["1600.00", "-200.00"], ["D4:sheet-red-negative"])
+    assert (values(reading, "支出"), signs(reading)) == (["1600.00", "-200.00"], ["D4:sheet-red-negative"])
 
 
 def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negative():
     rows = ledger("冲销")
     rows[3][3] = (-200, "200.00")
 
-    found = read(open_red(rows, {2: "minus", 3: "minus"}))
+    reading = read(open_red(rows, {2: "minus", 3: "minus"}))
 
-    assert (values(found, "支出"), signs(found)) == (["1600.00", "-200.00"], [])
+    assert (values(reading, "支出"), signs(reading)) == (["1600.00", "-200.00"], [])
 
 
 @pytest.mark.parametrize(
-    ("rows", "cells", "amount", "told"),
+    ("rows", "cells", "amount", "expected_signs"),
     [
         (ledger("付砂石款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
         (ledger("付退耕还林苗木款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
@@ -111,10 +111,10 @@ def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negat
         ([*ledger("水泥款"), ["合计", None, None, 1800]], ["D4", "D5"], "200.00", []),
     ],
 )
-def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_reported(rows, cells, amount, told):
-    found = read(red(rows, *cells))
+def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_reported(rows, cells, amount, expected_signs):
+    reading = read(red(rows, *cells))
 
-    assert (values(found, "支出")[-1], signs(found)) == (amount, told)
+    assert (values(reading, "支出")[-1], signs(reading)) == (amount, expected_signs)
 
 
 def with_results(content: bytes, result: bytes, *, is_marked: bool) -> bytes:
@@ -139,30 +139,30 @@ def with_results(content: bytes, result: bytes, *, is_marked: bool) -> bytes:
 def test_a_result_that_was_never_computed_is_not_believed(formula, result, is_marked, is_refused):
     content = xlsx([*SUBSIDY, ["一组", "田某甲", 5.5, 110, formula]])
 
-    found = read(with_results(content, result, is_marked=is_marked))
+    reading = read(with_results(content, result, is_marked=is_marked))
 
-    assert ("E3:sheet-formula-uncounted" in found.findings) == is_refused
+    assert ("E3:sheet-formula-uncounted" in reading.findings) == is_refused
 
 
 def test_a_product_finer_than_a_fen_is_read_as_shown():
     rows = [*SUBSIDY, ["一组", "田某甲", 5.55, 109.37, 607.0035], ["二组", "李某丙", 3.3, 109.37, 360.921]]
 
-    found = read(styled(rows, "E3", "E4", number_format="0.00"))
+    reading = read(styled(rows, "E3", "E4", number_format="0.00"))
 
-    assert values(found, "金额") == ["607.00", "360.92"]
-    assert found.tables
+    assert values(reading, "金额") == ["607.00", "360.92"]
+    assert reading.tables
 
 
 def test_a_product_that_is_shown_in_whole_yuan_is_asked():
-    found = read(styled([*SUBSIDY, ["二组", "李某丙", 3.3, 109.37, 360.921]], "E3", number_format="0"))
+    reading = read(styled([*SUBSIDY, ["二组", "李某丙", 3.3, 109.37, 360.921]], "E3", number_format="0"))
 
-    assert "E3:sheet-decimals" in found.findings
+    assert "E3:sheet-decimals" in reading.findings
 
 
 def test_october_keeps_the_zero_that_its_cell_shows():
-    found = read(styled([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]], "E3", number_format="0.00"))
+    reading = read(styled([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]], "E3", number_format="0.00"))
 
-    assert values(found, "起始年月") == ["2024-10"]
+    assert values(reading, "起始年月") == ["2024-10"]
 
 
 @pytest.mark.parametrize("book", [xlsx, text])
@@ -187,19 +187,19 @@ def test_an_opening_that_cannot_be_read_is_not_reported_as_missing_columns():
 
 
 def test_radicals_from_a_pdf_become_the_characters_that_they_look_like():
-    found = read(xlsx([*SUBSIDY, ["\u2f00组", "\u2ee2某\u2f04", 3, 110, 330]]))
+    reading = read(xlsx([*SUBSIDY, ["\u2f00组", "\u2ee2某\u2f04", 3, 110, 330]]))
 
-    assert "一组,马某乙" in found.lines(0)[0]
+    assert "一组,马某乙" in reading.lines(0)[0]
 
 
 @pytest.mark.parametrize("book", [xlsx, text])
 def test_a_picture_in_a_cell_is_left_out_and_reported(book):
     rows = [TITLE, [*HEADING[:4], "备注"], ["2026-10-20", "付水泥款", None, 1600, '=DISPIMG("ID_0A1B",1)']]
 
-    found = read(book(rows))
+    reading = read(book(rows))
 
-    assert (values(found, "备注"), bool(found.tables)) == ([""], True)
-    assert "E3:sheet-cell-picture" in found.findings
+    assert (values(reading, "备注"), bool(reading.tables)) == ([""], True)
+    assert "E3:sheet-cell-picture" in reading.findings
 
 
 @pytest.mark.parametrize("day", ["2026.10.20.", "2026年10月20日。", "10.20."])

@@ -89,9 +89,9 @@ BOOKS = pytest.mark.parametrize("book", [new_book, old_book])
 
 
 def cell_of(content: bytes, column: int) -> str:
-    found = read(content)
-    assert LEDGER in found.tables, found.findings
-    return found.tables[LEDGER][1].split(",")[column]
+    reading = read(content)
+    assert LEDGER in reading.tables, reading.findings
+    return reading.tables[LEDGER][1].split(",")[column]
 
 
 @BOOKS
@@ -105,10 +105,10 @@ def test_an_amount_is_worth_what_its_cell_shows(book: Any, value: float, code: s
 def test_a_cell_that_shows_no_clear_amount_holds_its_table_back(
     book: Any, value: float, code: str, remark: str
 ):
-    found = read(book(value, code, INCOME))
+    reading = read(book(value, code, INCOME))
 
-    assert f"H4:{remark}" in found.findings
-    assert not found.tables
+    assert f"H4:{remark}" in reading.findings
+    assert not reading.tables
 
 
 @BOOKS
@@ -118,8 +118,8 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown(book: Any, value: f
 
 
 def test_the_unit_in_a_format_is_named_where_it_does_not_fit():
-    found = read(new_book(30, "[$US$-409]0.00", INCOME))
-    [draft] = found.understanding.drafts
+    reading = read(new_book(30, "[$US$-409]0.00", INCOME))
+    [draft] = reading.understanding.drafts
 
     assert "「US$」" in next(r.finding.message for r in draft.findings if r.cell == "H4")
 
@@ -197,10 +197,10 @@ def test_a_heading_in_thousands_over_cells_scaled_to_thousands_agrees():
 
 @BOOKS
 def test_an_amount_that_shows_less_than_it_holds_is_read_whole_and_reported(book: Any):
-    found = read(book(234.5, "0", INCOME))
+    reading = read(book(234.5, "0", INCOME))
 
-    assert found.tables[LEDGER][1].split(",")[INCOME] == "234.50"
-    assert "H4:sheet-rounded" in found.findings
+    assert reading.tables[LEDGER][1].split(",")[INCOME] == "234.50"
+    assert "H4:sheet-rounded" in reading.findings
 
 
 @pytest.mark.parametrize(

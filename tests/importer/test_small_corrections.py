@@ -75,8 +75,8 @@ def column(root: Path, path: str, place: int) -> list[str]:
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = (finding.finding.code for _file, finding in report.all_findings())
-    return [code for code in found if code.startswith(("sheet-later", "sheet-other"))]
+    codes = (finding.finding.code for _file, finding in report.all_findings())
+    return [code for code in codes if code.startswith(("sheet-later", "sheet-other"))]
 
 
 def held_back(root: Path) -> list[str]:

@@ -15,10 +15,14 @@ from tests.support.importer.word_documents import open_texts
 
 
 def test_both_sides_of_a_quarter_s_balance_sheet_fill_its_lists():
-    item, found = read(BALANCE)
+    item, statement = read(BALANCE)
 
-    assert (item, found.period and found.period.text, open_texts(found)) == ("interim_balance", "2026Q3", [])
-    assert [list(row.values()) for part in ("资产", "负债") for row in rows_of(found.fields, part)] == [
+    assert (item, statement.period and statement.period.text, open_texts(statement)) == (
+        "interim_balance",
+        "2026Q3",
+        [],
+    )
+    assert [list(row.values()) for part in ("资产", "负债") for row in rows_of(statement.fields, part)] == [
         ["货币资金", "100.00", "140.00"],
         ["固定资产净值", "255.00", "240.00"],
         ["应付款项", "30.00", "20.00"],
@@ -26,23 +30,23 @@ def test_both_sides_of_a_quarter_s_balance_sheet_fill_its_lists():
 
 
 def test_a_year_s_balance_sheet_in_ten_thousands_is_stored_in_yuan():
-    item, found = read(BALANCE.replace("9月30日", "12月31日").replace("单位：元", "单位：万元"))
+    item, statement = read(BALANCE.replace("9月30日", "12月31日").replace("单位：元", "单位：万元"))
 
-    assert (item, found.fields["年末资产总计"]) == ("balance_sheet", "3800000.00")
+    assert (item, statement.fields["年末资产总计"]) == ("balance_sheet", "3800000.00")
 
 
 def test_the_year_s_column_is_taken_and_never_the_line_numbers_or_last_year_s():
-    item, found = read(INCOME)
+    item, statement = read(INCOME)
 
     names = ("经营收入", "投资收益", "管理费用", "成员分配", "年末未分配收益")
-    assert [found.fields[name] for name in names] == ["900.00", "0.00", "120.00", "80.00", "700.00"]
-    assert (item, open_texts(found)) == ("distribution", [])
+    assert [statement.fields[name] for name in names] == ["900.00", "0.00", "120.00", "80.00", "700.00"]
+    assert (item, open_texts(statement)) == ("distribution", [])
 
 
 def test_a_quarter_s_income_keeps_both_columns():
-    item, found = read(INCOME.replace("2026年度", "2026年第三季度").replace("上年金额", "本季数"))
+    item, statement = read(INCOME.replace("2026年度", "2026年第三季度").replace("上年金额", "本季数"))
 
-    assert (item, found.fields["本期净收益"], found.fields["本年累计净收益"]) == (
+    assert (item, statement.fields["本期净收益"], statement.fields["本年累计净收益"]) == (
         "interim_income",
         "590.00",
         "780.00",
@@ -69,10 +73,10 @@ def test_the_day_on_which_a_plan_was_passed_is_not_its_period():
         "2026年度", ""
     )
 
-    item, found = read(text)
+    item, statement = read(text)
 
-    assert (item, found.period and found.period.text) == ("distribution", "2025")
-    assert (found.fields["通过日期"], found.fields["净收益"]) == ("2026-03-21", "780.00")
+    assert (item, statement.period and statement.period.text) == ("distribution", "2025")
+    assert (statement.fields["通过日期"], statement.fields["净收益"]) == ("2026-03-21", "780.00")
 
 
 def test_a_day_in_the_cell_of_the_owner_is_the_statement_s():
@@ -80,9 +84,9 @@ def test_a_day_in_the_cell_of_the_owner_is_the_statement_s():
 
 
 def test_no_figure_is_taken_from_a_sheet_that_names_two_units():
-    found = read(BALANCE.replace("资产负债表", "资产负债表（万元）"))[1]
+    statement = read(BALANCE.replace("资产负债表", "资产负债表（万元）"))[1]
 
-    assert not any("资产" in name for name in found.fields)
+    assert not any("资产" in name for name in statement.fields)
 
 
 @pytest.mark.parametrize("folder", ["finance", "distribution"])

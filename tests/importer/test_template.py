@@ -77,22 +77,22 @@ def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
     rows = list(example_rows(item))
     content = filled(blank(TABLES.index(item)), item, rows)
 
-    found = read(content, f"{name}{period.title}{item.title}.xlsx")
+    reading = read(content, f"{name}{period.title}{item.title}.xlsx")
 
-    assert found.findings == []
-    (draft,) = found.understanding.drafts
+    assert reading.findings == []
+    (draft,) = reading.understanding.drafts
     assert (draft.village.slug, draft.item.name, draft.period) == (slug, item.name, period)
     expected = [tuple(row[column.name] for column in item.schema.fields) for row in rows]
     assert not difference(item.schema, expected, draft.rows)
-    assert "4:示例行" in found.skipped
+    assert "4:示例行" in reading.skipped
 
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
 def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
-    found = read(blank(TABLES.index(item)), "表.xlsx")
+    reading = read(blank(TABLES.index(item)), "表.xlsx")
 
-    assert [remark.rpartition(":")[2] for remark in found.findings] == ["rows-missing"]
-    assert all(not draft.records for draft in found.understanding.drafts)
+    assert [remark.rpartition(":")[2] for remark in reading.findings] == ["rows-missing"]
+    assert all(not draft.records for draft in reading.understanding.drafts)
 
 
 @pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
@@ -131,11 +131,11 @@ def test_an_english_template_is_english_and_is_imported_as_it_is(key: str):
     shown = [sheet.title, *(cell.value for cell in cells), *(cell.comment.text for cell in sheet[3])]
     shown += [(rule.formula1, rule.errorTitle, rule.error) for rule in sheet.data_validations.dataValidation]
 
-    found = read(filled(content, item, rows), "form.xlsx")
+    reading = read(filled(content, item, rows), "form.xlsx")
 
     assert chinese_in(str(shown).replace(name, "")) == []
-    assert found.findings == []
-    (draft,) = found.understanding.drafts
+    assert reading.findings == []
+    (draft,) = reading.understanding.drafts
     assert (draft.village.slug, draft.item.name, draft.period) == (slug, item.name, period)
     expected = [tuple(row[column.name] for column in item.schema.fields) for row in rows]
     assert not difference(item.schema, expected, draft.rows)
@@ -182,7 +182,9 @@ def test_a_ledger_s_second_example_is_a_payment_whose_balance_comes_out():
 )
 def test_an_example_that_cannot_be_continued_stands_in_both_rows(name: str, example: str):
     item = next(item for item in TABLES if item.name == "finance")
-    fields = tuple(replace(one, example=example) if one.name == name else one for one in item.schema.fields)
+    fields = tuple(
+        replace(field, example=example) if field.name == name else field for field in item.schema.fields
+    )
 
     rows = example_rows(replace(item, schema=replace(item.schema, fields=fields)))
 
@@ -226,6 +228,6 @@ def test_a_blank_title_is_asked_for_and_nothing_is_guessed():
     item = next(item for item in TABLES if item.name == "finance")
     content = filled(template_bytes(item, village="", period=""), item, list(example_rows(item)))
 
-    found = read(content, "财务收支.xlsx")
+    reading = read(content, "财务收支.xlsx")
 
-    assert [remark.rpartition(":")[2] for remark in found.findings] == ["sheet-village-absent"]
+    assert [remark.rpartition(":")[2] for remark in reading.findings] == ["sheet-village-absent"]

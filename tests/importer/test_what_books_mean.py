@@ -94,9 +94,9 @@ def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary:
 
 def test_columns_of_categories_that_take_turns_are_one_side_once_the_clerk_says_so():
     head = (BOOK, "日期|摘要|承包|办公费|保洁费", "10-05|鱼塘|600||", "10-08|纸张||80|")
-    told = ColumnMapping({"承包": "收入", "办公费": "支出", "保洁费": "支出"})
+    mapping = ColumnMapping({"承包": "收入", "办公费": "支出", "保洁费": "支出"})
 
-    report = sheet(*head, "10-12|十月份|||360", "|合计|600|80|360", confirmed=told)
+    report = sheet(*head, "10-12|十月份|||360", "|合计|600|80|360", confirmed=mapping)
 
     assert column(report, "支出") == ["", "80.00", "360.00"]
-    assert lines(sheet(*head, "10-12|十月份||20|360", confirmed=told), "sheet-heading-twice")
+    assert lines(sheet(*head, "10-12|十月份||20|360", confirmed=mapping), "sheet-heading-twice")

@@ -40,7 +40,7 @@ PLACES = {
 def test_a_leak_is_found_where_it_stands(place: str):
     content, expected = PLACES[place]
 
-    assert [found[4:] for found in leaks("a.jpg", content)] == expected
+    assert [leak[4:] for leak in leaks("a.jpg", content)] == expected
 
 
 @pytest.mark.parametrize("kind", ["JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP"])
@@ -51,10 +51,10 @@ def test_a_plain_picture_is_clean(kind: str):
 
 
 def test_a_broken_picture_is_not_called_clean():
-    assert ("damaged", "unreadable") in [found[4:] for found in leaks("a.jpg", b"\xff\xd8\xff\xe1\0\1")]
+    assert ("damaged", "unreadable") in [leak[4:] for leak in leaks("a.jpg", b"\xff\xd8\xff\xe1\0\1")]
 
 
 def test_a_picture_of_unknown_size_is_not_unpacked():
     huge = files.photo("PNG").replace(b"\0\0\0\x08\0\0\0\x08", b"\0\1\0\0\0\1\0\0")
 
-    assert [found[4:] for found in leaks("a.png", huge)] == [("damaged", "unreadable")]
+    assert [leak[4:] for leak in leaks("a.png", huge)] == [("damaged", "unreadable")]

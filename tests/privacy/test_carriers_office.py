@@ -220,18 +220,18 @@ def test_a_sheet_that_declares_entities_is_refused_and_the_others_are_read():
     bomb = '<!DOCTYPE x [<!ENTITY a "aa"><!ENTITY b "&a;&a;">]><worksheet>&b;</worksheet>'
     content = files.rezipped(files.workbook([["户主"]], author=PHONE), {"xl/worksheets/sheet1.xml": bomb})
 
-    found = leaks("a.xlsx", content)
+    leak_places = leaks("a.xlsx", content)
 
-    assert (None, None, None, None, "part:xl/workbook.xml;damaged", "unreadable") in found
-    assert (None, None, None, None, "property:lastModifiedBy", "mobile") in found
+    assert (None, None, None, None, "part:xl/workbook.xml;damaged", "unreadable") in leak_places
+    assert (None, None, None, None, "property:lastModifiedBy", "mobile") in leak_places
 
 
 def test_a_zip_bomb_is_not_unpacked():
     content = files.zipped({"a.csv": b"0" * 3_000_000, "b.csv": f"电话\n{PHONE}\n"})
 
-    found = leaks("a.zip", content, ReadingLimits(unpacked_bytes=2_000_000))
+    leak_places = leaks("a.zip", content, ReadingLimits(unpacked_bytes=2_000_000))
 
-    assert (None, None, None, None, "member:a.csv;too-large", "unreadable") in found
+    assert (None, None, None, None, "member:a.csv;too-large", "unreadable") in leak_places
 
 
 def test_members_of_a_zip_are_read_as_the_files_they_are():
@@ -245,7 +245,7 @@ def test_members_of_a_zip_are_read_as_the_files_they_are():
 def test_neither_of_two_members_of_one_name_hides_the_other():
     members = {"里\\a.csv": f"电话\n{PHONE}\n", "里/a.csv": "组\n一组\n"}
 
-    assert [found[-1] for found in leaks("a.zip", files.zipped(members))] == ["mobile"]
+    assert [leak[-1] for leak in leaks("a.zip", files.zipped(members))] == ["mobile"]
 
 
 def test_zips_in_zips_have_an_end():
@@ -253,4 +253,4 @@ def test_zips_in_zips_have_an_end():
     for _turn in range(6):
         content = files.zipped({"a.zip": content})
 
-    assert [found[-1] for found in leaks("a.zip", content)] == ["unreadable"]
+    assert [leak[-1] for leak in leaks("a.zip", content)] == ["unreadable"]

@@ -33,10 +33,10 @@ def test_many_thousand_digests_are_taken_for_nothing_else(count: int):
 
 
 def test_tables_and_pages_that_name_receipts_are_clean():
-    found = iter(digests(4_000))
+    stream = iter(digests(4_000))
     cells = [
-        receipts_text([Receipt("发票", one), Receipt("收据", other)])
-        for one, other in zip(found, found, strict=True)
+        receipts_text([Receipt("发票", first), Receipt("收据", other)])
+        for first, other in zip(stream, stream, strict=True)
     ]
     table = "序号,摘要,支出,票据\n" + "".join(f"{n:04},电费,62.00,{cell}\n" for n, cell in enumerate(cells))
     page = "".join(

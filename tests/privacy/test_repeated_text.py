@@ -27,7 +27,7 @@ def table(heading: str, *cells: str) -> str:
 
 def test_each_repeat_of_an_object_with_a_leak_is_reported_at_its_line(tmp_path: Path):
     objects = [{"name": "摘要"}, {"note": MOBILE}] * 3
-    text = "[" + ",\n".join(json.dumps(one, ensure_ascii=False) for one in objects) + "]"
+    text = "[" + ",\n".join(json.dumps(entry, ensure_ascii=False) for entry in objects) + "]"
 
     assert found(tmp_path, {"a.json": text}) == [("a.json", 2), ("a.json", 4), ("a.json", 6)]
 

@@ -42,8 +42,8 @@ def saved(way: tuple[str, str, str], heading: str, cell: str, signature: str = "
 
 
 def leaks(content: bytes) -> list[tuple[str, int | None, str | None]]:
-    found = LeakScanner(frozenset()).scan("a.CSV", read_file("a.CSV", content), is_content=True)
-    return [(leak.kind, leak.line, leak.column) for leak in found]
+    leaks = LeakScanner(frozenset()).scan("a.CSV", read_file("a.CSV", content), is_content=True)
+    return [(leak.kind, leak.line, leak.column) for leak in leaks]
 
 
 @every_way

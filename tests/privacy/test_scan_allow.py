@@ -54,7 +54,7 @@ def test_an_entry_allows_its_kind_in_its_files_until_its_day(
     allowances = allowing(tmp_path, ENTRY | change)
 
     assert list(allowances.keep([leak()], DAY)) == ([leak()] if kept else [])
-    assert [(found.file, found.where, found.kind) for found in allowances.unused()] == (
+    assert [(allowance.file, allowance.where, allowance.kind) for allowance in allowances.unused()] == (
         [("site_config/privacy_allow.yaml", "entry:1", "allowance-unused")] if kept else []
     )
 

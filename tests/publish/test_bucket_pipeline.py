@@ -97,7 +97,7 @@ class Pipeline(HookedServer):
         (step,) = [step for step in job["steps"] if "ci/publish.sh" in step.get("run", "")]
         contexts = {"vars": self.settings | {"CUNWU_TARGET": str(self.www)}, "secrets": SECRETS}
         return step["run"], {
-            name: re.sub(r"\$\{\{ (\w+)\.(\w+).*", lambda found: contexts[found[1]].get(found[2], ""), text)
+            name: re.sub(r"\$\{\{ (\w+)\.(\w+).*", lambda match: contexts[match[1]].get(match[2], ""), text)
             for name, text in (job["env"] | step["env"]).items()
         }
 

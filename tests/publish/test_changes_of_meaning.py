@@ -29,7 +29,7 @@ def county(tmp_path: Path) -> ShownCounty:
 
 def account(county: ShownCounty) -> list[tuple[str, str]]:
     """Return the amount and the reason of each correction."""
-    return [(one["money"], one["reason"]) for one in county.corrections()]
+    return [(correction["money"], correction["reason"]) for correction in county.corrections()]
 
 
 def test_a_book_that_joins_a_published_month_is_listed_with_its_balance(county: ShownCounty):
@@ -94,7 +94,7 @@ def test_a_payment_that_gets_another_period_is_listed_with_its_figures(tmp_path:
 
     assert "250.00" in county.run("diff", "HEAD~1", "HEAD")
     county.publish()
-    assert [one["money"] for one in county.corrections()] == ["250.00"]
+    assert [correction["money"] for correction in county.corrections()] == ["250.00"]
 
 
 def test_ten_times_the_corrections_cost_at_most_eleven_times_the_calls(tmp_path: Path):

@@ -36,7 +36,7 @@ LATER_DEBTS = f"{VILLAGE}/debts/2026Q3.csv"
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def saved_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     county = ShownCounty(tmp_path_factory.mktemp("computed"))
     county.begin()
     for name in ("debts", "finance_summary"):
@@ -50,8 +50,8 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def county(made: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(made, tmp_path)
+def county(saved_county: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(saved_county, tmp_path)
     return ShownCounty(tmp_path)
 
 

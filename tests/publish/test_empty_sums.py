@@ -20,16 +20,18 @@ from tests.support.counties import county_at
 def test_a_list_without_a_count_of_persons_states_none(tmp_path: Path):
     config = load_config(county_at(tmp_path))
     villages = walk_county(config).villages
-    (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))
+    (resource,) = (
+        list_resource for village in villages for list_resource in PackageReader(config).read_lists(village)
+    )
     resource = replace(resource, item=load_config(chinese_sample()).catalogue.versions["welfare_list"][-1])
     sums = {"保障人数": Decimal(0), "金额": Decimal("1260.00")}
 
-    said = totals_sentence(resource, Totals(3, sums, {}, {}))
+    sentence = totals_sentence(resource, Totals(3, sums, {}, {}))
 
-    assert "保障人数" not in said
-    assert "金额合计 1,260.00 元" in said
+    assert "保障人数" not in sentence
+    assert "金额合计 1,260.00 元" in sentence
     commitment = ListCommitment(3, sums, "a" * 64)
-    assert all(any(words in said for words in spellings) for spellings in commitment_values(commitment))
+    assert all(any(words in sentence for words in spellings) for spellings in commitment_values(commitment))
 
 
 def test_the_count_on_an_english_page_of_an_earlier_release_is_recognised():

@@ -132,9 +132,9 @@ def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
         assert second.poll() is None
         assert place.served() == place.old
 
-    said, problems = second.communicate(timeout=120)
+    output, problems = second.communicate(timeout=120)
     assert second.returncode == 0, problems
-    assert "已发布" in said
+    assert "已发布" in output
     assert place.served() != place.old
 
 

@@ -78,8 +78,8 @@ class Host(HookedServer):
 
     def expiring(self, day: int) -> list[str]:
         """Return the stems of the lists whose rows ``privacy expire`` would delete."""
-        told = self.run("privacy", "expire", "--dry-run", "--as-of", str(on(day)))
-        return [stem for stem in (SHORT, LONG) if stem in told]
+        output = self.run("privacy", "expire", "--dry-run", "--as-of", str(on(day)))
+        return [stem for stem in (SHORT, LONG) if stem in output]
 
 
 def _make(folder: Path) -> None:
@@ -136,11 +136,11 @@ def test_after_50_quiet_days_on_github_a_long_list_is_offline_until_the_next_pus
     county.deploy(49, NIGHT)
     assert county.online() == [SHORT, LONG]
 
-    told = county.deploy(50, NIGHT)
+    output = county.deploy(50, NIGHT)
     assert county.online() == [SHORT]
     assert county.is_uncorrected()
-    assert f"qingshi/subsidy/{LONG}" in told
-    assert SHORT not in told
+    assert f"qingshi/subsidy/{LONG}" in output
+    assert SHORT not in output
     assert "暂不显示姓名" in county.list_page(LONG)
     assert "Names are not shown for now" in county.list_page(LONG, "en/")
 
@@ -168,11 +168,11 @@ def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
     county.append(COUNTY, "title: [\n")
     county.send(1)
 
-    told = county.deploy(51, NIGHT)
+    output = county.deploy(51, NIGHT)
 
     assert county.online() == [SHORT]
     assert county.is_uncorrected()
-    assert f"qingshi/subsidy/{LONG}" in told
+    assert f"qingshi/subsidy/{LONG}" in output
 
 
 @pytest.mark.soak
@@ -197,19 +197,19 @@ def test_a_site_with_a_paused_list_can_be_reproduced(county: Host):
 
 def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(county: Host, gitlab: GitLab):
     gitlab.refs = ["refs/heads/other"]
-    told = county.deploy(0, gitlab.run())
+    output = county.deploy(0, gitlab.run())
     assert [name for name in LISTED if name in county.site_text()] == []
-    assert "Pipeline schedules" in told
-    assert "CUNWU_COMMENT" not in told
+    assert "Pipeline schedules" in output
+    assert "CUNWU_COMMENT" not in output
     assert "网上公示还没有开始" in county.list_page(SHORT)
     assert "online display has not begun" in county.list_page(SHORT, "en/")
     assert county.expiring(70) == []
 
     gitlab.refs = ["refs/heads/main"]
-    told = county.deploy(70, gitlab.run())
+    output = county.deploy(70, gitlab.run())
     assert county.online() == [SHORT, LONG]
     assert county.is_uncorrected()
-    assert "cunwu register" not in told
+    assert "cunwu register" not in output
 
     county.deploy(128, gitlab.run("schedule"))
     assert f'data-until="{on(128)}"' in county.list_page(SHORT)

@@ -35,7 +35,10 @@ def publish(work: Path) -> str:
 
 def corrections(work: Path) -> list[tuple[str, float]]:
     done = cunwu("diff", "--corrections", "2025-01-01", "2099-12-31", "--format", "json", cwd=work / "county")
-    return sorted((one["file"], float(one["money"])) for one in json.loads(done.stdout)["corrections"])
+    return sorted(
+        (correction["file"], float(correction["money"]))
+        for correction in json.loads(done.stdout)["corrections"]
+    )
 
 
 def clone_anew(work: Path, *options: str) -> None:

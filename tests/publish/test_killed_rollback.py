@@ -71,11 +71,11 @@ def served(work: Path) -> str:
     return (work / "www/current").resolve().name.partition("-")[0]
 
 
-def steps(made: Path, folder: Path, events: frozenset[str], stride: int) -> Iterator[Path]:
+def steps(saved_state: Path, folder: Path, events: frozenset[str], stride: int) -> Iterator[Path]:
     """Yield a copy of the county for each step at which its rollback was killed."""
     for step in range(1, 100_000, stride):
         work = folder / str(step)
-        subprocess.run(["cp", "-a", str(made), str(work)], check=True)
+        subprocess.run(["cp", "-a", str(saved_state), str(work)], check=True)
         if not killed_at(work, step, events):
             return
         yield work
@@ -93,14 +93,14 @@ def steps(made: Path, folder: Path, events: frozenset[str], stride: int) -> Iter
 def test_a_rollback_killed_at_any_step_leaves_one_or_the_other_and_the_next_goes_on(
     twice_published: Path, tmp_path: Path, events: frozenset[str], stride: int
 ):
-    found: list[tuple[str, int]] = []
+    recorded_steps: list[tuple[str, int]] = []
     halves: list[Path] = []
     for work in steps(twice_published, tmp_path, events, stride):
         number = served(work)
         halves += (work / "county").glob(".disclosure-log*")
         entries, faults = read_log((work / "county" / LOG).read_bytes())
         assert faults == []
-        found.append((number, len(entries)))
+        recorded_steps.append((number, len(entries)))
         if number == "000003":
             again = cunwu("publish", work / "www", "--root", work / "county")
         else:
@@ -109,7 +109,7 @@ def test_a_rollback_killed_at_any_step_leaves_one_or_the_other_and_the_next_goes
         assert served(work) > number
         assert not list((work / "www").rglob(".part-*"))
         assert not list((work / "county").glob(".disclosure-log*"))
-    assert found == sorted(found)
+    assert recorded_steps == sorted(recorded_steps)
     assert halves or stride > 1
-    assert set(found) == _STATES if stride == 1 else set(found) <= _STATES
-    assert len(found) > len(_STATES)
+    assert set(recorded_steps) == _STATES if stride == 1 else set(recorded_steps) <= _STATES
+    assert len(recorded_steps) > len(_STATES)

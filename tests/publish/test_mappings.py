@@ -37,7 +37,7 @@ def test_a_changed_mapping_is_one_correction_and_shows_in_the_diff(county: Shown
     county.commit("--message", "Correction-Reason: 摘要选错了列")
     county.publish()
 
-    assert [told[:2] for told in county.told()] == [("2026年8月 财务收支", "改动")]
+    assert [correction[:2] for correction in county.told()] == [("2026年8月 财务收支", "改动")]
     assert "另一种说法" in county.served(PAGE)
     assert "村里改了各列的含义" in county.served("corrections/index.html")
     assert "摘要选错了列" in county.served("corrections/index.html")
@@ -73,7 +73,7 @@ def test_a_changed_currency_is_a_correction_of_every_month(county: ShownCounty, 
     county.publish()
 
     months = list((county.root / AUGUST).parent.glob("*.csv"))
-    assert [told[1] for told in county.told()] == ["改动"] * len(months)
+    assert [correction[1] for correction in county.told()] == ["改动"] * len(months)
     assert "EUR" in county.served(PAGE)
     assert "以 EUR 记账" in (tmp_path / "www/current/index.html").read_text("utf-8")
     assert "村里改了记账币种" in county.served("corrections/index.html")

@@ -44,7 +44,7 @@ class Host:
 
     def answer(self, method: str, path: str, headers: dict[str, str], body: bytes) -> tuple[int, object]:
         """Return what the host says."""
-        listed, one = PATHS[self.kind]
+        listed, single = PATHS[self.kind]
         name = "private-token" if self.kind == "gitlab" else "authorization"
         if TOKEN not in headers.get(name, ""):
             return 401, {"message": "no"}
@@ -61,7 +61,7 @@ class Host:
             self.comments[max(self.comments, default=0) + 1] = text
             return 201, {}
         for key in self.comments:
-            if place == one.format(key) and method == ("PUT" if self.kind == "gitlab" else "PATCH"):
+            if place == single.format(key) and method == ("PUT" if self.kind == "gitlab" else "PATCH"):
                 self.comments[key] = text
                 return 200, {}
         return 404, {}
@@ -69,15 +69,15 @@ class Host:
 
 @pytest.fixture(params=PATHS)
 def host(request: pytest.FixtureRequest) -> Iterator[Host]:
-    found = Host(request.param)
+    host = Host(request.param)
 
     class Handler(BaseHTTPRequestHandler):
         def handle_any(self) -> None:
             body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-            status, said = found.answer(
+            status, reply = host.answer(
                 self.command, self.path, {key.lower(): value for key, value in self.headers.items()}, body
             )
-            content = json.dumps(said).encode()
+            content = json.dumps(reply).encode()
             self.send_response(status)
             self.send_header("Content-Length", str(len(content)))
             self.end_headers()
@@ -89,9 +89,9 @@ def host(request: pytest.FixtureRequest) -> Iterator[Host]:
             """Keep the tests' output clean."""
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    found.address = f"http://127.0.0.1:{server.server_port}"
+    host.address = f"http://127.0.0.1:{server.server_port}"
     threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
-    yield found
+    yield host
     server.shutdown()
     server.server_close()
 

@@ -26,7 +26,7 @@ SEAL = f"{VILLAGE}/subsidy/2026Q2--elderly.sealed.yaml"
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def saved_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     county = ShownCounty(tmp_path_factory.mktemp("moved"))
     county.begin()
     county.run("new-village", "qingxi", "zhuyuan", "竹园村", "999901202000")
@@ -37,8 +37,8 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def county(made: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(made, tmp_path)
+def county(saved_county: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(saved_county, tmp_path)
     return ShownCounty(tmp_path)
 
 
@@ -48,7 +48,11 @@ def delete_august(county: ShownCounty) -> None:
 
 
 def changes_of(county: ShownCounty, file: str) -> list[dict]:
-    return [one for one in county.corrections() if one["file"] == file and one["kind"] == "改动"]
+    return [
+        correction
+        for correction in county.corrections()
+        if correction["file"] == file and correction["kind"] == "改动"
+    ]
 
 
 @pytest.mark.parametrize("is_held_between", [False, pytest.param(True, marks=pytest.mark.soak)])
@@ -61,10 +65,10 @@ def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figu
     county.edit(SEPTEMBER, BLANK, "上月结转,,,9000.00,")
     county.publish()
 
-    (told,) = changes_of(county, SEPTEMBER)
+    (correction,) = changes_of(county, SEPTEMBER)
 
-    assert told["money"] == "40000.00"
-    assert "49000.00 → 9000.00" in "".join(told["changes"])
+    assert correction["money"] == "40000.00"
+    assert "49000.00 → 9000.00" in "".join(correction["changes"])
     assert "49,000元 → 9,000元" in county.served("corrections/index.html")
 
 
@@ -76,7 +80,7 @@ def test_an_opening_typed_in_after_a_gap_corrects_no_figure_where_none_was_shown
     county.publish()
 
     assert "9,000.00" in county.served("finance/2026-11/index.html")
-    assert [one for one in county.corrections() if one["money"] != "0.00"] == []
+    assert [correction for correction in county.corrections() if correction["money"] != "0.00"] == []
 
 
 def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCounty):
@@ -103,12 +107,15 @@ def test_a_table_moved_to_another_village_is_reported_as_withdrawn(county: Shown
     county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
     county.commit("--message", "更正原因: 交错了村")
 
-    said = county.publish()
+    output = county.publish()
 
-    told = [(one["village"], one["kind"], one["money"], one["reason"]) for one in county.corrections()]
+    corrections = [
+        (correction["village"], correction["kind"], correction["money"], correction["reason"])
+        for correction in county.corrections()
+    ]
 
-    assert told == [("青石村", "整份撤下", "70.00", "交错了村")]
-    assert f"撤下了 1 份公开过的记录，写进更正记录：{SEPTEMBER}" in said
+    assert corrections == [("青石村", "整份撤下", "70.00", "交错了村")]
+    assert f"撤下了 1 份公开过的记录，写进更正记录：{SEPTEMBER}" in output
     assert "找不到" not in county.served("corrections/index.html")
 
 
@@ -122,11 +129,11 @@ def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_record
     (county.root / AUGUST).write_bytes((county.root / AUGUST).read_bytes().replace(b",\n", b',""\n'))
     county.git("mv", VILLAGE, "content/qingxi/qingshicun")
 
-    said = county.publish()
+    output = county.publish()
 
     assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
     assert "找不到" not in county.served("corrections/index.html")
-    assert "撤下了" not in said
+    assert "撤下了" not in output
 
 
 @pytest.mark.soak
@@ -140,12 +147,18 @@ def test_a_table_renamed_to_a_month_that_was_withdrawn_loses_neither_history(cou
     county.edit(REGISTER, "2026-09,", "2026-08,")
     county.publish()
 
-    told = county.corrections()
+    corrections = county.corrections()
 
-    withdrawn = sorted((one["title"], one["money"]) for one in told if one["kind"] == "整份撤下")
+    withdrawn = sorted(
+        (correction["title"], correction["money"])
+        for correction in corrections
+        if correction["kind"] == "整份撤下"
+    )
     assert withdrawn == [("2026年8月 财务收支", "0.00"), ("2026年9月 财务收支", "70.00")]
-    assert "1000.00" in str([one["changes"] for one in told if one["kind"] == "重新放上"])
-    assert "找不到" not in str(told)
+    assert "1000.00" in str(
+        [correction["changes"] for correction in corrections if correction["kind"] == "重新放上"]
+    )
+    assert "找不到" not in str(corrections)
 
 
 def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(county: ShownCounty):
@@ -161,12 +174,14 @@ def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(coun
     county.run("privacy", "purge", "--value-from", county.root.parent / "name", *why)
     county.publish()
 
-    told = {
-        one["reason"]: "".join(one["changes"]) for one in county.corrections() if one["money"] == "100.00"
+    changes_by_reason = {
+        correction["reason"]: "".join(correction["changes"])
+        for correction in county.corrections()
+        if correction["money"] == "100.00"
     }
 
-    assert sorted(told) == ["第0次", "第1次", "第2次"]
-    assert "1100.00 → 1000.00" in told["第1次"]
+    assert sorted(changes_by_reason) == ["第0次", "第1次", "第2次"]
+    assert "1100.00 → 1000.00" in changes_by_reason["第1次"]
 
 
 def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: Path):
@@ -178,10 +193,10 @@ def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: 
     county.run("privacy", "seal")
     county.publish()
 
-    told = county.corrections()
+    corrections = county.corrections()
 
     assert amounts(county) == [("改动", "0.00"), ("改动", "0.00"), ("改动", "50.00")]
-    assert [one["is_money_known"] for one in told] == [True, False, False]
+    assert [correction["is_money_known"] for correction in corrections] == [True, False, False]
 
 
 @pytest.mark.soak
@@ -190,7 +205,9 @@ def test_a_household_that_changes_its_group_in_an_unsealed_list_is_reported(tmp_
     county.edit(LIST, "002,一组", "002,二组")
     county.publish()
 
-    assert [(one["kind"], one["is_money_known"]) for one in county.corrections()] == [("改动", False)]
+    assert [(correction["kind"], correction["is_money_known"]) for correction in county.corrections()] == [
+        ("改动", False)
+    ]
 
 
 @pytest.mark.soak
@@ -218,7 +235,7 @@ def test_an_account_that_edits_a_month_which_is_held_back_is_named(county: Shown
         subprocess.run(command, env=left_alone() | {"CUNWU_USER": account}, capture_output=True, check=True)
         county.git("pull", "--quiet", str(store), "main")
 
-    assert [(one["money"], one["author"]) for one in changes_of(county, SEPTEMBER)] == [
+    assert [(correction["money"], correction["author"]) for correction in changes_of(county, SEPTEMBER)] == [
         ("600.00", "账号 li 推送")
     ]
 
@@ -235,7 +252,7 @@ def test_an_entry_booked_elsewhere_counts_beside_another_change(county: ShownCou
     county.edit(AUGUST, ",10.00", ",11.00")
     county.publish()
 
-    assert [one[2] for one in county.told() if one not in before] == ["1001.00"]
+    assert [correction[2] for correction in county.told() if correction not in before] == ["1001.00"]
 
 
 @pytest.mark.soak
@@ -277,4 +294,4 @@ def test_a_debt_that_becomes_a_claim_counts_with_its_amount(county: ShownCounty)
     county.edit(debts, "借款", "应收款")
     county.publish()
 
-    assert [one["money"] for one in changes_of(county, debts)] == ["60000.00"]
+    assert [correction["money"] for correction in changes_of(county, debts)] == ["60000.00"]

@@ -46,14 +46,14 @@ def package(*names: str) -> bytes:
     return json.dumps({"name": "xi", "resources": [{"name": name} for name in names]}).encode()
 
 
-def site(listed: bytes, said: str = "首页") -> dict[str, bytes]:
+def site(listed: bytes, sentence: str = "首页") -> dict[str, bytes]:
     """Return a village's two Data Packages, and the home page that quotes each."""
     files = {}
     for folder, name, content in (("", "datapackage", listed), ("en/", "datapackage.en", listed + b"\n")):
         digest = hashlib.sha256(content).hexdigest()
         files[f"xi/data/{name}.json"] = content
         files[f"{folder}xi/index.html"] = (
-            f'<p data-mark="{digest[:8]}">{said}</p><code>sha256 {digest}</code>'.encode()
+            f'<p data-mark="{digest[:8]}">{sentence}</p><code>sha256 {digest}</code>'.encode()
         )
     return files
 

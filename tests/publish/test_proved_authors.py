@@ -39,7 +39,9 @@ def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Pat
     push("secretary")
     county.git("pull", "--quiet", "origin", "main")
 
-    assert [(one["kind"], one["author"], one["role"]) for one in county.corrections()] == [
+    assert [
+        (correction["kind"], correction["author"], correction["role"]) for correction in county.corrections()
+    ] == [
         ("改动", "账号 clerk 推送", "村务监督委员会"),
         ("登记改了", "账号 secretary 推送", ""),
     ]

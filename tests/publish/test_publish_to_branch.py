@@ -16,9 +16,9 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    found = Repo(tmp_path / "county")
-    found.commit("起点")
-    return found
+    repository = Repo(tmp_path / "county")
+    repository.commit("起点")
+    return repository
 
 
 @pytest.fixture

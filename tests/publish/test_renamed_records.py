@@ -57,13 +57,13 @@ def purge(county: ShownCounty, *options: str, value: str = "") -> None:
 def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "1100.00")
     county.publish()
-    told = county.told()
+    corrections = county.told()
     # Saved anew, so that git finds the two files unlike.
     (county.root / FREE).write_text((county.root / AUGUST).read_text("utf-8"), "utf-16")
     county.git("rm", AUGUST)
     county.publish()
 
-    assert county.told() == told
+    assert county.told() == corrections
     assert "维修水渠" not in county.run("diff", "HEAD~1", "HEAD")
 
     county.write(FREE, LEDGER.replace("1000.00", "1300.00"))
@@ -160,7 +160,7 @@ def test_documents_of_each_format_are_corrected_converted_and_purged(county: Sho
     assert kinds(county) == ["改动"] * 3 + ["清除了个人信息"] * 3
     assert_proved(county)
 
-    told, (markdown, plain, tally) = county.told(), DOCUMENTS
+    corrections, (markdown, plain, tally) = county.told(), DOCUMENTS
     county.git("mv", tally, mistaken := tally.replace(".csv", ".yaml"))
     county.publish()
 
@@ -173,7 +173,7 @@ def test_documents_of_each_format_are_corrected_converted_and_purged(county: Sho
         county.git("rm", file)
     county.publish()
 
-    assert sorted(county.told()) == sorted(told)
+    assert sorted(county.told()) == sorted(corrections)
     assert_proved(county)
 
 
@@ -248,14 +248,14 @@ def test_the_command_for_a_ledger_beside_a_statement_corrects_neither(county: Sh
     for amount in ("200", "210"):
         county.write(f"{VILLAGE}/finance/2026年9月汇总.csv", SUMS.replace("200", amount))
         county.publish()
-    told = county.told()
+    corrections = county.told()
     county.write(file := f"{VILLAGE}/finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-03,买树苗,,70\n")
 
     subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
     county.publish()
 
     assert "买树苗" in county.served("finance/2026-09/index.html")
-    assert county.told() == told
+    assert county.told() == corrections
     assert "210" in county.run("log", "qingshi/finance_summary/2026-09")
     assert_proved(county)
 
@@ -265,9 +265,9 @@ def test_a_copy_takes_no_published_ledger_offline(county: ShownCounty):
     county.publish()
     county.write(AUGUST, LEDGER.replace("50000", "40000"))
 
-    found = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
+    report = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
 
-    assert [one["file"] for one in found if one["code"] == "row-copied"] == [AUGUST]
+    assert [finding["file"] for finding in report if finding["code"] == "row-copied"] == [AUGUST]
 
 
 def test_a_shown_table_counts_as_shown_in_another_folder(county: ShownCounty):

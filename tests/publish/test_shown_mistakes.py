@@ -35,7 +35,7 @@ def county(tmp_path: Path) -> ShownCounty:
 
 def errors(county: ShownCounty) -> list[dict[str, str]]:
     findings = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
-    return [one for one in findings if one["severity"] == "error"]
+    return [finding for finding in findings if finding["severity"] == "error"]
 
 
 @pytest.mark.soak
@@ -58,7 +58,7 @@ def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(
         assert "公开以后才查出" in page, stem
     assert (county.told(), errors(county)) == ([], [])
     county.edit(f"{VILLAGE}/finance/2026-06.csv", "21000", "22000")
-    assert [one["code"] for one in errors(county)] == ["unit-doubt"]
+    assert [error["code"] for error in errors(county)] == ["unit-doubt"]
 
 
 def test_the_command_in_the_error_gives_a_new_file_its_right_name(county: ShownCounty):

@@ -52,9 +52,9 @@ def test_two_sites_differ_by_what_one_lacks_and_by_what_is_not_the_same():
     published = {"a.html": "1", "b.html": "1", "d.html": "1"}
     anew = {"b.html": "2", "c.html": "1", "d.html": "1"}
 
-    found = [(mismatch.path, mismatch.kind) for mismatch in compare_sites(published, anew)]
+    mismatches = [(mismatch.path, mismatch.kind) for mismatch in compare_sites(published, anew)]
 
-    assert found == [
+    assert mismatches == [
         ("a.html", MismatchKind.MISSING),
         ("b.html", MismatchKind.DIFFERENT),
         ("c.html", MismatchKind.EXTRA),

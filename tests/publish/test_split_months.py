@@ -35,7 +35,7 @@ def test_a_correction_waits_until_the_later_part_follows_it(county: ShownCounty)
     findings = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
     county.publish()
 
-    errors = [(one["code"], one["file"]) for one in findings if one["severity"] == "error"]
+    errors = [(finding["code"], finding["file"]) for finding in findings if finding["severity"] == "error"]
     assert errors == [("continuity", f"{FINANCE}/2026-03.csv")]
     page = county.served("finance/2026-03/index.html")
     assert "9,300" in page

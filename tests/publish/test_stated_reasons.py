@@ -37,11 +37,11 @@ class Edited(Public):
 
     def reasons(self) -> list[tuple[set[str], bool]]:
         self.publish(DAY)
-        return [(set(one.reason.split("；")), one.is_unexplained) for one in self.entries()]
+        return [(set(entry.reason.split("；")), entry.is_unexplained) for entry in self.entries()]
 
     def logged(self, row: str) -> list[tuple[str, str]]:
-        (found,) = open_county(self.county.root).log("柳河村", row)
-        return [(one["kind"], one["reason"]) for one in found["versions"][1:]]
+        (row_history,) = open_county(self.county.root).log("柳河村", row)
+        return [(version["kind"], version["reason"]) for version in row_history["versions"][1:]]
 
     def remove(self) -> None:
         (self.county.root / SEPTEMBER).unlink()
@@ -79,7 +79,7 @@ def test_two_clerks_keep_their_reasons(county: Edited, commands: tuple[str, ...]
     county.git(*commands)
 
     reasons = [{"多记了"}, {"抄反了"}] if is_published_between else [{"抄反了", "多记了"}]
-    assert county.reasons() == [(one, False) for one in reasons]
+    assert county.reasons() == [(reason, False) for reason in reasons]
     assert county.logged("清运费") == [("changed", "抄反了")]
     assert county.logged("修渠") == [("changed", "多记了")]
 
@@ -117,7 +117,7 @@ def test_the_log_has_a_slip_but_not_the_opening_that_followed_its_mend(county: E
         county.edit(old, new)
 
     (row,) = open_county(county.county.root).log("柳河村")
-    assert [one["cells"]["支出"][1] for one in row["versions"]] == ["850.00", "58O", "580.00"]
+    assert [version["cells"]["支出"][1] for version in row["versions"]] == ["850.00", "58O", "580.00"]
 
 
 def test_the_right_ledger_says_nothing_of_the_misfiled_one_before_it(county: Edited):

@@ -97,18 +97,18 @@ def assert_totals(site: Path, merged: Collection[Batch]) -> None:
         schemes[batch.village, batch.scheme].append(batch)
     for (village, scheme), batches in schemes.items():
         page = SchemePage(site, village, scheme)
-        quarters = [[one for one in batches if last - 3 < one.month <= last] for last in (12, 9, 6, 3)]
+        quarters = [[batch for batch in batches if last - 3 < batch.month <= last] for last in (12, 9, 6, 3)]
         assert page.batches == {batch.address: batch.total for batch in batches}
         # A sum that would only repeat another figure on the page is left out.
         assert page.year == (sums_of(batches) if len(batches) > 1 else [])
-        assert page.quarters == [sums_of(own) for own in quarters if 1 < len(own) < len(batches)]
+        assert page.quarters == [sums_of(quarter) for quarter in quarters if 1 < len(quarter) < len(batches)]
 
 
 def assert_names_only_on(on_display: Iterable[Batch], files: Mapping[str, bytes]) -> None:
     """Assert that every name is in a file at the address of an open list that has this name."""
     for path, names in names_by_file(files).items():
-        own = (batch.public_names for batch in on_display if f"{batch.address}/" in path)
-        assert names <= next(own, set()), path
+        public_names = (batch.public_names for batch in on_display if f"{batch.address}/" in path)
+        assert names <= next(public_names, set()), path
 
 
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[1:]))

@@ -18,15 +18,15 @@ SEPTEMBER = f"{HEAD}001,2026-09-03,记-001,付路灯电费,村委会,银行,水�
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def saved_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     county = ShownCounty(tmp_path_factory.mktemp("reports"))
     county.begin()
     return county.root.parent
 
 
 @pytest.fixture
-def county(made: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(made, tmp_path)
+def county(saved_county: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(saved_county, tmp_path)
     return ShownCounty(tmp_path)
 
 
@@ -47,8 +47,8 @@ def test_a_merge_that_puts_an_old_version_back_is_by_its_pusher(tmp_path: Path, 
     repo = Repo(tmp_path / "county")
     first, old = commit(repo, "a.csv", "3000"), commit(repo, "a.csv", "300")
     side = repo.git("commit-tree", "-m", "空", "-p", first, f"{first}^{{tree}}").strip()
-    one, other = (old, side)[::order]
-    new = repo.git("commit-tree", "-m", "合", "-p", one, "-p", other, f"{first}^{{tree}}").strip()
+    first_side, other = (old, side)[::order]
+    new = repo.git("commit-tree", "-m", "合", "-p", first_side, "-p", other, f"{first}^{{tree}}").strip()
 
     assert authors_by_path(repo.root, old, new, [Push(old, new, "c2")]) == {"a.csv": {"account:c2"}}
 
@@ -64,7 +64,9 @@ def test_a_key_that_only_fixes_a_version_which_was_held_back_is_not_named(county
     commit(Repo(county.root), AUGUST, text, *signed)
     county.publish()
 
-    assert [one["author"] for one in county.corrections() if one["kind"] == "改动"] == [""]
+    assert [correction["author"] for correction in county.corrections() if correction["kind"] == "改动"] == [
+        ""
+    ]
 
 
 def test_a_book_that_goes_to_another_entity_counts_with_its_closing_balance(county: ShownCounty):
@@ -90,11 +92,11 @@ def test_a_month_that_a_purge_drops_has_an_unknown_amount_and_the_purge_s_signer
     key = county.root.parent / "key"
     county.write("site_config/allowed_signers", f"admin {key_at(key)[0]}")
     county.commit()
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", key)
-    county.run("privacy", "purge", "--file", AUGUST, *told, "--yes")
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", key)
+    county.run("privacy", "purge", "--file", AUGUST, *purge_options, "--yes")
     county.publish()
 
-    (gone,) = (one for one in county.corrections() if one["kind"] == "整份撤下")
+    (gone,) = (correction for correction in county.corrections() if correction["kind"] == "整份撤下")
 
     assert (gone["author"], gone["reason"]) == ("钥匙 admin 签名", "误写姓名")
     report = county.run("diff", "--corrections", "2026-01-01", "2099-12-31")

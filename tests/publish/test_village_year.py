@@ -29,11 +29,13 @@ def assert_shows(site: Path, model: Model) -> None:
         assert page == model.pages[month], month
     assert served.downloads(site) == {(month, tuple(page.rows)) for month, page in model.pages.items()}
     for village in VILLAGES:
-        own = {month: page for month, page in model.pages.items() if month.village == village}
-        closings = [(month, page.balances[-1], page.behind) for month, page in own.items() if page.balances]
+        village_pages = {month: page for month, page in model.pages.items() if month.village == village}
+        closings = [
+            (month, page.balances[-1], page.behind) for month, page in village_pages.items() if page.balances
+        ]
         home = served.home_balance(site, village)
         # Where the newest month has no balance, the home page may give the last that is known, or none.
-        assert home == max(closings, default=None) or not (home or own[max(own)].balances)
+        assert home == max(closings, default=None) or not (home or village_pages[max(village_pages)].balances)
 
 
 class Reader:

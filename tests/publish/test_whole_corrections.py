@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def saved_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
     county = ShownCounty(tmp_path_factory.mktemp("whole"))
     county.begin()
     county.edit(AUGUST, "维修水渠", "付赵德柱押金（元）：3000")
@@ -26,8 +26,8 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def county(made: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(made, tmp_path)
+def county(saved_county: Path, tmp_path: Path) -> ShownCounty:
+    copy_whole(saved_county, tmp_path)
     return ShownCounty(tmp_path)
 
 
@@ -55,7 +55,7 @@ def test_an_account_that_pushed_while_its_village_was_kept_is_named(tmp_path: Pa
     county.git("mv", misnamed, other)
     push("second")
 
-    assert [one["author"] for one in county.corrections()] == ["账号 first 推送"]
+    assert [correction["author"] for correction in county.corrections()] == ["账号 first 推送"]
     (tmp_path / "name").write_text("first", "utf-8")
     why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
     done = cunwu("privacy", "purge", "--value-from", tmp_path / "name", *why, cwd=county.root)
@@ -72,7 +72,9 @@ def test_an_amount_is_unknown_once_a_figure_in_a_text_differs(county: ShownCount
     county.edit(AUGUST, "：3000", text)
     county.commit()
 
-    assert [one["is_money_known"] for one in county.corrections() if not one["is_published"]] == [is_known]
+    assert [
+        correction["is_money_known"] for correction in county.corrections() if not correction["is_published"]
+    ] == [is_known]
 
 
 @pytest.mark.parametrize(("figure", "has_more"), [("8000", True), ("3000", False)])
@@ -106,13 +108,13 @@ def test_a_correction_whose_only_difference_is_erased_stays(county: ShownCounty)
     county.publish()
     county.commit()
     names.write_text("赵德柱\n郑小龙\n", "utf-8")
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", key)
-    county.run("privacy", "purge", "--value-from", names, *told, "--yes")
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", key)
+    county.run("privacy", "purge", "--value-from", names, *purge_options, "--yes")
     county.publish()
 
     page = county.served("corrections/index.html")
 
-    assert [one["kind"] for one in county.corrections()].count("改动") == 2
+    assert [correction["kind"] for correction in county.corrections()].count("改动") == 2
     assert page.count("改动的地方后来作为个人信息清除了") == 1
     assert "赵德柱" not in page
     assert "郑小龙" not in page
@@ -123,11 +125,22 @@ def test_a_name_in_the_reason_of_an_earlier_purge_is_reported_to_stay(county: Sh
     key, names = county.root.parent / "key", county.root.parent / "names"
     county.write("site_config/allowed_signers", f"admin {key_at(key)[0]}")
     county.edit(AUGUST, "押金", "郑小龙押金")
-    told = ("privacy", "purge", "--kind", "name", "--role", "县管理员", "--key", key, "--value-from", names)
+    purge_arguments = (
+        "privacy",
+        "purge",
+        "--kind",
+        "name",
+        "--role",
+        "县管理员",
+        "--key",
+        key,
+        "--value-from",
+        names,
+    )
     for name, reason in (("赵德柱", "郑小龙误写"), ("郑小龙", "误写姓名")):
         county.commit()
         names.write_text(name, "utf-8")
-        done = cunwu(*told, "--reason", reason, "--yes", cwd=county.root)
+        done = cunwu(*purge_arguments, "--reason", reason, "--yes", cwd=county.root)
 
     assert "再清除也去不掉" in done.stderr
     assert "写法不同" not in done.stderr
@@ -139,7 +152,7 @@ def test_a_record_that_is_edited_while_its_village_moves_is_not_called_withdrawn
     county.edit(AUGUST, "1000.00", "1001.00")
     county.git("mv", VILLAGE, "content/yunxi/qingshi")
 
-    said = county.publish()
+    output = county.publish()
 
     assert "1,001.00" in county.served("finance/2026-08/index.html")
-    assert "撤下了" not in said
+    assert "撤下了" not in output

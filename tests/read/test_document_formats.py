@@ -95,7 +95,7 @@ def test_names_and_addresses_are_no_rules():
     _head, parts, findings = read("village_rules", "yaml", "条款: [扫路。]\n起草: 甲春\n住址: 东头第三家。")
 
     assert parts["条款"].texts["内容"] == ["扫路。"]
-    assert [one.code for one in findings] == ["extra-unshown"]
+    assert [finding.code for finding in findings] == ["extra-unshown"]
 
 
 def test_front_matter_displaces_no_line_of_the_text():
@@ -151,7 +151,8 @@ def test_headings_numbers_and_points_keep_their_place(suffix: str, text: str, sh
 
     assert findings == []
     assert [
-        "|".join(filter(None, (*one.opens, one.label, one.title, *one.texts))) for one in articles
+        "|".join(filter(None, (*article.opens, article.label, article.title, *article.texts)))
+        for article in articles
     ] == shown
 
 

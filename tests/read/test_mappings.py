@@ -57,7 +57,7 @@ def random_months(random: Random) -> tuple[list[str], list[tuple[Decimal, ...]]]
         lines = [header, *([str(row.get(name, "")) for name in columns] for row in rows)]
         texts.append("".join(separator.join(line) + "\n" for line in lines))
         truths.append(
-            tuple(sum((abs(one) for one in flows if one * sign > 0), Decimal(0)) for sign in (1, -1))
+            tuple(sum((abs(flow) for flow in flows if flow * sign > 0), Decimal(0)) for sign in (1, -1))
         )
     return texts, truths
 
@@ -80,7 +80,7 @@ def test_one_refund_does_not_decide_the_direction(config: CountyConfig):
     (ledger,) = ledgers(config, PAYMENTS)
 
     assert errors(ledger) == ["mapping-proposed"]
-    assert [one.totals for one in proposals_for(ledger, {})] == [(0, 285), (345, 60)]
+    assert [proposal.totals for proposal in proposals_for(ledger, {})] == [(0, 285), (345, 60)]
 
 
 @pytest.mark.parametrize(
@@ -92,8 +92,12 @@ def test_one_refund_does_not_decide_the_direction(config: CountyConfig):
     ],
 )
 def test_without_a_balance_the_clerk_chooses_between_in_and_out(config: CountyConfig, text: str):
-    proposals = [one for one in proposals_for(ledgers(config, text)[0], {}) if not one.mapping.optional]
-    files = [mappings_text({"finance": [one.mapping]}, config.catalogue.versions) for one in proposals]
+    proposals = [
+        proposal for proposal in proposals_for(ledgers(config, text)[0], {}) if not proposal.mapping.optional
+    ]
+    files = [
+        mappings_text({"finance": [proposal.mapping]}, config.catalogue.versions) for proposal in proposals
+    ]
 
     assert sorted(totals(ledgers(config, text, saved=saved)[0]) for saved in files) == [(7, 10), (10, 7)]
 
@@ -115,7 +119,7 @@ def listing(header: str, *figures: str) -> str:
 def test_a_reading_that_is_mostly_refunds_comes_last(config: CountyConfig, amounts, expected):
     (ledger,) = ledgers(config, listing("aa", *amounts))
 
-    assert [one.totals for one in proposals_for(ledger, {})] == expected
+    assert [proposal.totals for proposal in proposals_for(ledger, {})] == expected
 
 
 @pytest.mark.parametrize("references", ["1 2 3", "770800 770950 770812", "0042 0977 0310"])
@@ -123,7 +127,7 @@ def test_a_reading_that_adds_up_references_comes_last(config: CountyConfig, refe
     rows = map(",".join, zip(references.split(), ["300", "450", "600"], strict=True))
     (ledger,) = ledgers(config, listing("aa,bb", *rows))
 
-    assert [one.totals for one in proposals_for(ledger, {})][:2] == [(0, 1350), (1350, 0)]
+    assert [proposal.totals for proposal in proposals_for(ledger, {})][:2] == [(0, 1350), (1350, 0)]
 
 
 @pytest.mark.parametrize(
@@ -143,7 +147,7 @@ def test_a_balance_that_no_amounts_explain_is_proposed_as_the_amount(config: Cou
 def test_a_balance_that_the_amounts_explain_is_never_proposed_as_the_amount(config: CountyConfig):
     (ledger,) = ledgers(config, listing("aa,Net", "960,1960", "-1340,620", "-398,222"))
 
-    assert [one.totals for one in proposals_for(ledger, {})] == [(960, 1738)]
+    assert [proposal.totals for proposal in proposals_for(ledger, {})] == [(960, 1738)]
 
 
 def test_an_opening_balance_settles_the_signs_for_later_months_too(config: CountyConfig):
@@ -256,14 +260,16 @@ def test_a_column_that_may_name_people_is_not_offered_as_the_description(config:
 def test_the_first_proposal_publishes_no_names_whatever_their_heading(config: CountyConfig, name: str):
     (ledger,) = ledgers(config, f"date,aa,income,expense\n2026-10-02,{name},300,\n")
 
-    choices = [(one.mapping.columns["aa"], one.may_publish_names) for one in proposals_for(ledger, {})]
+    choices = [
+        (proposal.mapping.columns["aa"], proposal.may_publish_names) for proposal in proposals_for(ledger, {})
+    ]
     assert choices == [("", False), ("摘要", True)]
 
 
 def test_a_proposal_that_leaves_entries_undescribed_comes_last(config: CountyConfig):
     text = "date,aa,bb,income,expense\n2026-10-02,A much longer text,A tin,,30\n2026-10-03,,A fee,7,\n"
 
-    assert [one.mapping.optional for one in proposals_for(ledgers(config, text)[0], {})] == [
+    assert [proposal.mapping.optional for proposal in proposals_for(ledgers(config, text)[0], {})] == [
         (),
         ("description",),
     ]
@@ -295,5 +301,7 @@ def test_a_doubtful_row_of_a_mapped_table_is_confirmed_as_the_question_says(conf
     text = "aa,bb,cc,remarks\n" + rows.format(",", ",[separate entry]")
     (answered,) = ledgers(config, text, saved=saved + mapping.format(", remarks"))
 
-    assert ["mappings.yaml" in one.hint for one in asked.findings if one.code == "row-doubt"] == [True]
+    assert ["mappings.yaml" in finding.hint for finding in asked.findings if finding.code == "row-doubt"] == [
+        True
+    ]
     assert totals(answered) == (1355, 54)

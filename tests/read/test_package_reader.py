@@ -120,9 +120,9 @@ def test_one_odd_cell_is_never_a_traceback(file: str, row: int, column: int, cel
 shapes = st.recursive(
     st.sampled_from(["", "~", "甲", "'12'", "2026-02-20", "!x 1", "&a 1", "*a", "'NaN'"]),
     lambda inner: (
-        st.lists(inner, max_size=3).map(lambda found: "[" + ", ".join(found) + "]")
+        st.lists(inner, max_size=3).map(lambda items: "[" + ", ".join(items) + "]")
         | st.dictionaries(st.sampled_from(["轮次", "职务", "应选", "甲", "得票"]), inner, max_size=3).map(
-            lambda found: "{" + ", ".join(f"{key}: {value}" for key, value in found.items()) + "}"
+            lambda pairs: "{" + ", ".join(f"{key}: {value}" for key, value in pairs.items()) + "}"
         )
     ),
     max_leaves=8,

@@ -21,7 +21,7 @@ def rows(text: str, part: str, *columns: str, name: str = "2026.csv"):
 
 
 def codes(text: str, name: str = "2026.csv") -> list[str]:
-    return [one.code for one in read(text, name)[2]]
+    return [finding.code for finding in read(text, name)[2]]
 
 
 @pytest.mark.parametrize(
@@ -239,7 +239,9 @@ def test_an_unreadable_tally_gets_one_message(text: str, code: str):
     ],
 )
 def test_a_column_whose_figures_suggest_a_count_is_questioned(text: str, names: str):
-    assert [(one.code, one.facts["names"]) for one in read(text)[2]] == [("candidate-column", names)]
+    assert [(finding.code, finding.facts["names"]) for finding in read(text)[2]] == [
+        ("candidate-column", names)
+    ]
 
 
 @pytest.mark.parametrize("heading", ["Cy (elected)", "Cy（当选）"])

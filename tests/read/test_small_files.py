@@ -64,10 +64,10 @@ def test_a_seal_is_read_as_it_was_written_whatever_its_groups_are_called():
 )
 def test_a_seal_that_was_tampered_with_is_reported_and_never_read(was: str, now: str):
     assert was in SEAL
-    found = read_commitment(SEAL.replace(was, now).encode(), "a.sealed.yaml")
+    finding = read_commitment(SEAL.replace(was, now).encode(), "a.sealed.yaml")
 
-    assert isinstance(found, Finding)
-    assert found.code == "seal-form"
+    assert isinstance(finding, Finding)
+    assert finding.code == "seal-form"
 
 
 @pytest.mark.parametrize(

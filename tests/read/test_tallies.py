@@ -109,7 +109,9 @@ def test_unknown_columns_that_add_up_to_the_votes_are_left_out_with_a_warning():
     _head, parts, findings = read(text)
 
     assert parts["候选人"].keys(COLUMNS) == candidates(TALLY)
-    assert [(one.code, one.facts["names"]) for one in findings] == [("extra-unshown", "东片、西片")]
+    assert [(finding.code, finding.facts["names"]) for finding in findings] == [
+        ("extra-unshown", "东片、西片")
+    ]
 
 
 def test_leaders_of_several_groups_keep_their_groups():
@@ -201,7 +203,7 @@ def test_counts_of_single_posts_are_quoted():
     ],
 )
 def test_a_row_that_cannot_be_read_is_reported_at_its_line(suffix: str, text: str, line: int, code: str):
-    assert [(one.place.line, one.code) for one in read(text, suffix)[2]] == [(line, code)]
+    assert [(finding.place.line, finding.code) for finding in read(text, suffix)[2]] == [(line, code)]
 
 
 @pytest.mark.parametrize("row", [">>>>>>> main", ",合计,600,"])
@@ -209,7 +211,9 @@ def test_a_published_tally_keeps_its_rows_and_gets_a_note(row: str):
     _head, parts, findings = read(f"{TALLY}{row}\n", reader=read_published_document)
 
     assert parts["候选人"].keys(("姓名", "得票")) == [("甲春", 421), ("乙夏", 251)]
-    assert [(one.place.line, one.code, one.is_error) for one in findings] == [(4, "shown-error", False)]
+    assert [(finding.place.line, finding.code, finding.is_error) for finding in findings] == [
+        (4, "shown-error", False)
+    ]
 
 
 @pytest.mark.parametrize(
@@ -223,8 +227,8 @@ def test_a_published_text_that_contains_a_conflict_marker_is_unchanged(suffix: s
     _head, parts, findings = read(text, suffix, reader=read_published_document)
 
     assert parts["候选人"].texts["备注"][0].split() == ["晴", ">>>>>>>", "雨"]
-    assert [one.code for one in findings] == ["shown-error"]
-    assert [one.code for one in read(text, suffix)[2]] == ["row-unmerged"]
+    assert [finding.code for finding in findings] == ["shown-error"]
+    assert [finding.code for finding in read(text, suffix)[2]] == ["row-unmerged"]
 
 
 @pytest.mark.parametrize("gap", [",,,\n" * 3000, "," * 300], ids=["rows", "columns"])
@@ -500,7 +504,7 @@ def test_votes_by_polling_station_are_added(text: str):
     ],
 )
 def test_votes_are_not_added_if_the_sum_might_be_false(text: str, code: str):
-    assert code in [one.code for one in read(text)[2]]
+    assert code in [finding.code for finding in read(text)[2]]
 
 
 def test_the_count_of_one_station_is_not_the_count_of_the_election():
@@ -530,16 +534,16 @@ def test_a_date_is_read_in_the_only_order_that_fits(stem: str, written: str, day
 def test_a_date_with_two_readings_is_refused():
     findings = read("date: 05/09/2026\ncandidates: {Ann: 30}\n", "yaml")[2]
 
-    assert [(one.place.column, one.is_error) for one in findings] == [("选举日", True)]
+    assert [(finding.place.column, finding.is_error) for finding in findings] == [("选举日", True)]
 
 
 def test_a_party_in_a_tally_is_left_off_the_page():
-    assert [one.code for one in read("Candidate,Party,Votes\nAnn,Green,30\n")[2]] == ["extra-unshown"]
+    assert [finding.code for finding in read("Candidate,Party,Votes\nAnn,Green,30\n")[2]] == ["extra-unshown"]
 
 
 @pytest.mark.parametrize("header", ["Name,Station 1,Station 2,Total", "姓名,第一投票站,流动票箱,得票合计"])
 @pytest.mark.parametrize(
-    ("rows", "found"),
+    ("rows", "expected"),
     [
         ("Bob,20,80,900", [(3, "station-sum")]),
         ("Bob,2O,80,100\nTotal,50,110,160", [(3, "station-count")]),
@@ -547,10 +551,10 @@ def test_a_party_in_a_tally_is_left_off_the_page():
         ("Bob,20,80,100\nTotal,51,109,160", [(4, "total-wrong"), (4, "total-wrong")]),
     ],
 )
-def test_stations_are_checked_across_and_down(header: str, rows: str, found: list[tuple[int, str]]):
+def test_stations_are_checked_across_and_down(header: str, rows: str, expected: list[tuple[int, str]]):
     text = f"{header}\nAnn,30,30,60\n{rows}\n"
 
-    assert [(one.place.line, one.code) for one in read(text)[2]] == found
+    assert [(finding.place.line, finding.code) for finding in read(text)[2]] == expected
     assert read(text, reader=read_published_document) is not None
 
 

@@ -50,7 +50,7 @@ def test_a_cell_must_match_one_alternative_as_a_whole(item: DisclosureItem, cell
     _table, findings = read_csv(table(cell), FILE, TableReader(item.schema))
 
     expected = [] if is_valid else [(2, "meter", "cell-pattern")]
-    assert [(one.place.line, one.place.column, one.code) for one in findings] == expected
+    assert [(finding.place.line, finding.place.column, finding.code) for finding in findings] == expected
 
 
 def test_a_published_table_keeps_a_cell_that_matches_in_part_with_a_warning(item: DisclosureItem):
@@ -59,7 +59,7 @@ def test_a_published_table_keeps_a_cell_that_matches_in_part_with_a_warning(item
     shown, notes = read_as_shown(table("A123456-old"), FILE, TableReader(item.schema), village)
 
     assert list(shown.column("meter")) == ["A123456-old", "B12345"]
-    assert [(one.place.line, one.code, one.is_error) for one in notes] == [(2, "shown-error", False)]
+    assert [(note.place.line, note.code, note.is_error) for note in notes] == [(2, "shown-error", False)]
 
 
 def test_a_cell_that_no_version_accepted_is_not_excused(item: DisclosureItem):
@@ -73,5 +73,5 @@ def test_a_published_document_keeps_such_a_value_too(item: DisclosureItem):
 
     head, _parts, notes = read_published_document(*arguments)
 
-    assert [one.code for one in read_document(*arguments)[2]] == ["cell-pattern"]
-    assert (list(head.column("meter")), [one.code for one in notes]) == (["A123456-old"], ["shown-error"])
+    assert [finding.code for finding in read_document(*arguments)[2]] == ["cell-pattern"]
+    assert (list(head.column("meter")), [note.code for note in notes]) == (["A123456-old"], ["shown-error"])

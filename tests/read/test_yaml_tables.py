@@ -33,12 +33,16 @@ def root(tmp_path: Path) -> Path:
 
 def ledgers(root: Path) -> dict[str, Resource]:
     package = verdict_on(root).checked_villages["xi"].package
-    return {one.path.rpartition("/")[2]: one for one in package.of_item("finance")}
+    return {resource.path.rpartition("/")[2]: resource for resource in package.of_item("finance")}
 
 
 def errors(root: Path) -> list[tuple[str, int | None, str]]:
-    found = (one for one in verdict_on(root).findings if one.is_error and "publication" not in one.code)
-    return [(one.place.file.rpartition("/")[2], one.place.line, one.code) for one in found]
+    errors = (
+        finding
+        for finding in verdict_on(root).findings
+        if finding.is_error and "publication" not in finding.code
+    )
+    return [(error.place.file.rpartition("/")[2], error.place.line, error.code) for error in errors]
 
 
 @pytest.mark.parametrize("text", [ENTRY, f"entries:\n  {ENTRY}", f"\ufeff---\r\n{ENTRY}", f"[{ENTRY[2:]}]"])
@@ -272,7 +276,10 @@ def test_a_yaml_file_is_not_counted_beside_its_csv_copy(root: Path, csv_name: st
     path = (root / FINANCE / "2026-02.csv").rename(root / FINANCE / csv_name)
     written(root, f"{FINANCE}/{yaml_name}", converted(path.read_text("utf-8")))
 
-    assert [name for name, one in ledgers(root).items() if not one.is_held_back] == ["2026-01.csv", csv_name]
+    assert [name for name, ledger in ledgers(root).items() if not ledger.is_held_back] == [
+        "2026-01.csv",
+        csv_name,
+    ]
     assert [name for name, _line, _code in errors(root)] == [yaml_name]
 
 
@@ -325,7 +332,7 @@ def test_a_groups_csv_file_is_a_further_book_beside_the_villages_yaml_file(root:
     )
 
     assert errors(root) == []
-    assert {file: bool(one.slug) for file, one in ledgers(root).items()} == {
+    assert {file: bool(ledger.slug) for file, ledger in ledgers(root).items()} == {
         name: False,
         "2026-03 group 2.csv": True,
     }

@@ -32,15 +32,15 @@ def summaries(books):
 
 
 def test_every_village_has_a_row_in_order_of_folder_and_offices_have_none(summaries):
-    found = board(summaries)
+    page = board(summaries)
 
-    assert [row[0] for row in found.rows()][:4] == ["河心社区", "石桥村", "青石村", "竹园村"]
-    assert found.texts("caption") == ["共 4 个村和社区", "共 7 条，全部列出"]
+    assert [row[0] for row in page.rows()][:4] == ["河心社区", "石桥村", "青石村", "竹园村"]
+    assert page.texts("caption") == ["共 4 个村和社区", "共 7 条，全部列出"]
 
 
 def test_the_counts_of_a_village_are_those_of_its_duties(summaries):
-    found = board(summaries)
-    head, rows = found.texts("th"), {row[0]: row for row in found.rows()[:4]}
+    page = board(summaries)
+    head, rows = page.texts("th"), {row[0]: row for row in page.rows()[:4]}
     counts = {name: dict(zip(head, row, strict=False)) for name, row in rows.items()}
 
     assert counts["竹园村"] == {
@@ -107,10 +107,10 @@ def test_the_board_names_a_village_that_lacks_what_has_no_deadline():
 def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(summaries):
     renderer = Renderer(ROOT / "site_config" / "theme")
     page = draw_audit(TOWNSHIPS, summaries, AS_OF, renderer, {"finance": "财务收支"}).pages[1]
-    found = Parsed(page.content)
+    parsed = Parsed(page.content)
 
-    column = found.texts("th").index("财务收支")
-    assert {row[0]: row[column] for row in found.rows()} == {
+    column = parsed.texts("th").index("财务收支")
+    assert {row[0]: row[column] for row in parsed.rows()} == {
         "河心社区": "2026年9月 已公开",
         "石桥村": "2026年9月 按时公开",
         "青石村": "2026年9月 按时公开",

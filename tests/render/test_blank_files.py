@@ -19,8 +19,8 @@ CATALOGUE = sample_config().catalogue
 ITEMS = [
     *(
         (f"{item.name} {item.valid_from or ''}".strip(), item)
-        for found in CATALOGUE.versions.values()
-        for item in found
+        for versions in CATALOGUE.versions.values()
+        for item in versions
     ),
     (CATALOGUE.register.name, CATALOGUE.register),
 ]
@@ -55,7 +55,7 @@ def test_a_form_filled_with_the_examples_of_its_schema_is_read_without_findings(
     head, parts = TableReader(item.schema), {part: TableReader(schema) for part, schema in item.parts.items()}
     if item.is_document:
         table, tables, findings = read_document(filled_outline(item).encode(), "form.yaml", head, parts)
-        assert [len(found) for found in tables.values()] == [1] * len(parts)
+        assert [len(table) for table in tables.values()] == [1] * len(parts)
     else:
         table, findings = read_csv(filled_table(item, blank_form(item)).encode(), "form.csv", head)
 
@@ -64,7 +64,7 @@ def test_a_form_filled_with_the_examples_of_its_schema_is_read_without_findings(
 
 
 def test_the_short_form_of_every_table_is_read_without_findings():
-    found = [
+    findings = [
         (name, finding.code)
         for name, item in ITEMS
         if not item.is_document
@@ -73,7 +73,7 @@ def test_the_short_form_of_every_table_is_read_without_findings():
         )[1]
     ]
 
-    assert found == []
+    assert findings == []
 
 
 @pytest.mark.parametrize(("name", "item"), ITEMS, ids=[name for name, _item in ITEMS])
@@ -87,10 +87,10 @@ def test_every_field_that_must_be_filled_has_an_example(name: str, item: Disclos
 def test_a_form_has_every_field_that_a_file_must_have_once_and_in_order(name: str, item: DisclosureItem):
     form = blank_form(item)
     if item.is_document:
-        found = [match["name"] for line in form.splitlines() if (match := _BLANK.match(line))]
+        names = [match["name"] for line in form.splitlines() if (match := _BLANK.match(line))]
     else:
-        found = form.strip("\n").split(",")
+        names = form.strip("\n").split(",")
 
     schemas = (item.schema, *item.parts.values())
     fields = [field for schema in schemas for field in schema.fields]
-    assert found == [field.name for field in fields if item.is_document or not field.is_optional]
+    assert names == [field.name for field in fields if item.is_document or not field.is_optional]

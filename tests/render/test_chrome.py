@@ -38,8 +38,10 @@ def shell(config: CountyConfig) -> PageRenderer:
 
 def kinds(site: Site) -> list[Page]:
     """Return the first page of each section of a site, and of each depth in it."""
-    found = {(page.section, page.url.count("/"), page.is_passing): page for page in reversed(site.pages)}
-    return list(found.values())
+    pages_by_kind = {
+        (page.section, page.url.count("/"), page.is_passing): page for page in reversed(site.pages)
+    }
+    return list(pages_by_kind.values())
 
 
 @pytest.mark.soak
@@ -56,6 +58,6 @@ def test_every_kind_of_page_is_filled_as_material_prints_it_whole(
 def test_the_frame_around_a_page_is_small(sites: dict[str, Site], shell: PageRenderer, slug: str):
     for page in sites[slug].pages:
         html = shell.render(sites[slug], page)
-        own = page.content + page.description * html.count('description" content=')
-        assert len(html.encode()) - len(own.encode()) < MOST[slug], page.url
+        own_text = page.content + page.description * html.count('description" content=')
+        assert len(html.encode()) - len(own_text.encode()) < MOST[slug], page.url
         assert re.search(r"^[ \t]", html.replace(page.content, ""), re.MULTILINE) is None, page.url

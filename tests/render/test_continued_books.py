@@ -41,7 +41,7 @@ def test_only_the_difference_is_told_also_a_month_later(county, before: str, aft
 
     _first, second, third = data.items["finance"]
     for ledger in (second, third):
-        assert [one.code for one in ledger.findings] == ["balance-regrouped"] * bool(lack)
+        assert [finding.code for finding in ledger.findings] == ["balance-regrouped"] * bool(lack)
         assert remarks_on(data, [ledger]) == [f"和前面的账接不上，照前面的算，结余应{lack} 元。"] * bool(lack)
         assert is_complete(data, [ledger])
         assert not ledger.is_held_back
@@ -51,7 +51,7 @@ def test_only_the_difference_is_told_also_a_month_later(county, before: str, aft
 def test_a_new_book_beside_a_divided_one_is_not_a_difference(county):
     data = village(county, "余额;4800", ENTITIES)
 
-    assert [(one.place.line, one.code) for one in data.items["finance"][1].findings] == [
+    assert [(finding.place.line, finding.code) for finding in data.items["finance"][1].findings] == [
         (3, "balance-unknown")
     ]
     parts = entity_parts(list(data.summaries.values()))
@@ -60,9 +60,9 @@ def test_a_new_book_beside_a_divided_one_is_not_a_difference(county):
 
 def test_accounts_may_be_merged_but_another_ledger_with_other_money_continues_none():
     closed = {("", ("银行",)): Decimal(50), ("", ("现金",)): Decimal(8)}
-    own, other = ("", ("未分",)), ("mill", ("未分",))
+    main_book, other = ("", ("未分",)), ("mill", ("未分",))
 
-    assert list(continued_books(closed, {own: Decimal(58)}, ["未分"])) == [([*closed], [own])]
+    assert list(continued_books(closed, {main_book: Decimal(58)}, ["未分"])) == [([*closed], [main_book])]
     assert not list(continued_books(closed, {other: Decimal(7)}, ["未分"]))
 
 

@@ -26,7 +26,9 @@ THEME = "site_config/theme"
 def village(books: dict[str, VillageData]) -> VillageData:
     """Return Qingshi with one record of each layout, and one list of persons."""
     checked = books["qingshi"].checked_village
-    by_layout = {(one.item.layout, one.item.is_private): one for one in checked.package.resources}
+    by_layout = {
+        (resource.item.layout, resource.item.is_private): resource for resource in checked.package.resources
+    }
     package = replace(checked.package, resources=tuple(by_layout.values()))
     return replace(books["qingshi"], checked_village=checked._replace(package=package))
 

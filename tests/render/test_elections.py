@@ -31,7 +31,8 @@ def vote(
     county: SmallCounty, *candidates: str, more: str = "", kind: str = "换届", day: str = "2026-04-18"
 ) -> None:
     rows = "".join(
-        "- {{职务: {}, 姓名: {}, 得票: 60, 结果: {}}}\n".format(*one.split()) for one in candidates
+        "- {{职务: {}, 姓名: {}, 得票: 60, 结果: {}}}\n".format(*candidate.split())
+        for candidate in candidates
     )
     county.put(f"election/{day}.yaml", f"名称: 选举\n类型: {kind}\n选举日: {day}\n{more}候选人:\n{rows}")
 
@@ -51,17 +52,17 @@ def test_a_short_form_names_the_head_first_and_draws_no_line_that_it_cannot_know
 
 
 @pytest.mark.parametrize(
-    ("candidates", "seats", "said"),
+    ("candidates", "seats", "expected"),
     [
         (TEAM[1:], SEATS, "2人当选：主任甲春，委员丙秋。委员空缺1人。"),
         (TEAM[1:], "应选总数: 3\n", "2人当选：主任甲春，委员丙秋。空缺1人。"),
         (("主任 甲春 未当选",), SEATS, "没有人当选。主任空缺1人。"),
     ],
 )
-def test_empty_seats_are_told(county: SmallCounty, candidates: tuple[str, ...], seats: str, said: str):
+def test_empty_seats_are_told(county: SmallCounty, candidates: tuple[str, ...], seats: str, expected: str):
     vote(county, *candidates, more=seats)
 
-    assert lead(county) == f"2026年4月18日换届，{said}"
+    assert lead(county) == f"2026年4月18日换届，{expected}"
 
 
 def test_a_vacancy_without_a_post_has_no_colon_in_english(county: SmallCounty):
@@ -72,7 +73,7 @@ def test_a_vacancy_without_a_post_has_no_colon_in_english(county: SmallCounty):
 
 
 @pytest.mark.parametrize(
-    ("winner", "left", "said"),
+    ("winner", "left", "expected"),
     [
         ("委员 丁冬", "离任人: 乙夏\n", "截至2026年9月5日在任：主任甲春，委员丙秋、丁冬。"),
         (
@@ -85,12 +86,12 @@ def test_a_vacancy_without_a_post_has_no_colon_in_english(county: SmallCounty):
     ],
 )
 def test_a_by_election_replaces_only_whom_the_fields_show(
-    county: SmallCounty, winner: str, left: str, said: str
+    county: SmallCounty, winner: str, left: str, expected: str
 ):
     vote(county, *TEAM, more=SEATS)
     vote(county, f"{winner} 当选", more=f"事由: 乙夏辞职\n{left}", kind="补选", day="2026-09-05")
 
-    assert lead(county) == said
+    assert lead(county) == expected
     assert (
         "2026年9月5日补选"
         in Parsed(page_at(county.site(), "election/2026-09-05/").content).texts("header")[0]
@@ -139,7 +140,9 @@ def test_a_later_vote_that_is_held_back_is_noted(county: SmallCounty):
 def test_blank_ballots_count_apart_or_among_the_valid(county: SmallCounty, valid: int, errors: list[str]):
     vote(county, *TEAM, more=f"参加投票: 100\n收回选票: 100\n有效票: {valid}\n废票: 2\n弃权票: 3\n")
 
-    assert [one.code for one in county.book().items["election"][0].findings if one.is_error] == errors
+    assert [
+        finding.code for finding in county.book().items["election"][0].findings if finding.is_error
+    ] == errors
 
 
 @pytest.mark.parametrize(
@@ -258,7 +261,7 @@ def test_a_title_that_names_no_other_body_is_the_committee_s(county: SmallCounty
 def test_deputies_have_one_name_in_tables_and_answers(county: SmallCounty, head: str, voters: str):
     county.put("election/2026-06-06.yaml", f"{head}\n应到代表: 42\n实到: 40\n候选人: {{甲春: 35}}\n")
 
-    (turnout,) = (one for one in item_answers(county.book(), "election") if one.name == "turnout")
+    (turnout,) = (answer for answer in item_answers(county.book(), "election") if answer.name == "turnout")
     page = page_at(county.site(), "election/2026-06-06/").content
 
     assert f"：{voters}42人，参加投票40人" in turnout.sentence.replace(" ", "")
@@ -327,7 +330,7 @@ def test_a_post_without_results_is_neither_vacant_nor_counted(county: SmallCount
 def test_a_candidate_without_a_result_for_one_post_is_not_said_to_have_lost(county: SmallCounty):
     county.put("election/2026-04-18.yaml", PARTLY_DECIDED)
 
-    names = [one.name for one in item_answers(county.book(), "election")]
+    names = [answer.name for answer in item_answers(county.book(), "election")]
 
     assert "elected" in names
     assert "lost" not in names
@@ -371,11 +374,11 @@ def test_holders_link_to_their_votes_and_the_tallies_mark_who_left(county: Small
 
     card = current_card(county.book(), "election")
 
-    assert [(one.text.replace(" ", ""), one.anchor) for one in card.seatings[1:]] == [
+    assert [(seating.text.replace(" ", ""), seating.anchor) for seating in card.seatings[1:]] == [
         ("2026年4月18日换届当选，60票", card.votes[1].anchors[1]),
         ("2026年9月5日补选当选，60票，接替乙夏", card.votes[0].anchors[0]),
     ]
-    assert [[office[3] for office in one.offices] for one in card.votes] == [[""], ["", "乙夏已离任。"]]
+    assert [[office[3] for office in vote.offices] for vote in card.votes] == [[""], ["", "乙夏已离任。"]]
 
 
 @pytest.mark.parametrize("tally", ["姓名,职务,得票\n丁冬,主任,50\n", "姓名,得票,结果\n丁冬,50,当选\n"])
@@ -422,7 +425,7 @@ def test_votes_are_limited_by_the_voters(
 
     (election,) = county.book().items["election"]
 
-    assert [one.code for one in election.findings] == codes
+    assert [finding.code for finding in election.findings] == codes
     assert public_warnings(election) == []
 
 
@@ -432,7 +435,11 @@ def test_a_post_without_seats_is_checked_beside_stated_seats(county: SmallCounty
 
     (election,) = county.book().items["election"]
 
-    assert [one.code for one in election.findings] == ["votes-beyond-winners", "elected-tie", "elected-tie"]
+    assert [finding.code for finding in election.findings] == [
+        "votes-beyond-winners",
+        "elected-tie",
+        "elected-tie",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -452,7 +459,9 @@ def test_an_unstated_round_is_not_called_the_first(county: SmallCounty):
     vote(county, *TEAM, more="登记选民: 110\n参加投票: 100\n废票: 1\n")
 
     assert "首次投票" not in page_at(county.site(), "election/2026-04-18/").content
-    assert not [one.name for one in item_answers(county.book(), "election") if "首次投票" in one.in_short]
+    assert not [
+        answer.name for answer in item_answers(county.book(), "election") if "首次投票" in answer.in_short
+    ]
 
 
 @pytest.mark.parametrize(
@@ -472,7 +481,7 @@ def test_an_unknown_post_may_be_another_name_for_a_known_one(
 
     team = current_team(county.book(), "election")
 
-    assert {one.winner.name for one in team.holders if one.is_current} == current
+    assert {holder.winner.name for holder in team.holders if holder.is_current} == current
 
 
 @pytest.mark.parametrize(
@@ -539,10 +548,10 @@ def test_a_record_without_candidates_is_not_said_to_lack_votes(county: SmallCoun
     ],
 )
 def test_a_row_of_another_village_is_an_error(county: SmallCounty, heading: str, places, lines: list[int]):
-    own = county.book().village.name
-    first, second = (place.format(own=own) for place in places)
+    village_name = county.book().village.name
+    first, second = (place.format(own=village_name) for place in places)
     county.put("election/2026-06-06.csv", f"{heading},姓名,得票\n{first},甲春,412\n{second},乙夏,455\n")
 
     (resource,) = county.book().checked_village.package.resources
 
-    assert [one.place.line for one in resource.findings if one.code == "title-village"] == lines
+    assert [finding.place.line for finding in resource.findings if finding.code == "title-village"] == lines

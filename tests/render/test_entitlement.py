@@ -136,7 +136,7 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
         "B1,基础养老金,居民,163,月,,,60,\nB2,基础养老金,居民,168,月,,,65,\n",
     )
     content = page_at(draw(open_village(load_config(county.root), "county")), "entitlement/").content
-    said = {}
+    sentences = {}
     with browser.new_context() as context:
         page = context.new_page()
         page.set_content(content)
@@ -144,13 +144,13 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
         page.add_script_tag(content=calculator_script().content.decode())
         for age in ("64", "66"):
             page.get_by_label("多少周岁？").fill(age)
-            said[age] = page.locator(".typed p").all_inner_texts()
+            sentences[age] = page.locator(".typed p").all_inner_texts()
         total = page.locator("[data-bill] .big").inner_text()
 
-    assert len(said["64"]) == 1
-    assert "163" in said["64"][0]
-    assert len(said["66"]) == 3
-    assert "有 2 条标准都对得上，不要直接相加" in said["66"][0]
+    assert len(sentences["64"]) == 1
+    assert "163" in sentences["64"][0]
+    assert len(sentences["66"]) == 3
+    assert "有 2 条标准都对得上，不要直接相加" in sentences["66"][0]
     assert total == "—"
 
 

@@ -65,7 +65,9 @@ def test_a_year_of_one_table_is_compared_once(sites):
 def test_no_sentence_below_a_big_figure_leans_on_the_one_before(config):
     rules = [rule for item in config.catalogue.latest() for rule in item.answers if rule.figure]
 
-    assert [one.say for rule in rules for one in rule.sentences if one.say.startswith("其中")] == []
+    assert [
+        sentence.say for rule in rules for sentence in rule.sentences if sentence.say.startswith("其中")
+    ] == []
 
 
 def test_english_counts_one_in_the_singular_and_says_a_dividend_once(books):

@@ -59,13 +59,13 @@ def test_a_layout_draws_the_rows_of_a_new_schema(county: SmallCounty, layout: st
     else:
         county.put("thing/2026Q3.csv", f"{','.join(ROW)}\n{','.join(ROW.values())}\n")
     village_data = county.book()
-    found = Parsed(page_at(county.site(), "thing/2026Q3/").content)
+    page = Parsed(page_at(county.site(), "thing/2026Q3/").content)
 
     assert village_data.checked_village.package.resources[0].findings == ()
     # A list of people leaves out its empty columns.
-    assert found.rows() == [SHOWN[:-1] if layout == "list" else SHOWN]
-    assert found.texts("h1") == (["水渠的事"] if is_document else ["2026年第三季度 某事"])
-    assert found.unbalanced == []
+    assert page.rows() == [SHOWN[:-1] if layout == "list" else SHOWN]
+    assert page.texts("h1") == (["水渠的事"] if is_document else ["2026年第三季度 某事"])
+    assert page.unbalanced == []
 
 
 def test_a_published_schema_is_the_plain_table_schema_of_the_file(config):

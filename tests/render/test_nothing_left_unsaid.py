@@ -24,9 +24,9 @@ def test_relief_of_an_earlier_quarter_is_in_the_year_s_sum(county: SmallCounty):
         "relief_funds/2026Q3.csv", RELIEF + "JZ-03,2026-07-10,物资,棉被,县里,床,0,2,2,0,,受灾户,,甲,乙\n"
     )
 
-    said = answers(county, "relief_funds")["summary"]
+    answer = answers(county, "relief_funds")["summary"]
 
-    assert "2026年4至9月，资金收到 500 元，用了 500 元。" in said.with_details
+    assert "2026年4至9月，资金收到 500 元，用了 500 元。" in answer.with_details
 
 
 def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCounty):
@@ -37,11 +37,11 @@ def test_a_gift_is_told_of_in_the_quarter_in_which_it_is_spent(county: SmallCoun
         "J3,村集体,2026-09-09,某公司,大米,袋,0,5,5,0,30,困难户\n",
     )
 
-    said = answers(county, "donations")["summary"]
+    answer = answers(county, "donations")["summary"]
 
-    assert "其中捐款 100 元。已折价的合计 30 元" in said.with_details
-    assert "动用捐款 1 笔，共 300 元。" in said.with_details
-    assert (said.lines[0].label, said.lines[0].note) == ("修路捐款", "上期结存 500 元，用了 300 元，修路")
+    assert "其中捐款 100 元。已折价的合计 30 元" in answer.with_details
+    assert "动用捐款 1 笔，共 300 元。" in answer.with_details
+    assert (answer.lines[0].label, answer.lines[0].note) == ("修路捐款", "上期结存 500 元，用了 300 元，修路")
 
 
 def test_a_contract_s_answers_say_what_is_written_and_what_is_blank(county: SmallCounty):
@@ -52,7 +52,7 @@ def test_a_contract_s_answers_say_what_is_written_and_what_is_blank(county: Smal
         f"C,村集体,鱼塘,马某戊,无,,{TERM},,,,5000,,,,,,执行中,,\n",
     )
 
-    said = answers(county, "contracts")
+    by_name = answers(county, "contracts")
 
-    assert "「本年应收」没有写，已收 3,000 元。" in said["contract/A"].with_details
-    assert "本年应收 7,000 元，「已收」没有写。" in said["contract/B"].with_details
+    assert "「本年应收」没有写，已收 3,000 元。" in by_name["contract/A"].with_details
+    assert "本年应收 7,000 元，「已收」没有写。" in by_name["contract/B"].with_details

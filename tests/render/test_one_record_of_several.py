@@ -43,10 +43,10 @@ def test_search_does_not_name_a_head_who_was_recalled(county: SmallCounty, yes: 
     elect(county, "2026-04-18", "换届", "甲春")
     county.put("election/2026-09-11.yaml", RECALL.format(yes=yes, no=700 - yes, outcome=outcome))
 
-    said = [answer for answer in village_answers(county.book()) if answer.item == "election"]
+    election_answers = [answer for answer in village_answers(county.book()) if answer.item == "election"]
 
-    assert ("甲春" in repr(said)) == (outcome == "罢免未通过")
-    assert ("主任空缺1人" in said[0].in_short) == (outcome == "罢免通过")
+    assert ("甲春" in repr(election_answers)) == (outcome == "罢免未通过")
+    assert ("主任空缺1人" in election_answers[0].in_short) == (outcome == "罢免通过")
 
 
 def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
@@ -63,13 +63,15 @@ def test_a_number_that_starts_again_is_another_project(county: SmallCounty):
     things = {thing.title: thing for thing in book.things.by_id.values()}
     lead = item_answers(book, "projects")[0]
 
-    assert {name: (len(one.own), len(one.others)) for name, one in things.items()} == {
+    assert {name: (len(thing.own), len(thing.others)) for name, thing in things.items()} == {
         "路灯工程": (1, 1),
         "道路硬化工程": (1, 0),
         "新建水塔": (2, 0),
     }
     assert book.thing_url(things["道路硬化工程"].id).endswith("/no-01/")
-    assert {book.thing_url(one.id) for one in things.values()} <= {page.url for page in county.site().pages}
+    assert {book.thing_url(thing.id) for thing in things.values()} <= {
+        page.url for page in county.site().pages
+    }
     assert lead.sentence.startswith("2026年的情况：")
     assert len(lead.lines) == 2
 
@@ -108,25 +110,27 @@ def test_a_renamed_post_has_no_sum_for_the_year(county: SmallCounty):
     county.put("cadre_pay/2026Q2.csv", PAY + rows("村主任"))
     county.put("cadre_pay/2026Q3.csv", PAY + rows("村委会主任"))
 
-    said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
+    sentences = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
-    assert "这个岗位共领" not in said["post/村委会主任"]
-    assert "这个岗位共领 6,000 元" in said["post/会计"]
+    assert "这个岗位共领" not in sentences["post/村委会主任"]
+    assert "这个岗位共领 6,000 元" in sentences["post/会计"]
 
 
 def test_a_post_s_sum_names_only_the_months_in_which_it_stands(county: SmallCounty):
     for quarter, post in enumerate(("村主任", "村委会主任", "村委会主任"), 1):
         county.put(f"cadre_pay/2026Q{quarter}.csv", PAY + f"B1,村集体,{post},1,2000,月,3,6000,,\n")
 
-    said = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
+    sentences = {answer.name: answer.with_details for answer in item_answers(county.book(), "cadre_pay")}
 
-    assert "4至9月，这个岗位共领 12,000 元" in said["post/村委会主任"]
+    assert "4至9月，这个岗位共领 12,000 元" in sentences["post/村委会主任"]
 
 
 def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):
     schema = county.root / "schemas/welfare_list.yaml"
-    own = '      also:\n        - {where: {类别: [低保], 单位: [月]}, say: "按月发了 {金额:sum}。"}\n'
-    text = schema.read_text("utf-8").replace("      also:\n", own, 1)
+    custom_sentence = (
+        '      also:\n        - {where: {类别: [低保], 单位: [月]}, say: "按月发了 {金额:sum}。"}\n'
+    )
+    text = schema.read_text("utf-8").replace("      also:\n", custom_sentence, 1)
     schema.unlink()
     schema.write_text(text, "utf-8")
     county.put_private(
@@ -149,7 +153,7 @@ def test_spending_is_not_compared_with_a_month_of_refunds(county: SmallCounty):
     )
     county.put("finance/2026-09.csv", LEDGER + "001,2026-09-02,,付水渠款,村集体,银行,工程建设,,100,,\n")
 
-    month = next(one for one in item_answers(county.book(), "finance") if one.name == "month")
+    month = next(answer for answer in item_answers(county.book(), "finance") if answer.name == "month")
 
     assert "支出 100 元" in month.with_details
     assert "比上一期" not in month.with_details

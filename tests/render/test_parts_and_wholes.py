@@ -45,7 +45,7 @@ def write_ledgers(county: SmallCounty, random: Random, trouble: float) -> dict[i
     for month in range(1, 7):
         if month > 1 and random.random() < trouble / 2:
             continue
-        kept = [one for one in ACCOUNTS if month == 1 or random.random() >= trouble / 2]
+        kept = [account for account in ACCOUNTS if month == 1 or random.random() >= trouble / 2]
         income, payments, closing, entities, stems = 0, [], 0, set(), {}
         is_partial = len(kept) < len(ACCOUNTS)
         for name, accounts in split(random, kept).items():
@@ -79,14 +79,17 @@ def squeezed(text: str) -> str:
 def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county: SmallCounty, seed: int):
     months = write_ledgers(county, Random(seed), trouble=seed % 4 / 8)
     book = county.book(TODAY)
-    site, said = draw(book), {one.name: one for one in village_answers(book) if one.item == "finance"}
+    site, by_name = (
+        draw(book),
+        {answer.name: answer for answer in village_answers(book) if answer.item == "finance"},
+    )
     home, item, year = (text_of(site, url) for url in ("", "finance/", "year/2026/"))
     last, spent = max(months), {number: sum(month.payments) for number, month in months.items()}
     is_partial = any(month.is_partial for month in months.values())
 
     for number, month in months.items():
         answer, before = (
-            said["month" if number == last else f"month@2026-{number:02}"],
+            by_name["month" if number == last else f"month@2026-{number:02}"],
             months.get(number - 1),
         )
         assert f"收入 {month.income:,} 元，支出 {spent[number]:,} 元" in answer.with_details
@@ -102,23 +105,23 @@ def test_every_total_of_a_ledger_is_the_plain_sum_and_says_what_it_lacks(county:
         for text in (item, year) if len(months) > 1 else ():
             assert text.count(f"2026年{number}月{month.income:,}.00{spent[number]:,}.00") == 1
 
-    carried = re.findall(r"公开的 ([\d,]+) 元计入", said["balance"].in_short)
+    carried = re.findall(r"公开的 ([\d,]+) 元计入", by_name["balance"].in_short)
     closing = months[last].closing + sum(int(amount.replace(",", "")) for amount in carried)
-    assert said["balance"].value == closing == total_of(newest_books(book), "closing")
-    assert bool(SAYS_A_PART.search(said["balance"].in_short)) == months[last].is_partial
+    assert by_name["balance"].value == closing == total_of(newest_books(book), "closing")
+    assert bool(SAYS_A_PART.search(by_name["balance"].in_short)) == months[last].is_partial
     for text in (home, item):
-        assert squeezed(said["balance"].with_details) in text
-        assert all(squeezed(remark) in text for remark in said["balance"].remarks)
-    assert said["year"].value == said["spending"].value == sum(spent.values())
-    assert said["income"].value == sum(month.income for month in months.values())
-    assert said["year_largest"].value == max(max(month.payments) for month in months.values())
+        assert squeezed(by_name["balance"].with_details) in text
+        assert all(squeezed(remark) in text for remark in by_name["balance"].remarks)
+    assert by_name["year"].value == by_name["spending"].value == sum(spent.values())
+    assert by_name["income"].value == sum(month.income for month in months.values())
+    assert by_name["year_largest"].value == max(max(month.payments) for month in months.values())
     assert f"支出{sum(spent.values()):,}元" in year
     assert re.search(rf"日有(（只算[^）]+）)?{closing:,.2f}元", year)
     for name in ("year", "income", "spending", "year_largest", "large", "spending_on/办公费"):
         if is_partial or len(months) < last:
-            assert SAYS_A_PART.search(said[name].in_short)
-        assert all(squeezed(remark) in year for remark in said["spending"].remarks)
-    assert ("无法确定" in said["large"].with_details) == is_partial
+            assert SAYS_A_PART.search(by_name[name].in_short)
+        assert all(squeezed(remark) in year for remark in by_name["spending"].remarks)
+    assert ("无法确定" in by_name["large"].with_details) == is_partial
     most = max(spent.values())
     dearest = "、".join(f"{number}月" for number in spent if spent[number] == most)
     for text in (item, year) if len(months) > 1 else ():
@@ -132,23 +135,27 @@ def test_pay_and_debts_are_plain_sums_and_say_what_they_lack(county: SmallCounty
     books = {"村集体": random.randrange(100, 900), "村委会": random.randrange(1000, 2000)}
     kept = {}
     for quarter in (1, 2, 3):
-        kept[quarter] = [one for one in books if quarter == 1 or one == "村委会" or random.random() < 0.6]
+        kept[quarter] = [book for book in books if quarter == 1 or book == "村委会" or random.random() < 0.6]
         for name, entities in split(random, kept[quarter]).items():
-            pay = (f"B{books[one]},{one},会计,1,{books[one]},月,1,{books[one]},," for one in entities)
+            pay = (
+                f"B{books[entity]},{entity},会计,1,{books[entity]},月,1,{books[entity]},,"
+                for entity in entities
+            )
             debts = (
-                f"Z{books[one]},{one},借款,信用社,贷款,{books[one]},0,0,{books[one]},," for one in entities
+                f"Z{books[entity]},{entity},借款,信用社,贷款,{books[entity]},0,0,{books[entity]},,"
+                for entity in entities
             )
             put(county, f"cadre_pay/2026Q{quarter}{name}", *pay)
             put(county, f"debts/2026Q{quarter}{name}", *debts)
-        paid += sum(books[one] for one in kept[quarter])
-    said = {one.name: one for one in village_answers(county.book())}
-    now, lacks = sum(books[one] for one in kept[3]), {n: len(kept[n]) < len(books) for n in kept}
+        paid += sum(books[account] for account in kept[quarter])
+    by_name = {answer.name: answer for answer in village_answers(county.book())}
+    now, lacks = sum(books[account] for account in kept[3]), {n: len(kept[n]) < len(books) for n in kept}
 
-    assert said["pay"].value == said["owed"].value == now
-    assert f"1至9月，共发 {paid:,} 元" in said["pay"].with_details
-    assert bool(said["pay"].remarks) == any(lacks.values())
-    assert bool(SAYS_A_PART.search(said["owed"].in_short)) == lacks[3]
-    assert ("上一期" in said["owed"].with_details) == (not lacks[2] and not lacks[3])
+    assert by_name["pay"].value == by_name["owed"].value == now
+    assert f"1至9月，共发 {paid:,} 元" in by_name["pay"].with_details
+    assert bool(by_name["pay"].remarks) == any(lacks.values())
+    assert bool(SAYS_A_PART.search(by_name["owed"].in_short)) == lacks[3]
+    assert ("上一期" in by_name["owed"].with_details) == (not lacks[2] and not lacks[3])
 
 
 def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(county: SmallCounty):
@@ -156,11 +163,11 @@ def test_a_loan_that_is_not_carried_forward_is_neither_repaid_nor_forgotten(coun
     put(county, "debts/2026Q1", LOAN, "W1,村委会,应付款,文印店,打印费,2000,0,0,2000,,")
     put(county, "debts/2026Q2", "W1,村委会,应付款,文印店,打印费,2000,0,0,2000,,")
     put(county, "debts/2026Q3", "W1,村委会,应付款,文印店,打印费,2000,0,500,1500,,")
-    said, site = answers(county, "debts"), county.site()
+    by_name, site = answers(county, "debts"), county.site()
 
-    assert "无法确定" in said["loans"].with_details
-    assert "上一期" not in said["owed"].with_details
-    assert all("村集体借款 80,000 元" in answer.in_short for answer in said.values())
+    assert "无法确定" in by_name["loans"].with_details
+    assert "上一期" not in by_name["owed"].with_details
+    assert all("村集体借款 80,000 元" in answer.in_short for answer in by_name.values())
     for url in ("", "debts/", "debts/2026Q3/", "year/", "topics/finance/"):
         assert "2026年第一季度的表里还有村集体借款80,000元" in text_of(site, url)
 
@@ -170,15 +177,15 @@ def test_a_repeated_row_is_said_and_ends_comparisons(county: SmallCounty):
     rows = "".join(f"00{n},2026-09-02,,纸,村集体,银行,办公费,,10,,\n" for n in (2, 3))
     county.put("finance/2026-09.csv", f"{LEDGER}001,2026-09-01,,上月结转,村集体,银行,上月结转,,,90,\n{rows}")
 
-    said = answers(county, "finance")
+    by_name = answers(county, "finance")
 
-    assert "上一期" not in said["month"].with_details
-    assert all("重复的行" in said[name].in_short for name in ("balance", "month", "year"))
+    assert "上一期" not in by_name["month"].with_details
+    assert all("重复的行" in by_name[name].in_short for name in ("balance", "month", "year"))
 
 
 def test_a_year_is_not_compared_with_one_that_lacks_a_book(county: SmallCounty):
     for month, entities in (("2025-01", ["村集体"]), ("2026-01", ["村集体", "村委会"])):
-        rows = (f"00{n},{month}-01,,期初,{one},银行,期初,,,90,\n" for n, one in enumerate(entities, 1))
+        rows = (f"00{n},{month}-01,,期初,{entity},银行,期初,,,90,\n" for n, entity in enumerate(entities, 1))
         county.put(f"finance/{month}.csv", LEDGER + "".join(rows))
 
     text = text_of(county.site(), "year/")

@@ -22,7 +22,7 @@ def test_a_name_is_spelled_in_every_reading(name: str, spelled: str):
 
 
 def test_surnames_are_also_spelled_as_they_are_pronounced():
-    for name, said in (
+    for name, reading in (
         ("单", "shan"),
         ("曾", "zeng"),
         ("仇", "qiu"),
@@ -30,7 +30,7 @@ def test_surnames_are_also_spelled_as_they_are_pronounced():
         ("查", "zha"),
         ("盖", "ge"),
     ):
-        assert said in spelling(name).split("/")
+        assert reading in spelling(name).split("/")
 
 
 def test_a_rare_character_stands_for_itself():

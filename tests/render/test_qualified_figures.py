@@ -14,13 +14,13 @@ def test_a_line_of_pay_has_its_months_in_the_label_that_is_shared(county: SmallC
         "B02,村委会,会计,1,1000,月,6,6000,,",
         "B03,村集体,会计,1,500,月,3,1500,,",
     )
-    said = answers(county, "cadre_pay")
+    by_name = answers(county, "cadre_pay")
 
     for name in ("pay", "salaries"):
-        first, second = (line.label for line in said[name].lines)
+        first, second = (line.label for line in by_name[name].lines)
         assert first == "妇女主任（1 人，每人 9 个月）"
         assert "按月的每条 3 个月至 6 个月" in second
-    assert [line.label for line in said["post_in_rows/会计"].lines] == [
+    assert [line.label for line in by_name["post_in_rows/会计"].lines] == [
         "会计（村委会，1 人，每人 6 个月）",
         "会计（村集体，1 人，每人 3 个月）",
     ]

@@ -57,8 +57,10 @@ def published(county: SmallCounty, random: Random) -> dict[str, str]:
     notice(county, "2026-10-15", "告知", text=words())
     book = county.book()
     site = draw(book)
-    assert not any(one.is_held_back for one in book.checked_village.package.resources)
-    texts = {one.url: text_of(site, one.url.removeprefix(site.url)) + one.description for one in site.pages}
+    assert not any(resource.is_held_back for resource in book.checked_village.package.resources)
+    texts = {
+        page.url: text_of(site, page.url.removeprefix(site.url)) + page.description for page in site.pages
+    }
     texts |= {"answers": repr(village_answers(book)), "township": repr(newest_books(book))}
     texts = {url: re.sub(r"sha256\w{64}|ZIP，\d+", "", HITS.sub("", text)) for url, text in texts.items()}
     return {url: QUOTED.sub("", text) for url, text in texts.items()}

@@ -121,7 +121,7 @@ def test_the_page_formats_the_preamble_and_nests_lists(county: SmallCounty):
 def test_a_number_that_only_heads_another_heading_is_shown_as_written():
     shown = articles("## Article I\n### Offices\nThe office is in the hall.")
 
-    assert [one.blocks[0].html for one in shown] == [
+    assert [block.blocks[0].html for block in shown] == [
         "<strong>Article I</strong>",
         "The office is in the hall.",
     ]

@@ -28,19 +28,26 @@ def runoff(votes: int, more: str = "参加投票: 700") -> str:
 
 def codes(county: SmallCounty) -> list[str]:
     records = county.book().items["election"]
-    return [one.code for record in records for one in record.findings if one.code != "publication-missing"]
+    return [
+        finding.code
+        for record in records
+        for finding in record.findings
+        if finding.code != "publication-missing"
+    ]
 
 
 def holders(county: SmallCounty) -> list[tuple[str, bool]]:
-    return [(one.winner.name, one.is_current) for one in current_team(county.book(), "election").holders]
+    return [
+        (holder.winner.name, holder.is_current) for holder in current_team(county.book(), "election").holders
+    ]
 
 
 @pytest.mark.parametrize("count", ["参加投票: 700", "参加投票: 800\n收回选票: 700"])
-@pytest.mark.parametrize(("votes", "found"), [(234, []), (233, ["majority-elected"])])
-def test_a_runoff_needs_a_third(county: SmallCounty, count: str, votes: int, found: list[str]):
+@pytest.mark.parametrize(("votes", "expected"), [(234, []), (233, ["majority-elected"])])
+def test_a_runoff_needs_a_third(county: SmallCounty, count: str, votes: int, expected: list[str]):
     county.put("election/2026-01-25.yaml", runoff(votes, count))
 
-    assert codes(county) == found
+    assert codes(county) == expected
 
 
 def test_the_first_round_may_say_that_the_next_vote_is_a_runoff(county: SmallCounty):
@@ -66,26 +73,26 @@ def test_a_runoff_without_its_first_round_does_not_confirm_an_older_committee(co
     assert "至少要234票" in page_at(county.site(), "election/2026-01-25/").content.replace(" ", "")
 
 
-@pytest.mark.parametrize(("seats", "found"), [(1, ["members-number"]), (2, [])])
-def test_a_general_election_needs_three_seats(county: SmallCounty, seats: int, found: list[str]):
+@pytest.mark.parametrize(("seats", "expected"), [(1, ["members-number"]), (2, [])])
+def test_a_general_election_needs_three_seats(county: SmallCounty, seats: int, expected: list[str]):
     rows = "主任,甲春,60\n主任,乙夏,30\n委员,丙秋,50\n委员,丁冬,20\n"
     county.put("election/2026.csv", f"类型,换届\n应选名额：主任1名，委员{seats}名\n职务,姓名,得票\n{rows}")
 
-    assert codes(county) == found
+    assert codes(county) == expected
 
 
 @pytest.mark.parametrize(
-    ("post", "more", "found"),
+    ("post", "more", "expected"),
     [("委员", "", ["outgoing-unnamed"]), ("委员", "离任人: 乙夏", []), ("主任", "", [])],
 )
 def test_the_clerk_is_asked_whom_a_by_election_replaced(
-    county: SmallCounty, post: str, more: str, found: list[str]
+    county: SmallCounty, post: str, more: str, expected: list[str]
 ):
     county.put("election/2026-01-18.yaml", GENERAL)
     winner = f"{{职务: {post}, 姓名: 丁冬, 得票: 60, 结果: 当选}}"
     county.put("election/2026-06-01.yaml", f"类型: 补选\n{more}\n候选人: [{winner}]")
 
-    assert codes(county) == found
+    assert codes(county) == expected
     assert public_warnings(county.book().items["election"][-1]) == []
 
 

@@ -9,13 +9,13 @@ HEAD = "行次,主体,类别,项目,金额,说明\n"
 
 
 def test_a_quarter_stands_in_one_line_for_each_kind_of_money(sites):
-    found = Parsed(page_at(sites["qingshi"], "finance_summary/2026Q3/").content)
+    page = Parsed(page_at(sites["qingshi"], "finance_summary/2026Q3/").content)
 
-    rows = [row for row in found.rows() if row]
+    rows = [row for row in page.rows() if row]
     assert ["38,652.88", "663,897.79", "12,305.88"] in rows
     assert ["", "24,400.00", "2,600.00"] in rows
-    assert {"银行", "发包收入", "合计"} <= set(found.texts("th"))
-    assert found.values("scope").count("rowgroup") == 4
+    assert {"银行", "发包收入", "合计"} <= set(page.texts("th"))
+    assert page.values("scope").count("rowgroup") == 4
 
 
 def test_rows_that_say_the_same_twice_are_listed_and_not_laid_side_by_side(county: SmallCounty):

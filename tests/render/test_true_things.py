@@ -18,20 +18,22 @@ from tests.support.sample import ROOT
 
 
 def test_each_body_has_its_own_members_and_each_round_its_own_winners(books):
-    said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
-    members, lead = said["roster", "shared_post/委员"], item_answers(books["qingshi"], "election")[0]
+    by_name = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
+    members, lead = by_name["roster", "shared_post/委员"], item_answers(books["qingshi"], "election")[0]
 
     assert "党组织的委员是戊氏冬梅。村民委员会的委员是戊氏冬梅、己氏秧田。" in members.with_details
-    assert "2026年5月9日另行选举" in said["election", "day"].sentence.replace(" ", "")
-    assert "委员己氏秧田得342票（另行选举）。" in said["election", "votes"].details
+    assert "2026年5月9日另行选举" in by_name["election", "day"].sentence.replace(" ", "")
+    assert "委员己氏秧田得342票（另行选举）。" in by_name["election", "votes"].details
     assert "委员戊氏冬梅、己氏秧田" in lead.sentence
 
 
 def test_points_add_up_and_a_large_payment_has_its_project_s_meeting(books):
-    said = {(one.item, one.name): one for one in village_answers(books["qingshi"])}
+    by_name = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
 
-    assert "原有 130 分，又得 165 分，扣分和兑换 55 分，结余 240 分" in said["points", "summary"].with_details
-    assert "决议：2026年3月28日「硬化三组道路」" in said["finance", "large"].lines[0].note
+    assert (
+        "原有 130 分，又得 165 分，扣分和兑换 55 分，结余 240 分" in by_name["points", "summary"].with_details
+    )
+    assert "决议：2026年3月28日「硬化三组道路」" in by_name["finance", "large"].lines[0].note
 
 
 def test_a_year_leaves_out_what_was_finished_before_it(sites):
@@ -108,7 +110,7 @@ def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     )
 
     index = answers_file(county.book()).content.decode()
-    (closed,) = (one for one in latest_lists(county.book()) if "低保" in one.schemes)
+    (closed,) = (latest for latest in latest_lists(county.book()) if "低保" in latest.schemes)
 
     assert closed.last is None
     assert "不在公示期" in closed.closed
@@ -152,14 +154,14 @@ def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: Sma
     )
     put(county, "contracts/2026", *(f"{name},村集体,{name},农户{',' * 11}{rest}" for name, rest in rows))
 
-    found = answers(county, "contracts")
+    by_name = answers(county, "contracts")
 
-    assert "约定日是2027年3月31日。" in found["contract/冷库"].with_details
-    assert [line.label for line in found["arrears"].lines] == [
+    assert "约定日是2027年3月31日。" in by_name["contract/冷库"].with_details
+    assert [line.label for line in by_name["arrears"].lines] == [
         "冷库（约定日是2027年3月31日）",
         "果园（约定日是2026年6月30日）",
     ]
-    assert "还欠去年的8元" in found["contract/门面"].in_short
+    assert "还欠去年的8元" in by_name["contract/门面"].in_short
 
 
 def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: SmallCounty):
@@ -168,7 +170,7 @@ def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: 
     county.put("distribution/2025.yaml", paid)
     county.put("distribution/2026.yaml", PLAN.replace("2026-", "2027-"))
 
-    assert [one.stem for one in current_standards(county.book())] == ["2026", "2025--erzu"]
+    assert [standard.stem for standard in current_standards(county.book())] == ["2026", "2025--erzu"]
 
 
 def test_a_ledger_without_cash_says_so(county: SmallCounty):
@@ -194,54 +196,58 @@ def test_an_ended_lease_says_so_and_comes_after_the_running_one(county: SmallCou
     lease = "{0},村集体,鱼塘,农户,,,,,,,,,{1},,{1},{1},,,{2},,"
     put(county, "contracts/2026", *(lease.format(*row) for row in rows))
 
-    said = answers(county, "contracts")
+    by_name = answers(county, "contracts")
 
-    assert [line.label for line in said["all"].lines] == ["鱼塘（已到期）", "鱼塘"]
-    assert [(one.heading, one.value) for name, one in said.items() if name.startswith("contract/")] == [
+    assert [line.label for line in by_name["all"].lines] == ["鱼塘（已到期）", "鱼塘"]
+    assert [
+        (answer.heading, answer.value) for name, answer in by_name.items() if name.startswith("contract/")
+    ] == [
         ("年租金", 800),
         ("年租金（已到期）", 900),
     ]
-    assert not set(said["contract/1"].asked) & set(said["contract/2"].asked)
+    assert not set(by_name["contract/1"].asked) & set(by_name["contract/2"].asked)
 
 
 def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county: SmallCounty):
     rows = (("鱼塘", "村干部"), ("果园", ""))
     put(county, "contracts/2026", *(f"{n},村集体,{n},农户,{kin}{',' * 10}700,700,,,,," for n, kin in rows))
 
-    said = answers(county, "contracts")["all"]
+    answer = answers(county, "contracts")["all"]
 
-    assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in said.with_details
-    assert said.value == 1400
-    assert "未计入" not in said.in_short
+    assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in answer.with_details
+    assert answer.value == 1400
+    assert "未计入" not in answer.in_short
 
 
 def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme(books):
     book = books["qingshi"]
-    resource = next(one for one in book.items["welfare_list"] if one.path in book.closed)
+    resource = next(resource for resource in book.items["welfare_list"] if resource.path in book.closed)
 
-    said = closed_answer(book, replace(resource, slug="dibao"), book.closed[resource.path])
+    answer = closed_answer(book, replace(resource, slug="dibao"), book.closed[resource.path])
 
-    assert "这份名单共" in said.with_details
-    assert "低保共" not in said.with_details
-    assert "各类救助的合计" in said.in_short
+    assert "这份名单共" in answer.with_details
+    assert "低保共" not in answer.with_details
+    assert "各类救助的合计" in answer.in_short
 
 
 @pytest.mark.parametrize(
-    ("rate", "note", "told"),
+    ("rate", "note", "expected"),
     [
         (1800, "", "会计每人每月 1,800 元，照这个标准一年是 21,600 元。"),
         (1800, "补发上半年", "备注：补发上半年。"),
         (200, "", "会计每人每月 200 元。"),
     ],
 )
-def test_only_a_usual_rate_is_made_into_a_year_s_pay(county: SmallCounty, rate: int, note: str, told: str):
+def test_only_a_usual_rate_is_made_into_a_year_s_pay(
+    county: SmallCounty, rate: int, note: str, expected: str
+):
     for period in ("2026Q1", "2026Q2"):
         put(county, f"cadre_pay/{period}", "1,村委会,会计,1,1800,月,3,5400,,")
     put(county, "cadre_pay/2026Q3", f"1,村委会,会计,1,{rate},月,3,{3 * rate},,{note}")
 
-    said = answers(county, "cadre_pay")["post/会计"]
+    answer = answers(county, "cadre_pay")["post/会计"]
 
-    assert told in said.with_details
+    assert expected in answer.with_details
 
 
 @pytest.mark.parametrize("paid", ["0,0", "1,800"])
@@ -249,6 +255,6 @@ def test_a_post_that_was_not_paid_throughout_has_no_year_s_pay(county: SmallCoun
     put(county, "cadre_pay/2026Q2", f"1,村委会,护林员,1,800,月,{paid},,")
     put(county, "cadre_pay/2026Q3", "1,村委会,护林员,1,800,月,3,2400,,")
 
-    said = answers(county, "cadre_pay")["post/护林员"].with_details
+    sentence = answers(county, "cadre_pay")["post/护林员"].with_details
 
-    assert "每人每月 800 元。" in said
+    assert "每人每月 800 元。" in sentence

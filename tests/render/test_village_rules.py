@@ -43,7 +43,9 @@ def test_chapters_keep_their_own_numbers(county: SmallCounty, articles: str):
 
     edition = current_edition(county.book(TODAY))
 
-    assert [(one.anchor, one.cited, *one.texts) for one in shown_articles(edition.text.articles)] == [
+    assert [
+        (article.anchor, article.cited, *article.texts) for article in shown_articles(edition.text.articles)
+    ] == [
         ("a1", "第一章 总则 第一条", "守约。"),
         ("a2", "第二章 卫生 第一条", "扫路。"),
         ("a3", "第二章 卫生 第二条", "拴狗。"),
@@ -96,8 +98,8 @@ def test_only_known_changes_are_claimed(county: SmallCounty, former, marks, gone
 
     view = statute_view(book, book.items["village_rules"][-1])
 
-    assert [one.mark for one in view.articles] == marks
-    assert (view.gone_title, [one.number for one in view.gone]) == (gone_title, gone)
+    assert [article.mark for article in view.articles] == marks
+    assert (view.gone_title, [article.number for article in view.gone]) == (gone_title, gone)
 
 
 @pytest.mark.parametrize(("start", "year"), [("2026-10-20", 2026), ("2026-10-21", 2021)])
@@ -342,7 +344,7 @@ def test_a_changed_preamble_shows_its_previous_wording(county: SmallCounty, prea
 
 
 @pytest.mark.parametrize(
-    ("opening", "found"),
+    ("opening", "expected"),
     [
         ("通过日期：2026年2月30日", [(3, "cell-type")]),
         ("Adopted on 2026-02-30", [(3, "cell-type")]),
@@ -358,7 +360,7 @@ def test_a_changed_preamble_shows_its_previous_wording(county: SmallCounty, prea
     ],
 )
 def test_labelled_values_in_markdown_are_validated(
-    county: SmallCounty, opening: str, found: list[tuple[int, str]]
+    county: SmallCounty, opening: str, expected: list[tuple[int, str]]
 ):
     county.put(
         "village_rules/2026.md", f"# 村规民约\n\n{opening}\n\n第一条 填表：\n\n日期：\n\n第二条 扫路。\n"
@@ -366,7 +368,7 @@ def test_labelled_values_in_markdown_are_validated(
 
     (rules,) = county.book(TODAY).items["village_rules"]
 
-    assert sorted((one.place.line, one.code) for one in rules.findings) == found
+    assert sorted((finding.place.line, finding.code) for finding in rules.findings) == expected
 
 
 def publish_texts(county: SmallCounty, second_article: str) -> None:

@@ -30,19 +30,19 @@ def meeting(county: SmallCounty, resolution: str, *ayes: int) -> str:
 
 
 def test_a_meeting_gives_each_vote_with_its_day_and_the_resolution(county: SmallCounty):
-    said = meeting(county, "同意涨价", 30, 25)
-    assert "决议：同意涨价。2026年9月1日，村民小组会议实到 40 人，同意 30 人" in said
-    assert "2026年9月2日，村民小组会议实到 40 人，同意 25 人" in said
+    answer = meeting(county, "同意涨价", 30, 25)
+    assert "决议：同意涨价。2026年9月1日，村民小组会议实到 40 人，同意 30 人" in answer
+    assert "2026年9月2日，村民小组会议实到 40 人，同意 25 人" in answer
 
-    said = meeting(county, "经过讨论，" * 30 + "未通过", 15)
-    assert "决议：请看原文" in said
-    assert "同意的没有过半" in said
+    answer = meeting(county, "经过讨论，" * 30 + "未通过", 15)
+    assert "决议：请看原文" in answer
+    assert "同意的没有过半" in answer
 
     assert "王建国" not in meeting(county, "同意给村民王建国发补助", 30)
 
-    said = meeting(county, "同意涨价", *[30] * 7)
-    assert "「表决」有 7 条" in said
-    assert "30 人" not in said
+    answer = meeting(county, "同意涨价", *[30] * 7)
+    assert "「表决」有 7 条" in answer
+    assert "30 人" not in answer
 
 
 def test_a_county_s_own_sentence_on_the_latest_vote_gives_them_all(county: SmallCounty):
@@ -52,10 +52,10 @@ def test_a_county_s_own_sentence_on_the_latest_vote_gives_them_all(county: Small
         "schemas/meeting.yaml", schema.replace("rows: each, ", "").replace("{同意}", "{同意:latest}")
     )
 
-    said = meeting(county, "同意涨价", 30, 25)
+    answer = meeting(county, "同意涨价", 30, 25)
 
-    assert "同意 30 人" in said
-    assert "同意 25 人" in said
+    assert "同意 30 人" in answer
+    assert "同意 25 人" in answer
 
 
 def test_two_recalls_each_have_their_outcome(county: SmallCounty):
@@ -64,9 +64,9 @@ def test_two_recalls_each_have_their_outcome(county: SmallCounty):
     )
     county.put("election/2026-09-11.yaml", f'名称: 罢免\n类型: 罢免\n选举日: "2026-09-11"\n罢免:\n{rows}')
 
-    said = answers(county, "election")["day"].with_details
+    sentence = answers(county, "election")["day"].with_details
 
-    assert "罢免主任未通过，罢免委员通过" in said
+    assert "罢免主任未通过，罢免委员通过" in sentence
 
 
 def test_a_second_round_s_turnout_and_a_rejected_bid_are_told(county: SmallCounty):
@@ -87,10 +87,10 @@ def test_a_welfare_list_gives_what_was_paid_and_no_monthly_rate(county: SmallCou
     county.put_private("welfare_list/2026-10-15.csv", WELFARE + rows)
     county.register("welfare_list,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
 
-    said = answers(county, "welfare_list")["dibao"].with_details
+    sentence = answers(county, "welfare_list")["dibao"].with_details
 
-    assert "6,060 元" in said
-    assert "每月" not in said
+    assert "6,060 元" in sentence
+    assert "每月" not in sentence
 
 
 def test_no_loan_is_said_of_that_kind_only(county: SmallCounty):
@@ -101,10 +101,10 @@ def test_no_loan_is_said_of_that_kind_only(county: SmallCounty):
         "Z02,村集体,应付款,农机公司,尾款,0,500,0,500,,",
         "Z03,村集体,借款,信用社,修路,0,800,800,0,,",
     )
-    said = answers(county, "debts")
+    by_name = answers(county, "debts")
 
-    assert "100,000 元，是产业贷款" in said["loans"].with_details
-    assert "欠信用社的修路，余额是 0 元" in said["repaid/信用社"].with_details
+    assert "100,000 元，是产业贷款" in by_name["loans"].with_details
+    assert "欠信用社的修路，余额是 0 元" in by_name["repaid/信用社"].with_details
 
 
 def test_what_was_carried_over_disposed_of_or_paid_for_longer_is_said(county: SmallCounty):
@@ -122,15 +122,19 @@ def test_what_was_carried_over_disposed_of_or_paid_for_longer_is_said(county: Sm
         ("assets", "asset/旧车", "净值（已处置）"),
         ("cadre_pay", "post/组长", "每人领了 9 个月"),
     ):
-        assert words in repr(next(one for one in item_answers(book, item) if one.name == name))
+        assert words in repr(next(answer for answer in item_answers(book, item) if answer.name == name))
 
 
 def test_a_contract_past_its_end_says_so_whatever_its_old_sheet_says(county: SmallCounty):
     put(county, "contracts/2025", "2021-01,村集体,门面,商户,无,,,,2026-03-31,,,,900,,900,900,0,,执行中,,")
 
     for today, is_past in ((date(2026, 3, 31), False), (date(2026, 4, 1), True)):
-        said = {one.name: one.in_short for one in item_answers(county.book(today), "contracts")}
-        assert ("到期日已经过了" in said["contract/2021-01"]) == ("到期日已经过了" in said["all"]) == is_past
+        sentences = {answer.name: answer.in_short for answer in item_answers(county.book(today), "contracts")}
+        assert (
+            ("到期日已经过了" in sentences["contract/2021-01"])
+            == ("到期日已经过了" in sentences["all"])
+            == is_past
+        )
 
 
 def test_last_year_s_postponed_dividend_can_still_be_calculated(county: SmallCounty):

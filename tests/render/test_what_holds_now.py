@@ -40,15 +40,15 @@ def standards(county: SmallCounty, rates: dict[int, int], as_of: date) -> Villag
 def test_next_year_s_standard_holds_from_its_first_day(county: SmallCounty, as_of: date, rate: int):
     book = standards(county, {2026: 95, 2027: 110}, as_of)
 
-    offered = [one for one in village_answers(book) if one.item == "subsidy_standard"]
+    offered = [answer for answer in village_answers(book) if answer.item == "subsidy_standard"]
     [row] = category_rows(book, book.latest_item("subsidy_standard"))
     of_2027 = resource_answers(book, book.items["subsidy_standard"][-1])
 
-    assert [one.value for one in offered if one.value] == [rate]
+    assert [answer.value for answer in offered if answer.value] == [rate]
     assert NOT_YET not in repr(offered)
     assert row.url.endswith(f"/{as_of.year}/")
     assert str(as_of.year) in row.note
-    assert {one.in_short.count(NOT_YET) for one in of_2027} == {int(as_of.year == 2026)}
+    assert {answer.in_short.count(NOT_YET) for answer in of_2027} == {int(as_of.year == 2026)}
 
 
 def test_of_coming_records_alone_the_first_answers_and_says_so(county: SmallCounty):
@@ -56,8 +56,8 @@ def test_of_coming_records_alone_the_first_answers_and_says_so(county: SmallCoun
 
     answers = item_answers(book, "subsidy_standard")
 
-    assert [one.value for one in answers if one.value] == [110]
-    assert {one.in_short.count(NOT_YET) for one in answers} == {1}
+    assert [answer.value for answer in answers if answer.value] == [110]
+    assert {answer.in_short.count(NOT_YET) for answer in answers} == {1}
 
 
 def test_next_year_s_projects_do_not_replace_this_year_s(county: SmallCounty):
@@ -78,7 +78,7 @@ def test_a_renumbered_project_is_not_called_missing(county: SmallCounty):
 
     year = page_at(county.site(), "year/2026/").content
 
-    assert [one.title for one in item_things(book, "projects") if "没有" in one.note] == ["水塔"]
+    assert [thing.title for thing in item_things(book, "projects") if "没有" in thing.note] == ["水塔"]
     assert "「水塔」在" in year
     assert "「文化广场」在" not in year
 
@@ -129,12 +129,12 @@ def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
     )
     labels = ["仓库（2027年1月1日才开始）", "果园（已终止）", "门面（到期日已过）", "鱼塘"]
 
-    said = answers(county, "contracts")
-    notes = {one.title: one.note for one in item_things(county.book(), "contracts")}
+    by_name = answers(county, "contracts")
+    notes = {thing.title: thing.note for thing in item_things(county.book(), "contracts")}
 
-    assert [line.label for line in said["all"].lines] == labels
-    assert said["contract/1"].heading == "年租金（2027年1月1日才开始）"
-    assert next(name for name in said if "/" in name) == "contract/4"
+    assert [line.label for line in by_name["all"].lines] == labels
+    assert by_name["contract/1"].heading == "年租金（2027年1月1日才开始）"
+    assert next(name for name in by_name if "/" in name) == "contract/4"
     assert notes["仓库"].startswith("2027年1月1日才开始")
     assert "到期日已过" in notes["门面"]
 
@@ -152,10 +152,14 @@ def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):
     path = min((ROOT / "content/qingxi/qingshi/roster").glob("*.yaml"))
     county.put(f"roster/{path.name}", path.read_text("utf-8"))
 
-    said = item_answers(county.book(date(2040, 1, 1)), "roster")
+    roster_answers = item_answers(county.book(date(2040, 1, 1)), "roster")
 
-    assert all("届满日已经过了" in one.in_short for one in said if one.name in ("all", "post/主任"))
-    assert said[0].name == "all"
+    assert all(
+        "届满日已经过了" in answer.in_short
+        for answer in roster_answers
+        if answer.name in ("all", "post/主任")
+    )
+    assert roster_answers[0].name == "all"
 
 
 def test_a_notice_s_own_date_is_no_day_to_remember(county: SmallCounty):

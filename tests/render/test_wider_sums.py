@@ -16,6 +16,6 @@ def pay(county: SmallCounty, earlier: str):
 
 
 def test_a_year_s_sum_names_nothing_that_it_does_not_count(county: SmallCounty):
-    said = pay(county, "B02,村委会,清沟误工,1,100.00,工,3,300.00,,\n")
+    by_name = pay(county, "B02,村委会,清沟误工,1,100.00,工,3,300.00,,\n")
 
-    assert said["salaries"].with_details.endswith("共发 9,000 元。")
+    assert by_name["salaries"].with_details.endswith("共发 9,000 元。")

@@ -23,8 +23,11 @@ def test_neither_an_older_balance_nor_one_from_zero_takes_its_place(county: Smal
         assert html.count("算不出结余") == 1
         assert "4,000" in html
         assert not any(figure in html for figure in ("9,100", "3,950", "13,050"))
-    assert {one.value for one in item_answers(book, "finance") if "balance" in one.name} == {None}
+    assert {answer.value for answer in item_answers(book, "finance") if "balance" in answer.name} == {None}
     assert balance_of(newest_books(book)) == ""
-    listed = {one["name"]: one for one in json.loads(file_at(site, "data/datapackage.json"))["resources"]}
+    listed = {
+        resource["name"]: resource
+        for resource in json.loads(file_at(site, "data/datapackage.json"))["resources"]
+    }
     schema = Schema.from_descriptor(listed["finance-2026-03"]["schema"])
     assert Resource(file_at(site, "data/finance-2026-03.csv"), format="csv", schema=schema).validate().valid

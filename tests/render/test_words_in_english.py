@@ -45,7 +45,7 @@ def english() -> Iterator[None]:
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "expected"),
     [
         ("9999.50", "¥9,999.50"),
         ("12000", "¥12,000"),
@@ -55,8 +55,8 @@ def english() -> Iterator[None]:
         ("-12345", "−¥12,345"),
     ],
 )
-def test_a_headline_is_exact(value: str, said: str):
-    assert rounded_amount(Decimal(value)) == said
+def test_a_headline_is_exact(value: str, expected: str):
+    assert rounded_amount(Decimal(value)) == expected
 
 
 def test_a_figure_stands_beside_its_unit():

@@ -61,21 +61,24 @@ def laid_out(layout, moves=MOVES, *, summed=(), opening=OPENING) -> bytes:
     amounts = [amount for _day, amount, _party in summed or moves]
     known = {"number": NUMBER, "holder": HOLDER, "count": len(amounts)}
     known |= {"opening": f"{opening:.2f}", "closing": f"{opening + sum(amounts):.2f}"}
-    for side, own in (("in", [x for x in amounts if x > 0]), ("out", [-x for x in amounts if x < 0])):
-        known |= {f"{side}s": f"{sum(own):.2f}", f"{side}_count": len(own)}
+    for side, side_amounts in (
+        ("in", [x for x in amounts if x > 0]),
+        ("out", [-x for x in amounts if x < 0]),
+    ):
+        known |= {f"{side}s": f"{sum(side_amounts):.2f}", f"{side}_count": len(side_amounts)}
     rows, balance = [], opening
     for line in layout.split("\n"):
         headings, cells = zip(*(cell.partition("=")[::2] for cell in line.split(",")), strict=True)
         rows.append(",".join(headings).format_map(known))
         for day, amount, party in moves if "=" in line else ():
             balance += amount
-            own = {"day": day, "packed": day.replace("-", ""), "balance": balance, "party": party}
-            own |= {"amount": abs(amount), "signed": f"{amount:+}"}
+            row_values = {"day": day, "packed": day.replace("-", ""), "balance": balance, "party": party}
+            row_values |= {"amount": abs(amount), "signed": f"{amount:+}"}
             names = ("in", "out", "flag", "word", "code", "payer", "payee")
             came, went = (
                 (amount, "", "贷", "收入", 1, party, HOLDER),
                 ("", -amount, "借", "支出", 2, HOLDER, party),
             )
-            own |= dict(zip(names, came if amount > 0 else went, strict=True))
-            rows.append(",".join(cells).format_map(known | own))
+            row_values |= dict(zip(names, came if amount > 0 else went, strict=True))
+            rows.append(",".join(cells).format_map(known | row_values))
     return "\n".join(rows).encode()

@@ -36,9 +36,9 @@ def cunwu(*arguments: str | Path, cwd: Path | None = None) -> subprocess.Complet
             main()
         except SystemExit as end:
             code = end.code
-    said = [_said(stream) for stream in (out, err)]
+    outputs = [_said(stream) for stream in (out, err)]
     assert code is None or isinstance(code, int)
-    return subprocess.CompletedProcess(["cunwu", *words], code or 0, *said)
+    return subprocess.CompletedProcess(["cunwu", *words], code or 0, *outputs)
 
 
 def use_locale(monkeypatch: pytest.MonkeyPatch, locale: str) -> None:

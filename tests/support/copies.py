@@ -14,15 +14,15 @@ def lay(source: Path, target: Path, *, without: str = "") -> Path:
 
     A file called ``without`` stays behind. Neither times nor permissions are kept: no test asks for them.
     """
-    made: set[str] = set()
+    folders: set[str] = set()
     for name, content in _files_of(source):
         path = f"{target}/{name}"
-        folder, _slash, own = path.rpartition("/")
-        if own == without:
+        folder, _slash, file_name = path.rpartition("/")
+        if file_name == without:
             continue
-        if folder not in made:
+        if folder not in folders:
             os.makedirs(folder, exist_ok=True)  # noqa: PTH103 (a copy has hundreds of paths, and stays text)
-            made.add(folder)
+            folders.add(folder)
         with open(path, "wb", buffering=0) as file:  # noqa: PTH123
             file.write(content)
     return target

@@ -134,11 +134,15 @@ def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
         village.slug: check_village(read_with_receipts(package_reader, village, config)[0], config, as_of)
         for village in county.villages
     }
-    found = [finding for checked_village in checked_villages.values() for finding in checked_village.findings]
-    found += [one for village in checked_villages.values() for one in party_findings(village.package)]
+    findings = [
+        finding for checked_village in checked_villages.values() for finding in checked_village.findings
+    ]
+    findings += [
+        finding for village in checked_villages.values() for finding in party_findings(village.package)
+    ]
     for group in successions(county.villages):
-        found += succession_findings(*([checked_villages[v.slug].package for v in side] for side in group))
-    return Verdict((*county.findings, *found), checked_villages)
+        findings += succession_findings(*([checked_villages[v.slug].package for v in side] for side in group))
+    return Verdict((*county.findings, *findings), checked_villages)
 
 
 @cache

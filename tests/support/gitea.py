@@ -111,8 +111,8 @@ def running_gitea() -> Iterator[Gitea]:
         subprocess.run([*command, "migrate"], check=True, capture_output=True, **how)
         account = ("--username", OWNER, "--email", "admin@example.invalid", "--admin", "--random-password")
         options = ("--must-change-password=false", "--access-token")
-        said = subprocess.check_output([*command, "admin", "user", "create", *account, *options], **how)
-        token = said.decode().partition("successfully created... ")[2].split()[0]
+        output = subprocess.check_output([*command, "admin", "user", "create", *account, *options], **how)
+        token = output.decode().partition("successfully created... ")[2].split()[0]
         gitea = Gitea(f"http://127.0.0.1:{port}", token)
         with subprocess.Popen([*command, "web"], stdout=subprocess.DEVNULL, **how) as server:
             try:
@@ -130,8 +130,8 @@ def bare_machine(home: Path) -> dict[str, str]:
     """Return the environment of a machine with a new Python, and an index of the locked packages alone."""
     subprocess.run([sys.executable, "-m", "venv", home / "python"], check=True)
     pip = {"PIP_CONFIG_FILE": os.devnull, "PIP_NO_INDEX": "1", "PIP_FIND_LINKS": str(BUILD / "wheels")}
-    own = {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{home}/python/bin:{os.defpath}"}
-    return own | pip | {"PIP_COMPILE": "0", "PIP_DISABLE_PIP_VERSION_CHECK": "1"}
+    variables = {"HOME": str(home), "LANG": "C.UTF-8", "PATH": f"{home}/python/bin:{os.defpath}"}
+    return variables | pip | {"PIP_COMPILE": "0", "PIP_DISABLE_PIP_VERSION_CHECK": "1"}
 
 
 class Runner:

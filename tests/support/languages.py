@@ -30,9 +30,9 @@ def make_up(root: Path, code: str, word: str, *, without: tuple[str, ...] = ()) 
             message = entry.id[0] if isinstance(entry.id, tuple) else entry.id
             if not message or message in without or "{{" in message:
                 continue
-            told = made_up(message, word)
+            translation = made_up(message, word)
             counted = isinstance(entry.id, tuple)
-            catalogue.add(entry.id, (told,) * catalogue.num_plurals if counted else told)
+            catalogue.add(entry.id, (translation,) * catalogue.num_plurals if counted else translation)
     path = root / "site_config" / "locale" / f"{code}.po"
     path.parent.mkdir(exist_ok=True)
     with path.open("wb") as file:

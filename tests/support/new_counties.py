@@ -47,11 +47,11 @@ def init_whole_county(root: Path, *options: str) -> Path:
 
 def _copied(folder: Path, root: Path) -> Path:
     root.parent.mkdir(parents=True, exist_ok=True)
-    made = sorted(folder.iterdir())
-    for repository in made:
+    created = sorted(folder.iterdir())
+    for repository in created:
         copy_whole(repository, root.parent / repository.name)
     # Each index holds the stats of the original files.
-    for repository in made:
+    for repository in created:
         command = ["git", "-C", root.parent / repository.name, "update-index", "-q", "--refresh"]
         subprocess.run(command, env=left_alone(), check=True)
     return root

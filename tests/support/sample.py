@@ -32,7 +32,9 @@ def copy_sample(target: Path, *villages: str, items: Collection[str] = ()) -> Pa
     if villages:
         for folder in [*target.glob("content*/*/*/"), *target.glob("content*/*/")]:
             name = folder.relative_to(target).as_posix().partition("/")[2]
-            if not any(f"{name}/".startswith(f"{own}/") or own.startswith(f"{name}/") for own in villages):
+            if not any(
+                f"{name}/".startswith(f"{village}/") or village.startswith(f"{name}/") for village in villages
+            ):
                 shutil.rmtree(folder)
     for folder in target.glob("content*/*/*/*/") if items else ():
         if folder.name not in items:

@@ -14,14 +14,14 @@ from tests.support.publish.restic_keys import cheapen_key
 
 @pytest.fixture
 def backups(tmp_path: Path) -> Restic:
-    made = Restic(str(tmp_path / "disk"), "key")
-    made.create()
-    cheapen_key(tmp_path / "disk", made.key)
+    repository = Restic(str(tmp_path / "disk"), "key")
+    repository.create()
+    cheapen_key(tmp_path / "disk", repository.key)
     (tmp_path / "stage").mkdir()
     for text in ("九月", "十月"):
         (tmp_path / "stage/file").write_text(text, "utf-8")
-        made.save(tmp_path / "stage", {"erasures": "0"})
-    return made
+        repository.save(tmp_path / "stage", {"erasures": "0"})
+    return repository
 
 
 @pytest.mark.slow

@@ -21,11 +21,11 @@ pytestmark = pytest.mark.soak
 
 @pytest.fixture
 def backups(tmp_path: Path) -> Restic:
-    made = Restic(str(tmp_path / "disk"), "key")
-    made.create()
+    repository = Restic(str(tmp_path / "disk"), "key")
+    repository.create()
     (tmp_path / "stage").mkdir()
     (tmp_path / "stage/file").write_text("账", "utf-8")
-    return made
+    return repository
 
 
 @pytest.fixture

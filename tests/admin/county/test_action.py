@@ -87,5 +87,5 @@ def test_the_action_installs_only_what_its_hash_names(tmp_path: Path, makes_venv
     done = install(tmp_path, "good.txt", makes_venv=makes_venv)
 
     assert done.returncode == 0, done.stderr
-    (found,) = installed.glob("*/site-packages/cunwu.py")
-    assert found.read_text(encoding="utf-8") == PROGRAM
+    (module,) = installed.glob("*/site-packages/cunwu.py")
+    assert module.read_text(encoding="utf-8") == PROGRAM

@@ -32,14 +32,14 @@ def marks(schema: bytes, text: str) -> list[str]:
 
 
 def test_no_kind_of_file_in_the_sample_is_marked():
-    found = {
+    problems_by_file = {
         file: marks(shipped()[path], file.read_text("utf-8"))
         for path, patterns in json.loads(shipped()[SETTINGS])["yaml.schemas"].items()
         for file in sorted(chinese_sample().glob(patterns[0]))[:2]
     }
 
-    assert len(found) > 30
-    assert {file: wrong for file, wrong in found.items() if wrong} == {}
+    assert len(problems_by_file) > 30
+    assert {file: wrong for file, wrong in problems_by_file.items() if wrong} == {}
 
 
 @pytest.mark.parametrize(
@@ -69,8 +69,10 @@ def keys_in(schema: dict[str, Any]) -> Iterator[str]:
 
 @pytest.mark.parametrize("name", ["county", "township", "village", "people", "privacy_allow"])
 def test_the_editor_knows_the_settings_of_the_manual(name: str):
-    told = named_below("reference/settings", f"{name}.yaml")
-    keys = {key.split(".")[0] if key.startswith(("categories.", "thresholds.")) else key for key in told}
+    documented = named_below("reference/settings", f"{name}.yaml")
+    keys = {
+        key.split(".")[0] if key.startswith(("categories.", "thresholds.")) else key for key in documented
+    }
 
     assert set(keys_in(json.loads(shipped()[f"{FOLDER}/settings/{name}.json"]))) == keys
 
@@ -79,8 +81,8 @@ def test_an_upgrade_follows_the_schemas_of_the_county(tmp_path: Path):
     write_repository_files(tmp_path, {**shipped(), f"{FOLDER}/abolished.json": b"{}"})
     shutil.copytree(ROOT / "site_config/profiles", tmp_path / "site_config/profiles")
     schema = shutil.copytree(ROOT / "schemas", tmp_path / "schemas") / "notice.yaml"
-    own = schema.read_text("utf-8").replace("\nfields:\n", "\nfields:\n  - {name: 天气, type: string}\n")
-    schema.write_text(own, "utf-8")
+    edited = schema.read_text("utf-8").replace("\nfields:\n", "\nfields:\n  - {name: 天气, type: string}\n")
+    schema.write_text(edited, "utf-8")
     config = load_config(chinese_sample(), rules=tmp_path)
     settings = replace(config.settings, content=tmp_path / "content")
 
@@ -91,9 +93,9 @@ def test_an_upgrade_follows_the_schemas_of_the_county(tmp_path: Path):
 
 
 def test_own_settings_of_the_editor_stay():
-    own, commented = b'{"editor.tabSize": 2, "yaml.schemas": {"own.json": "a.yaml"}}', b"// ours\n{}"
+    customised, commented = b'{"editor.tabSize": 2, "yaml.schemas": {"own.json": "a.yaml"}}', b"// ours\n{}"
 
-    merged = json.loads(editor_files(sample_config().catalogue.latest(), "records", own)[SETTINGS])
+    merged = json.loads(editor_files(sample_config().catalogue.latest(), "records", customised)[SETTINGS])
 
     assert (merged["editor.tabSize"], merged["yaml.schemas"]["own.json"]) == (2, "a.yaml")
     assert merged["yaml.schemas"][f"{FOLDER}/election.json"][0] == "records/**/election/*.yaml"

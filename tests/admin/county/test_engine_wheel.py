@@ -57,9 +57,9 @@ def test_it_holds_no_records_and_the_guard_has_nothing_to_say(wheel: CarriedWhee
     "member", ["generator/api.py", "generator/new.txt", "cunwu-0.1.0.dist-info/METADATA"]
 )
 def test_a_member_that_is_not_the_program_s_own_to_the_byte_is_scanned(wheel: CarriedWheel, member: str):
-    own = ZipFile(io.BytesIO(wheel.content)).read("generator/api.py")
+    source = ZipFile(io.BytesIO(wheel.content)).read("generator/api.py")
     with ZipFile(changed := io.BytesIO(), "w") as archive:
-        archive.writestr(member, own + TELEPHONE.encode())
+        archive.writestr(member, source + TELEPHONE.encode())
 
     assert leaks_in(wheel.path, changed.getvalue()) == [(f"member:{member}", True)]
 

@@ -113,7 +113,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
     script = f"{ask}\n{check.replace('sh ci/check.sh', 'echo')}"
     server = ThreadingHTTPServer(("127.0.0.1", 0), GitLab)
     threading.Thread(target=server.serve_forever, args=(SHUTDOWN_POLL,), daemon=True).start()
-    told = {
+    variables = {
         "CI_API_V4_URL": f"http://127.0.0.1:{server.server_port}",
         "CI_PROJECT_ID": "12",
         "CI_MERGE_REQUEST_IID": "7",
@@ -122,9 +122,12 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
         "PATH": os.environ["PATH"],
     }
     try:
-        said = [
+        outputs = [
             subprocess.run(
-                ["sh", "-c", script], env=told | {"CUNWU_COMMENT": token}, capture_output=True, check=True
+                ["sh", "-c", script],
+                env=variables | {"CUNWU_COMMENT": token},
+                capture_output=True,
+                check=True,
             ).stdout.decode()
             for token in ("read", "")
         ]
@@ -132,7 +135,7 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
         server.shutdown()
         server.server_close()
 
-    assert said == ["refs/cunwu/target b stranger\n", "refs/cunwu/target b 不知道是谁\n"]
+    assert outputs == ["refs/cunwu/target b stranger\n", "refs/cunwu/target b 不知道是谁\n"]
 
 
 def test_gitlab_is_given_a_packed_copy_of_each_longer_text(tmp_path: Path):
@@ -173,9 +176,9 @@ def test_only_verbs_and_options_that_exist_are_called(path: Path):
     assert {verb for verb, _options in calls} <= {*VERBS, "install"}
     for verb, options in known:
         words = [verb, *(["scan"] if verb == "privacy" else [])]
-        told = CliRunner().invoke(verbs, [*words, "--help"]).output
+        help_text = CliRunner().invoke(verbs, [*words, "--help"]).output
         for option in re.findall(r"(--[a-z-]+)", options):
-            assert option in told, (verb, option)
+            assert option in help_text, (verb, option)
 
 
 @pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
@@ -196,12 +199,12 @@ def test_nothing_that_a_stranger_writes_is_put_into_a_shell(path: Path):
 
 
 def test_each_host_gets_its_own_pipeline_and_no_other():
-    own = {host: set(engine_files(EngineVersion("1", "cunwu==1", (host,)))) for host in HOSTS}
+    files_by_host = {host: set(engine_files(EngineVersion("1", "cunwu==1", (host,)))) for host in HOSTS}
 
-    assert ".gitlab-ci.yml" in own["gitlab"]
-    assert ".gitlab-ci.yml" not in own["github"] | own["gitea"]
-    assert ".github/workflows/cunwu.yml" in own["github"]
-    assert ".gitea/workflows/cunwu.yml" in own["gitea"]
+    assert ".gitlab-ci.yml" in files_by_host["gitlab"]
+    assert ".gitlab-ci.yml" not in files_by_host["github"] | files_by_host["gitea"]
+    assert ".github/workflows/cunwu.yml" in files_by_host["github"]
+    assert ".gitea/workflows/cunwu.yml" in files_by_host["gitea"]
 
 
 def test_a_killed_publisher_s_partial_log_is_committed_by_nobody(tmp_path: Path):

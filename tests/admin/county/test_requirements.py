@@ -46,10 +46,10 @@ def digest_of(wheel: Path) -> str:
 
 
 def test_a_county_installs_what_the_engine_is_locked_to():
-    own = requirements_in(FILES["ci/requirements.txt"].decode())
+    locked = requirements_in(FILES["ci/requirements.txt"].decode())
 
-    assert own == requirements_in((ROOT / "requirements/run.lock").read_text(encoding="utf-8"))
-    assert [entry for entry in own if not re.search(r"==\S+ .*--hash=sha256:[0-9a-f]{64}", entry)] == []
+    assert locked == requirements_in((ROOT / "requirements/run.lock").read_text(encoding="utf-8"))
+    assert [entry for entry in locked if not re.search(r"==\S+ .*--hash=sha256:[0-9a-f]{64}", entry)] == []
 
 
 @pytest.mark.soak

@@ -71,15 +71,15 @@ def test_a_record_is_committed_when_it_was_posted_and_corrected(replayed: Path, 
 def test_the_demo_s_earlier_years_join_its_ledgers_without_a_finding(replayed: Path):
     ledgers = open_village(load_config(replayed), "qingshi").items["finance"]
 
-    assert {one.period.end.year for one in ledgers} == {2024, 2025, 2026}
-    assert [finding for one in ledgers for finding in one.findings] == []
+    assert {ledger.period.end.year for ledger in ledgers} == {2024, 2025, 2026}
+    assert [finding for ledger in ledgers for finding in ledger.findings] == []
 
 
 def test_the_english_village_has_the_four_subjects_and_a_project_without_a_finding():
     items = open_village(load_config(ROOT), "willow").items
 
     assert all(items[name] for name in ("finance", "subsidy", "election", "village_rules", "projects"))
-    assert [finding for records in items.values() for one in records for finding in one.findings] == []
+    assert [finding for records in items.values() for record in records for finding in record.findings] == []
 
 
 def test_the_readme_among_the_records_is_not_a_stray_file(replayed: Path):
@@ -123,12 +123,12 @@ def test_the_user_s_git_settings_change_no_commit(
 
 @pytest.mark.soak
 def test_an_archive_is_served_despite_an_error_and_the_audit_site_apart(checkout: Path, tmp_path: Path):
-    said = tmp_path / "said"
+    output_file = tmp_path / "said"
     speak(checkout, "zh-Hans", "en")
     written(checkout, f"{VILLAGE}/finance/2026-10.csv", "日期,摘要,收入,支出\n2026-10-08,修水渠,,不详\n")
-    with running([*MAKE, "--port", "0"], said, cwd=checkout):
-        wait_until(lambda: "Ctrl+C" in said.read_text("utf-8"), said)
-        addresses = re.findall(r"(http://127\.0\.0\.1:\d+)/", said.read_text("utf-8"))
+    with running([*MAKE, "--port", "0"], output_file, cwd=checkout):
+        wait_until(lambda: "Ctrl+C" in output_file.read_text("utf-8"), output_file)
+        addresses = re.findall(r"(http://127\.0\.0\.1:\d+)/", output_file.read_text("utf-8"))
         audit, site = map(Visitor, dict.fromkeys(addresses))
 
         for edition in ("", "/en"):

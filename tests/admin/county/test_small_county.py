@@ -116,8 +116,10 @@ def test_every_scan_refuses_a_list_in_the_public_folder_of_a_built_in_item(count
     county.git("clone", "--quiet", "--bare", ".", bare)
     scans += [scan_range(bare, f"{first}..HEAD", is_push=True), scan_history(county.root)]
 
-    found = [[leak.file for leak in scan if leak.kind == PERSON_LIST and leak.is_error] for scan in scans]
-    assert found == [[PUBLIC_LIST]] * 5
+    leaked_files = [
+        [leak.file for leak in scan if leak.kind == PERSON_LIST and leak.is_error] for scan in scans
+    ]
+    assert leaked_files == [[PUBLIC_LIST]] * 5
 
 
 def test_a_list_is_refused_even_if_an_older_county_deleted_its_schema(tmp_path: Path):

@@ -78,17 +78,21 @@ def test_a_script_is_fixed_where_the_engine_has_the_same_version(county: Path):
 
 
 def test_a_file_that_the_county_changed_stays_and_is_reported(county: Path):
-    own = b"# ours\n"
+    custom_content = b"# ours\n"
     for path in (SCHEMA, GONE):
-        (county / path).write_bytes(own)
+        (county / path).write_bytes(custom_content)
     (county / PIPELINE).unlink()
-    told = actions(county)
+    actions_by_path = actions(county)
 
     apply_upgrade(county, plan_upgrade(county, NEW))
 
-    assert (told[SCHEMA], told[GONE], told[PIPELINE]) == (FileAction.KEPT, FileAction.KEPT, FileAction.GONE)
-    assert (county / SCHEMA).read_bytes() == own
-    assert (county / GONE).read_bytes() == own
+    assert (actions_by_path[SCHEMA], actions_by_path[GONE], actions_by_path[PIPELINE]) == (
+        FileAction.KEPT,
+        FileAction.KEPT,
+        FileAction.GONE,
+    )
+    assert (county / SCHEMA).read_bytes() == custom_content
+    assert (county / GONE).read_bytes() == custom_content
     assert not (county / PIPELINE).exists()
 
 

@@ -71,10 +71,10 @@ def test_the_desk_sends_lists_and_receipts_and_another_desk_fetches_them(office:
     stored = office.attach()
     commit(office.root)
 
-    said = SubmissionService(office.root, office.folder / "home").sync.push()
+    output = SubmissionService(office.root, office.folder / "home").sync.push()
     SubmissionService(other / "county", other / "home").sync.push()
 
-    assert said.endswith("已送到县里")
+    assert output.endswith("已送到县里")
     assert "向某甲" in office.page(LISTED)
     assert stored.name in office.page(MONTH)
     assert (other / stored.relative_to(office.folder)).is_file()
@@ -87,8 +87,8 @@ def test_a_push_without_the_hook_is_reported_and_a_sync_makes_it_good(office: Of
     office.attach()
     commit(office.root)
 
-    said = git(office.root, "push", "--no-verify", "origin", "main")
-    assert "1 张票据图像不在这台机器上" in said
+    output = git(office.root, "push", "--no-verify", "origin", "main")
+    assert "1 张票据图像不在这台机器上" in output
     assert "票据图像暂缺" in office.page(MONTH)
     office.run("sync")
 
@@ -163,8 +163,8 @@ def test_a_server_signs_even_where_git_distrusts_bare_repositories(office: Offic
     strict = {"GIT_CONFIG_COUNT": "1", "GIT_CONFIG_KEY_0": "safe.bareRepository"}
     strict = left_alone() | strict | {"GIT_CONFIG_VALUE_0": "explicit"}
     words = [sys.executable, "-m", "generator.cli", "install-server", office.store, office.www, "--no-night"]
-    said = subprocess.run(words, env=strict, capture_output=True, text=True, check=True).stdout
-    line = next(line for line in said.splitlines() if "allowed_signers" in line).partition("：")[2]
+    output = subprocess.run(words, env=strict, capture_output=True, text=True, check=True).stdout
+    line = next(line for line in output.splitlines() if "allowed_signers" in line).partition("：")[2]
     append(office.root / "site_config/allowed_signers", f"{line}\n")
     commit(office.root)
     git(office.root, "-c", f"core.hooksPath={os.devnull}", "push", "origin", "main")

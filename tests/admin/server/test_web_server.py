@@ -153,17 +153,17 @@ def test_a_site_below_another_one_is_refused(tmp_path: Path):
         text.replace("https://cunwu.example/\n", "https://cunwu.example/a/\n"), encoding="utf-8"
     )
 
-    code, said = written("nginx", "--root", root)
+    code, output = written("nginx", "--root", root)
 
     assert code == 2
-    assert "site_url" in said
+    assert "site_url" in output
 
 
 def test_a_certificate_comes_with_its_key():
-    code, said = written("nginx", "--certificate", "/c.pem")
+    code, output = written("nginx", "--certificate", "/c.pem")
 
     assert code == 2
-    assert "--key" in said
+    assert "--key" in output
 
 
 @pytest.mark.usefixtures("system_tools")

@@ -42,7 +42,7 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
 
     publish()
     (tmp_path / "流水.csv").write_bytes(qingshi_export(root, "2026-08"))
-    said = run("bank", "import", tmp_path / "流水.csv", "--village", "青石村")
+    output = run("bank", "import", tmp_path / "流水.csv", "--village", "青石村")
     commit = publish()
 
     assert "村集体的存款已与银行对账（" in page.read_text("utf-8")
@@ -53,8 +53,8 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     match = next(line.split()[-1] for line in shown.splitlines() if " 已对上 " in line)
     run("verify", www / "current")
     run("diff", "HEAD~1", "HEAD")
-    said += run("bank", "show", "--village", "qingshi", "--format", "html") + run("check")
-    public = b"".join(tree(www).values()) + (said + git(root, "log", "-p")).encode()
+    output += run("bank", "show", "--village", "qingshi", "--format", "html") + run("check")
+    public = b"".join(tree(www).values()) + (output + git(root, "log", "-p")).encode()
     assert NUMBER.encode() not in public + b"".join(tree(root / "content_private").values())
     assert PERSON.encode() not in public
     assert "不再记为" in run("bank", "pair", match, "--undo", "--village", "qingshi")

@@ -83,7 +83,9 @@ def test_a_filed_statement_follows_a_correction_of_its_accounts_name(village):
 
     village.files = ledger(1, ("基本户", 5000, 300), ("专户", 800, 50))
 
-    assert [(one.entity, one.agrees) for one in reconciliations(village.books())] == [("村集体 基本户", True)]
+    assert [
+        (reconciliation.entity, reconciliation.agrees) for reconciliation in reconciliations(village.books())
+    ] == [("村集体 基本户", True)]
 
 
 def test_a_mark_of_version_0_5_stands_although_the_names_are_now_kept(village):

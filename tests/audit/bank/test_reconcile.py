@@ -93,7 +93,8 @@ def test_the_adjusted_balance_is_the_money_that_the_village_had(tmp_path, entrie
 )
 def test_a_month_s_small_lines_match_the_row_that_they_add_up_to(tmp_path, day, booked, paid, left):
     moves = [
-        (f"2026-01-{2 + 2 * at:02}", -Decimal(one), "甲乙丙丁戊己庚辛"[at]) for at, one in enumerate(paid)
+        (f"2026-01-{2 + 2 * at:02}", -Decimal(amount), "甲乙丙丁戊己庚辛"[at])
+        for at, amount in enumerate(paid)
     ]
 
     village = brought(tmp_path, [f"2026-{day},社里扣的,办公费,,{booked}"], moves)

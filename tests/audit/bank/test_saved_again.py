@@ -18,7 +18,7 @@ INVOICES = (
 FILES = {
     "invoices": (parse_invoices, INVOICES),
     "parties": (
-        lambda content: [(one.key, one.parties) for one in read_party_lines(content, 2026) or ()],
+        lambda content: [(line.key, line.parties) for line in read_party_lines(content, 2026) or ()],
         '日期,金额,对方\n2026-02-03,"1,200.50",甲店\n',
     ),
     "marks": (read_marks, "期间,主体,对账日期,校验值,以后入账\n2026-01,村集体,2026-02-13,0a1b,\n"),

@@ -101,7 +101,7 @@ def _without_february(root, entries, january, moved):
 
 
 def _flags(rule, books):
-    return [one for one in rule().find(books) if isinstance(one, Flag)]
+    return [flag for flag in rule().find(books) if isinstance(flag, Flag)]
 
 
 @pytest.mark.parametrize("taken", [0, 6540])

@@ -460,8 +460,8 @@ def test_lines_of_two_accounts_are_no_transfer_if_one_names_an_outsider(village,
 def test_a_reworded_statement_is_accepted_only_as_a_replacement(tmp_path, words):
     village = Village(tmp_path, *ENTRIES, f"2026-01-14,{WORKS}")
     first, second = (
-        export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, said)]))
-        for said in ("工程款@示范建筑公司", words)
+        export(export_rows(OPENING, [*MOVES, ("2026-01-15", -48650, description)]))
+        for description in ("工程款@示范建筑公司", words)
     )
     village.bring(first)
 
@@ -507,15 +507,15 @@ def test_a_stale_payee_of_october_casts_no_doubt_on_a_bank_line_of_january(tmp_p
     village.bring(export(export_rows(OPENING, [*MOVES, ("2026-01-15", -4380, "转账")])))
     books = books_of(tmp_path, village.files, private=parties("2026-10-11,招待费,2260,聚福酒楼,,"))
 
-    assert [one.caveat for one in village_flags(books).flags if one.name == OnlyAtBank.name] == [""]
+    assert [caveat.caveat for caveat in village_flags(books).flags if caveat.name == OnlyAtBank.name] == [""]
 
 
 def only_at_bank(village, *moves) -> list[str]:
     village.bring(export(export_rows(OPENING, [*MOVES, *moves]), "查询日期：2026-01-01 至 2026-02-28"))
-    return [one.message for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)]
+    return [flag.message for flag in OnlyAtBank().find(village.books()) if isinstance(flag, Flag)]
 
 
 def test_unbooked_interest_and_fees_weigh_as_much_as_the_larger_direction(village):
     only_at_bank(village, ("2026-01-24", 900, "结息@"), ("2026-01-25", -870, "手续费@"))
 
-    assert [one.amount for one in OnlyAtBank().find(village.books()) if isinstance(one, Flag)] == [900]
+    assert [flag.amount for flag in OnlyAtBank().find(village.books()) if isinstance(flag, Flag)] == [900]

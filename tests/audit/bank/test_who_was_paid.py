@@ -27,10 +27,10 @@ def looked_at(root, entries, moves=(), *, payee="", end="2026-03", since="2021-0
         written(root, "content_private/dong/xi/_invoices/a.csv", content.decode())
     if moves:
         village.left(moves)
-    found = village_flags(village.books())
-    assert not found.failures
-    assert OFFICER not in repr((found.flags, found.not_compared))
-    return {flag.name: flag for flag in found.flags}, found.not_compared
+    flag_report = village_flags(village.books())
+    assert not flag_report.failures
+    assert OFFICER not in repr((flag_report.flags, flag_report.not_compared))
+    return {flag.name: flag for flag in flag_report.flags}, flag_report.not_compared
 
 
 @pytest.mark.parametrize(("name", "rule"), [(OFFICER, "officer-builder"), ("醉仙餐饮公司", "hospitality")])

@@ -29,7 +29,7 @@ def together(*books):
 def test_a_shared_receipts_flag_opens_again_when_a_row_or_its_payee_changes(tmp_path, change, is_same):
     other = village(tmp_path, "nan")
 
-    before, after = (together(village(tmp_path, "xi", **one), other).flags[-1] for one in ({}, change))
+    before, after = (together(village(tmp_path, "xi", **edit), other).flags[-1] for edit in ({}, change))
 
     assert before.id == after.id
     assert (before.digest == after.digest) == is_same
@@ -38,9 +38,13 @@ def test_a_shared_receipts_flag_opens_again_when_a_row_or_its_payee_changes(tmp_
 
 @pytest.mark.parametrize("is_broken", [True, False])
 def test_a_village_is_told_that_another_villages_ledger_could_not_be_compared(tmp_path, is_broken):
-    found = together(village(tmp_path, "xi"), village(tmp_path, "nan", is_broken=is_broken))
+    flag_report = together(village(tmp_path, "xi"), village(tmp_path, "nan", is_broken=is_broken))
 
-    notes = [(one.village, one.name) for one in found.not_compared if "别的村" in one.reason]
+    notes = [
+        (omission.village, omission.name)
+        for omission in flag_report.not_compared
+        if "别的村" in omission.reason
+    ]
     assert notes == [("xi", "receipt-twice")] * is_broken
 
 

@@ -44,7 +44,7 @@ def test_branches_are_grouped_with_their_firm():
 
 
 def test_works_split_between_a_firm_and_its_office_are_one_job(tmp_path):
-    files = table("projects/2026", *(ROAD | {"施工单位": one} for one in (FIRM, OFFICE)))
+    files = table("projects/2026", *(ROAD | {"施工单位": party} for party in (FIRM, OFFICE)))
     assert raised(SplitWorks(), books_of(tmp_path, files)) == ["projects/2026:2 120000.00"]
 
 

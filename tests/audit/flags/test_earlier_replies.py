@@ -55,4 +55,4 @@ def test_a_gap_becomes_a_flag_only_when_the_auditor_asks():
 
     flags, gaps = log_with("询问", "2026-04-01", asked.digest).sort_out([asked, other])
 
-    assert ([one.subject for one in flags], [one.subject for one in gaps]) == (["pump"], ["road"])
+    assert ([flag.subject for flag in flags], [gap.subject for gap in gaps]) == (["pump"], ["road"])

@@ -91,12 +91,12 @@ def test_a_name_with_an_illness_and_a_telephone_stay_out_of_message_and_cells(tm
         "2026-03-10,慰问村民张建国,福利慰问,,1200.00,患癌症",
         f"2026-03-11,运费 电话{phone},办公费,,1100.00",
     )
-    said = repr(flags_of(tmp_path, *entries))
+    flags_text = repr(flags_of(tmp_path, *entries))
 
-    assert "慰问" in said
-    assert "运费" in said
-    assert "张建国" not in said
-    assert phone not in said
+    assert "慰问" in flags_text
+    assert "运费" in flags_text
+    assert "张建国" not in flags_text
+    assert phone not in flags_text
 
 
 def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Path):
@@ -110,28 +110,28 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
             replace(r, salt=salt, findings=()) if r.item.is_private else r for r in read.package.resources
         )
         books = Books(replace(read.package, resources=resources), read.config, read.as_of)
-        found = [books.rows("subsidy")[0], books.ledger.entries[0].row]
-        return EveryPayment().flag(found, None, f"{person}在名单上", subject=person)
+        flagged_rows = [books.rows("subsidy")[0], books.ledger.entries[0].row]
+        return EveryPayment().flag(flagged_rows, None, f"{person}在名单上", subject=person)
 
-    one, other = flag_with("a" * 64), flag_with("b" * 64)
+    flag, other = flag_with("a" * 64), flag_with("b" * 64)
 
-    assert "田" not in repr(one)
-    assert ("金额", "550.00") in one.rows[0].cells
-    assert one.id == other.id == flag_with("", "李小四").id
-    assert one.digest != other.digest
+    assert "田" not in repr(flag)
+    assert ("金额", "550.00") in flag.rows[0].cells
+    assert flag.id == other.id == flag_with("", "李小四").id
+    assert flag.digest != other.digest
 
 
 def test_a_red_flag_that_cannot_run_says_why_and_stops_no_other(tmp_path: Path):
-    found = village_flags(march(tmp_path, PIPES))
+    flag_report = village_flags(march(tmp_path, PIPES))
 
-    assert {note.name: note.reason for note in found.not_compared if "财务收支" not in note.lacks} == {
+    assert {note.name: note.reason for note in flag_report.not_compared if "财务收支" not in note.lacks} == {
         "broken": "程序出错，这一条没有比对",
         "of-persons": "这里没有不公开的目录，涉及个人的不比对",
         "of-contracts": "没有承包租赁合同，没有比对",
     }
-    assert len(found.flags) == 2
-    assert "KeyError" in found.failures[0]
-    assert "买水管" not in found.failures[0]
+    assert len(flag_report.flags) == 2
+    assert "KeyError" in flag_report.failures[0]
+    assert "买水管" not in flag_report.failures[0]
 
 
 def test_a_field_takes_the_county_s_threshold_and_says_whose_it_is(tmp_path: Path):
@@ -139,7 +139,7 @@ def test_a_field_takes_the_county_s_threshold_and_says_whose_it_is(tmp_path: Pat
 
     assert EveryPayment.of(with_lines).stated_rule == "超过 5000 元"
     assert EveryPayment.of(without).stated_rule == "超过 1000 元"
-    assert [RedFlag.whose("large_expense", one) for one in (with_lines, without)] == [
+    assert [RedFlag.whose("large_expense", variant) for variant in (with_lines, without)] == [
         "县里定的",
         "程序的默认值",
     ]

@@ -165,4 +165,4 @@ def test_a_closing_without_a_digest_does_not_outlast_a_debt_whose_day_was_moved(
     lines = f"{FLAG.id},询问,2026-10-01,,{FLAG.digest}\n{FLAG.id},了结,2026-10-05,看过了,{digest}\n"
     log = parse_flag_log(f"编号,步骤,日期,内容,校验值\n{lines}".encode())
 
-    assert [one.state for one in log.gone((), standing={FLAG.id: "仍欠着。"})] == [state]
+    assert [status.state for status in log.gone((), standing={FLAG.id: "仍欠着。"})] == [state]

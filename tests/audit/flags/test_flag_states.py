@@ -31,9 +31,9 @@ def march(*entries: str) -> dict[str, str]:
 
 
 def flags_of(name: str, books: Books) -> list[Flag]:
-    found = village_flags(books)
-    assert not found.failures
-    return [flag for flag in found.flags if flag.name == name]
+    flag_report = village_flags(books)
+    assert not flag_report.failures
+    return [flag for flag in flag_report.flags if flag.name == name]
 
 
 def closing(flags: list[Flag]) -> FlagLog:
@@ -46,7 +46,10 @@ def closing(flags: list[Flag]) -> FlagLog:
 def standing(log: FlagLog, flags: list[Flag]) -> Mapping[int, tuple[str, list[str]]]:
     """Return each flag's state and what was said about it, by its amount."""
     statuses = {int(flag.amount or 0): log.status(flag) for flag in log.named(flags)}
-    return {amount: (one.state, [step.text for step in one.all_steps]) for amount, one in statuses.items()}
+    return {
+        amount: (status.state, [step.text for step in status.all_steps])
+        for amount, status in statuses.items()
+    }
 
 
 @pytest.mark.parametrize(
@@ -162,10 +165,10 @@ def test_the_worklist_says_what_an_age_counts_from_and_that_it_cannot_see_the_st
 
 def test_a_rule_whose_table_is_held_back_is_named_as_not_compared(tmp_path: Path):
     files = march() | {"contracts/2026.csv": contracts(RENT).replace("9000", "九千")}
-    found = village_flags(books_of(tmp_path, files, held_back=("contracts/2026.csv",)))
+    flag_report = village_flags(books_of(tmp_path, files, held_back=("contracts/2026.csv",)))
 
     assert ("income-not-booked", "「承包租赁合同」有错，暂不公开，没有比对") in [
-        (note.name, note.reason) for note in found.not_compared
+        (note.name, note.reason) for note in flag_report.not_compared
     ]
 
 
@@ -189,4 +192,7 @@ def test_more_cash_opens_a_closed_flag_though_the_peak_stays(tmp_path: Path):
     )
     old, less, more = (flags_of("cash-above-limit", books_of(tmp_path, files)) for files in cash)
 
-    assert [standing(closing(old), one)[5_000_000][0] for one in (less, more)] == ["closed", "open"]
+    assert [standing(closing(old), changed_flag)[5_000_000][0] for changed_flag in (less, more)] == [
+        "closed",
+        "open",
+    ]

@@ -156,7 +156,7 @@ def test_a_correction_flag_tracks_its_row_through_later_edits(
     correct(root, PAPER, PIPES, FREIGHT)
     (before,) = api.flags(root)
     correct(root, *later, day="2026-10-17")
-    (flag,) = (one for one in api.flags(root) if one["id"] == before["id"])
+    (flag,) = (listed_flag for listed_flag in api.flags(root) if listed_flag["id"] == before["id"])
 
     assert [row["line"] for row in flag["rows"]] == lines
     assert flag["digest"] == before["digest"]
@@ -247,15 +247,15 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
 
 def test_corrections_that_move_as_much_money_have_digests_of_their_own(root: Path):
     raised, lowered = ((PAPER, PIPES.replace("1210", amount)) for amount in ("1410", "1010"))
-    found = []
+    flag_sets = []
     for entries in (raised, lowered, (PAPER.replace("310", "510"), PIPES), raised):
         correct(root, *entries)
-        found += listed(root)
+        flag_sets += listed(root)
         Records(root).git("reset", "--quiet", "--hard", "HEAD^")
 
-    digests = [flag["digest"] for flag in found]
-    assert [flag["amount"] for flag in found] == ["200.00"] * 4
-    assert [digests.index(one) for one in digests] == [0, 1, 2, 0]
+    digests = [flag["digest"] for flag in flag_sets]
+    assert [flag["amount"] for flag in flag_sets] == ["200.00"] * 4
+    assert [digests.index(digest) for digest in digests] == [0, 1, 2, 0]
 
 
 def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
@@ -373,11 +373,11 @@ def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: 
     feast, payees = "2026-09-20,招待费,办公费,,860.00", "日期,摘要,金额,对方\n2026-09-20,招待费,860.00,周某\n"
     put(root, PAPER, PIPES, feast)
     written(root, f"content_private/{VILLAGE}/finance/2026-09.parties.csv", payees)
-    (flag,) = (one for one in listed(root) if one["flag"] == "hospitality")
+    (flag,) = (entry for entry in listed(root) if entry["flag"] == "hospitality")
     said(root, "--ask", flag["id"], "--by", "审计", "--text", "招待了谁")
     put(root, PAPER, PIPES, feast.replace("招待费", "会议费"))
 
-    (line,) = (one for one in said(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in one)
+    (line,) = (line for line in said(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in line)
 
     assert "现在不再出现" in line
     assert "2026-09.parties.csv 里有对不上账的行" in line

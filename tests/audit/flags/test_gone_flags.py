@@ -22,9 +22,9 @@ def test_a_closed_flag_opens_if_it_goes_while_the_money_is_owed(tmp_path, row, i
     content = with_step(b"", Step.on(flag, StepKind.CLOSE, AS_OF, "审计", "问过了"))
     if is_closed_again:
         content = with_step(content, Step.on_gone(flag.id, StepKind.CLOSE, AS_OF, "审计", "有补充协议"))
-    found = village_flags(books_of(tmp_path, table("contracts/2026", row)))
+    flag_report = village_flags(books_of(tmp_path, table("contracts/2026", row)))
 
-    [gone] = parse_flag_log(content).gone(found.flags, standing=found.standing)
+    [gone] = parse_flag_log(content).gone(flag_report.flags, standing=flag_report.standing)
 
     assert gone.state == state
 

@@ -15,8 +15,10 @@ ROAD = {"项目": "三组道路硬化", "预算": 132000, "合同价": 126000, "
 def test_a_flag_of_the_county_names_no_officer_in_its_rows(tmp_path):
     works = table("projects/2026", ROAD | {"备注": "甲青松联系"}) | roster()
     villages = [books_of(tmp_path / slug, works, slug=slug) for slug in "abc"]
-    found = county_flags([village_flags(one, only_facts=True) for one in villages], villages[0].config)
-    assert {dict(row.cells)["备注"] for flag in found.flags for row in flag.rows} == {"某某联系"}
+    flag_report = county_flags(
+        [village_flags(books, only_facts=True) for books in villages], villages[0].config
+    )
+    assert {dict(row.cells)["备注"] for flag in flag_report.flags for row in flag.rows} == {"某某联系"}
 
 
 @pytest.mark.parametrize(("listed", "written"), [("赵德贵", "趙德貴"), ("趙德貴", "赵德贵")])

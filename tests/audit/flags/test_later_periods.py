@@ -38,7 +38,7 @@ CARRIED_ON = {
 
 
 def reasons(rule, books) -> str:
-    return "".join(one.reason for one in rule.find(books) if isinstance(one, NotCompared))
+    return "".join(flag.reason for flag in rule.find(books) if isinstance(flag, NotCompared))
 
 
 def year_of(year: int) -> tuple[dict[str, str], dict[str, str]]:
@@ -59,16 +59,16 @@ def year_of(year: int) -> tuple[dict[str, str], dict[str, str]]:
 
 def test_only_a_matter_that_is_carried_on_keeps_its_closing_in_the_next_year_s_table(tmp_path: Path):
     paid = (f"{year}-03-05,误工补贴,误工补贴,,900" for year in (2025, 2026))
-    files, lists, found = ledger(*paid, start="2025-01") | roster(), {}, []
+    files, lists, flags_by_step = ledger(*paid, start="2025-01") | roster(), {}, []
     for year in (2025, 2026):
         files, lists = files | year_of(year)[0], lists | year_of(year)[1]
         read = books_of(tmp_path, files, private=lists)
         resources = tuple(replace(r, findings=()) for r in read.package.resources)
-        found.append(
+        flags_by_step.append(
             village_flags(type(read)(replace(read.package, resources=resources), read.config, AS_OF))
         )
-    closed = {(flag.id, flag.digest) for flag in found[0].flags}
-    newer = [flag for flag in found[1].flags if any(row.stem.startswith("2026") for row in flag.rows)]
+    closed = {(flag.id, flag.digest) for flag in flags_by_step[0].flags}
+    newer = [flag for flag in flags_by_step[1].flags if any(row.stem.startswith("2026") for row in flag.rows)]
     kept = {(flag.name, flag.rows[0].item) for flag in newer if (flag.id, flag.digest) in closed}
 
     assert kept <= CARRIED_ON
@@ -76,7 +76,9 @@ def test_only_a_matter_that_is_carried_on_keeps_its_closing_in_the_next_year_s_t
     assert {"unpaid-rent", "income-not-booked", "fund-not-booked", "pay-above-table", "large-area"} <= {
         flag.name for flag in newer if (flag.id, flag.digest) not in closed
     }
-    assert {flag.id for flag in found[0].flags if flag.name == "unpaid-rent"} < {f.id for f in found[1].flags}
+    assert {flag.id for flag in flags_by_step[0].flags if flag.name == "unpaid-rent"} < {
+        f.id for f in flags_by_step[1].flags
+    }
 
 
 def test_rent_that_fell_due_after_the_ledger_s_end_is_named_as_not_compared(tmp_path: Path):
@@ -91,7 +93,7 @@ def test_a_table_that_is_due_and_missing_is_named_with_its_periods(tmp_path: Pat
     notes = {(note.name, note.reason) for note in village_flags(books).not_compared}
 
     assert ("pay-above-table", "没有干部报酬与误工补贴（2026Q3），没有比对") in notes
-    assert any(name == "fund-not-booked" and "2026Q1、2026Q2、2026Q3" in said for name, said in notes)
+    assert any(name == "fund-not-booked" and "2026Q1、2026Q2、2026Q3" in note for name, note in notes)
 
 
 def test_a_contract_that_was_ended_in_an_earlier_year_covers_no_land(tmp_path: Path):

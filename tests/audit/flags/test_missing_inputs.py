@@ -15,8 +15,10 @@ SEPTEMBER, OCTOBER = (
 
 
 def noted(root, files, words, *lines):
-    found = village_flags(books_of(root, files, private=parties(*lines)))
-    return {one.name: one.reason for one in found.not_compared if words in one.reason}
+    flag_report = village_flags(books_of(root, files, private=parties(*lines)))
+    return {
+        omission.name: omission.reason for omission in flag_report.not_compared if words in omission.reason
+    }
 
 
 def test_the_rules_on_officers_say_that_there_is_no_roster(tmp_path):
@@ -35,7 +37,7 @@ def test_a_ledger_is_told_of_missing_payees_only_if_some_are_missing(tmp_path):
 
 def test_every_rule_on_invoices_says_that_none_was_read(tmp_path):
     assert noted(tmp_path, PAID, "电子发票").keys() == {
-        one.name for one in RED_FLAGS if "invoice" in one.name
+        rule.name for rule in RED_FLAGS if "invoice" in rule.name
     }
 
 

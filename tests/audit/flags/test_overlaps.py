@@ -24,7 +24,7 @@ def paid(*entries):
 
 def works(*amounts):
     what = "付三组道路硬化工程款（项目 2026-02）,工程建设"
-    return paid(*(f"1{at},{what},,{one},2026-05-10 村民代表会议" for at, one in enumerate(amounts)))
+    return paid(*(f"1{at},{what},,{amount},2026-05-10 村民代表会议" for at, amount in enumerate(amounts)))
 
 
 def above_the_meeting(large, slip):
@@ -49,20 +49,23 @@ def above_the_offer(large, slip):
 
 def split(large, slip):
     amounts = [4_500, 7_000 + large // 20, *([2_000 + slip] if slip else [])]
-    return paid(*(f"1{at},购文化广场健身器材,其他支出,,{one}" for at, one in enumerate(amounts)))
+    return paid(*(f"1{at},购文化广场健身器材,其他支出,,{amount}" for at, amount in enumerate(amounts)))
 
 
 def split_after_an_earlier_one(large, slip):
     rows = [("05-02", 4_000 + slip)] * bool(slip) + [("06-14", 8_000 + large // 20), ("06-18", 9_760)]
     return ledger(
-        *(f"2026-{day},购路面修补材料,维修养护,,{one}" for day, one in rows), start="2026-05", end="2026-07"
+        *(f"2026-{day},购路面修补材料,维修养护,,{amount}" for day, amount in rows),
+        start="2026-05",
+        end="2026-07",
     )
 
 
 def split_and_alike(large, slip):
-    each = 6_001 + large // 20
+    instalment = 6_001 + large // 20
     return paid(
-        f"10,购文化广场健身器材,其他支出,,{each}", f"12,购文化广场健身器材,其他支出,,{each + 2 * (not slip)}"
+        f"10,购文化广场健身器材,其他支出,,{instalment}",
+        f"12,购文化广场健身器材,其他支出,,{instalment + 2 * (not slip)}",
     )
 
 
@@ -82,9 +85,9 @@ def low_rent(large, slip):
 def flags_of(root, files):
     lists = {name: text for name, text in files.items() if name.startswith("subsidy")}
     public = {name: text for name, text in files.items() if name not in lists}
-    found = village_flags(books_of(root, public, private=lists))
-    assert not found.failures
-    return found.flags
+    flag_report = village_flags(books_of(root, public, private=lists))
+    assert not flag_report.failures
+    return flag_report.flags
 
 
 @pytest.mark.parametrize(
@@ -109,12 +112,12 @@ def test_a_small_slip_never_lowers_the_largest_amount_that_is_asked(tmp_path, na
             max(
                 (
                     f.amount
-                    for f in flags_of(tmp_path / f"{turn}-{one}", planted(large, one))
+                    for f in flags_of(tmp_path / f"{turn}-{offset}", planted(large, offset))
                     if f.name == name
                 ),
                 default=Decimal(0),
             )
-            for one in (0, slip)
+            for offset in (0, slip)
         )
         # Two payments are made alike by 2 元.
         assert beside + 2 * (planted is split_and_alike) >= alone > slip, (large, slip)
@@ -140,7 +143,7 @@ def test_a_question_that_joins_a_flag_is_put_and_opens_it_again(tmp_path):
 def test_a_shared_receipt_leaves_the_question_of_a_double_payment(tmp_path, day, words, name):
     rest = f"维修养护,,4360,,收据 sha256:{'a' * 64}"
     flags = flags_of(tmp_path, paid(f"10,付村部屋顶维修费,{rest}", f"{day},付村部{words},{rest}"))
-    [flag] = (one for one in flags if one.name != "split-spending")
+    [flag] = (flag for flag in flags if flag.name != "split-spending")
     assert (flag.name, flag.joined) == ("receipt-twice", (name,))
     assert "4,360.00" in flag.details[0]
 

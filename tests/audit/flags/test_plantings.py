@@ -132,7 +132,7 @@ GAPS = [
 def county():
     """Return the facts of the sample's county office, which sets the rates of subsidies."""
     config, packages = sample_packages()
-    [office] = (one for one in packages if one.village.folder == "_county")
+    [office] = (package for package in packages if package.village.folder == "_county")
     return village_flags(Books(check_village(office, config, AS_OF).package, config, AS_OF), only_facts=True)
 
 
@@ -145,13 +145,13 @@ def village(root, files):
 @pytest.mark.parametrize(("name", "files"), FLAGGED)
 def test_a_plain_planting_is_flagged(tmp_path, county, name, files):
     books = village(tmp_path, files)
-    own = village_flags(books)
-    flags = (*own.flags, *county_flags([own, county], books.config).flags)
+    flag_report = village_flags(books)
+    flags = (*flag_report.flags, *county_flags([flag_report, county], books.config).flags)
 
-    assert not own.failures
-    assert name in [one for flag in flags for one in (flag.name, *flag.joined)]
+    assert not flag_report.failures
+    assert name in [name for flag in flags for name in (flag.name, *flag.joined)]
 
 
 @pytest.mark.parametrize(("name", "files"), GAPS)
 def test_a_planting_that_only_lacks_a_link_is_a_gap(tmp_path, name, files):
-    assert name in [one.name for one in village_flags(village(tmp_path, files)).gaps]
+    assert name in [gap.name for gap in village_flags(village(tmp_path, files)).gaps]

@@ -43,6 +43,6 @@ def test_flags_do_not_depend_on_the_wording(tmp_path, seed, rent, works, expecte
         "debts/2026Q3.csv": loan(0, 20_000),
     }
 
-    found = village_flags(books_of(tmp_path, files))
+    flag_report = village_flags(books_of(tmp_path, files))
 
-    assert ({flag.name: flag.amount for flag in found.flags}, found.failures) == (expected, ())
+    assert ({flag.name: flag.amount for flag in flag_report.flags}, flag_report.failures) == (expected, ())

@@ -11,7 +11,7 @@ RULES = sorted(Path(registry.__file__).parent.glob("*/*.py"))
 
 
 def test_no_rule_has_a_pattern_or_reads_a_summary_or_remark():
-    found = [
+    violations = [
         f"{path.name}:{node.lineno}"
         for path in RULES
         for node in ast.walk(ast.parse(path.read_bytes()))
@@ -21,8 +21,8 @@ def test_no_rule_has_a_pattern_or_reads_a_summary_or_remark():
     ]
 
     assert RULES
-    assert found == []
+    assert violations == []
 
 
 def test_every_rule_has_an_example_and_three_sentences_at_most():
-    assert [one.name for one in registry.RED_FLAGS if one.rule.count("。") > 3 or not one.example] == []
+    assert [rule.name for rule in registry.RED_FLAGS if rule.rule.count("。") > 3 or not rule.example] == []

@@ -25,5 +25,5 @@ def test_a_second_file_repeats_no_entry_of_the_same_book(tmp_path: Path, old, ne
     first, second = county.book().items["finance"]
 
     assert not first.errors
-    assert [(one.code, one.place.line) for one in second.errors] == [error]
+    assert [(error.code, error.place.line) for error in second.errors] == [error]
     assert "份）收" not in "".join(text_of(county.site(), "").split())

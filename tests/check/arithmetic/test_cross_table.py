@@ -210,7 +210,7 @@ BEFORE = {"column": "公布日", "item": "other", "other": "选举日", **LAW}
 
 
 @pytest.mark.parametrize(
-    ("own", "holds"),
+    ("own_row", "holds"),
     [
         ("2026-02-07", True),
         ("2026-02-08", False),  # on the very day is not before it
@@ -221,13 +221,13 @@ BEFORE = {"column": "公布日", "item": "other", "other": "选举日", **LAW}
         ("2019-12-31", True),
     ],
 )
-def test_a_step_comes_before_the_nearest_one_of_another_item(own: str, holds: bool):
+def test_a_step_comes_before_the_nearest_one_of_another_item(own_row: str, holds: bool):
     others = [
         other("选举日:date", "2026-02-08"),
         other("选举日:date 事", "2021-01-08,a", ",b", period="2021"),
     ]
 
-    found_in = found("precedes", BEFORE, read("公布日:date", own), context_of(article(), others=others))
+    found_in = found("precedes", BEFORE, read("公布日:date", own_row), context_of(article(), others=others))
 
     assert found_in == ([] if holds else ["2:公布日:too-late"])
 

@@ -117,7 +117,7 @@ disclosure:
 
 
 @pytest.mark.parametrize(
-    ("edit", "found"),
+    ("edit", "expected"),
     [
         (("1,村集体,上期结余,合计,5000.00", "1,村集体,上期结余,合计,5000.01"), ["8:金额:period-balance"]),
         (("3,村集体,收入,利息,12.50", "3,村集体,收入,利息,12.05"), ["5:金额:total"]),
@@ -129,9 +129,9 @@ disclosure:
     ],
 )
 def test_a_statement_breaks_at_its_line_and_says_it_once(
-    spoilt: Spoil, edit: tuple[str, str], found: list[str]
+    spoilt: Spoil, edit: tuple[str, str], expected: list[str]
 ):
-    assert spoilt(SHEET, edit) == [f"{SHEET}:{line}" for line in found]
+    assert spoilt(SHEET, edit) == [f"{SHEET}:{line}" for line in expected]
 
 
 @pytest.mark.parametrize(

@@ -64,7 +64,7 @@ def test_only_the_balance_proves_that_a_whole_name_continues_a_short_one(
 ):
     ledgers = ledgers_of(SmallCounty(tmp_path), {"2026-10": opened(10, 三组=900), "2026-11": november})
 
-    assert [one.code for one in ledgers[-1].errors] == errors
+    assert [error.code for error in ledgers[-1].errors] == errors
 
 
 def test_a_proved_continuation_gets_no_warning_about_its_balance(tmp_path: Path):
@@ -72,7 +72,7 @@ def test_a_proved_continuation_gets_no_warning_about_its_balance(tmp_path: Path)
 
     ledgers = ledgers_of(SmallCounty(tmp_path), files)
 
-    assert [one.code for one in ledgers[-1].findings if one.code.startswith("balance")] == []
+    assert [finding.code for finding in ledgers[-1].findings if finding.code.startswith("balance")] == []
 
 
 def test_a_group_that_starts_after_the_continuation_is_not_asked_about(tmp_path: Path):
@@ -98,5 +98,5 @@ def test_a_published_file_keeps_its_address_and_its_short_name(tmp_path: Path):
 
     ledgers = ledgers_of(county, files)
 
-    assert owners([one for one in ledgers if one.slug == "book-group-3"]) == {"三组": 700}
+    assert owners([ledger for ledger in ledgers if ledger.slug == "book-group-3"]) == {"三组": 700}
     assert owners(ledgers) == {"集体": 8000, "三组": 700, "西三组": 40}

@@ -64,9 +64,11 @@ def test_a_balance_is_given_only_where_it_follows(tmp_path, months, closings, fi
 
     package = verdict_on(root).checked_villages["xi"].package
 
-    ledgers = {one.period.start.month: one for one in package.of_item("finance")}
-    shown = {month: flows_of(one) for month, one in ledgers.items() if not one.is_held_back}
-    assert [(month, found.code) for month, one in ledgers.items() for found in one.findings] == findings
+    ledgers = {resource.period.start.month: resource for resource in package.of_item("finance")}
+    shown = {month: flows_of(ledger) for month, ledger in ledgers.items() if not ledger.is_held_back}
+    assert [
+        (month, finding.code) for month, ledger in ledgers.items() for finding in ledger.findings
+    ] == findings
     assert {month: [flow.closing for flow in flows] for month, flows in shown.items()} == closings
 
 
@@ -81,4 +83,4 @@ def test_a_book_that_begins_late_with_its_largest_receipt_may_begin_with_its_ope
 
     (ledger,) = verdict_on(root).checked_villages["xi"].package.of_item("finance")
 
-    assert [found.code for found in ledger.findings] == codes
+    assert [finding.code for finding in ledger.findings] == codes

@@ -51,7 +51,7 @@ def test_a_thing_is_stated_or_the_only_one_that_fits(tmp_path, entry, things, is
 
     link = links_of(books)[books.ledger.net_entries[0]]
 
-    assert ([str(one.ref) for one in link.things], "things" in link.guessed) == (things, is_guessed)
+    assert ([str(thing.ref) for thing in link.things], "things" in link.guessed) == (things, is_guessed)
 
 
 @pytest.mark.parametrize("month", ["Jun-26", "2026/6/1"])
@@ -89,7 +89,7 @@ def test_a_meeting_is_named_by_column_remark_or_thing_and_passes_by_its_vote(tmp
 
     meetings = links_of(books)[books.ledger.payments[0]].meetings
 
-    assert [(one.ref, one.passed) for one in meetings] == [("2026-03-28", True)]
+    assert [(meeting.ref, meeting.passed) for meeting in meetings] == [("2026-03-28", True)]
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,9 @@ def test_only_fields_take_an_entry_back(tmp_path, last, amounts):
 def test_a_link_to_nothing_or_to_two_things_is_a_reminder(tmp_path, cells, code, column):
     (month,) = july(tmp_path, f"收款,发包收入,100,,,,{cells}").resources("finance")
 
-    assert [(one.code, one.place.line, one.place.column) for one in month.findings] == [(code, 3, column)]
+    assert [(finding.code, finding.place.line, finding.place.column) for finding in month.findings] == [
+        (code, 3, column)
+    ]
 
 
 @pytest.mark.parametrize(

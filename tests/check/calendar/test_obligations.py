@@ -278,13 +278,13 @@ def test_duties_come_newest_first():
 
 def test_the_sample_shows_only_the_warnings_that_were_planned():
     config, packages = sample_packages()
-    found = [
+    codes = [
         (package.village.slug, finding.code)
         for package in packages
         for finding in check_village(package, config, date(2026, 10, 20)).findings
     ]
 
-    assert sorted(found) == [
+    assert sorted(codes) == [
         ("hexin", "publication-missing"),
         ("hexin", "row-overdue"),
         ("qingshi", "publication-late"),

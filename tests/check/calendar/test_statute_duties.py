@@ -55,7 +55,7 @@ def test_an_older_copy_of_the_acts_may_lack_an_article_that_a_check_knows(county
 def test_residents_are_told_the_articles_of_the_day(anchor: str, day: date, keys: list[str]):
     guides = guides_in_force(sample_config(), "community", day)
 
-    assert [article.key for one in guides if one.anchor == anchor for article in one.articles] == keys
+    assert [article.key for guide in guides if guide.anchor == anchor for article in guide.articles] == keys
 
 
 @pytest.mark.parametrize(
@@ -83,9 +83,13 @@ def test_before_2026_only_a_province_sets_the_days_of_display(
 def test_a_village_is_advised_to_bring_a_yearly_table_up_to_date_each_quarter(
     name: str, kind: str, periods: list[str]
 ):
-    village = next(one.village for one in sample_packages()[1] if one.village.kind == kind)
+    village = next(package.village for package in sample_packages()[1] if package.village.kind == kind)
 
-    coming = [one for one in coming_of(village, sample_config(), date(2027, 5, 1)) if one.item.name == name]
+    coming = [
+        obligation
+        for obligation in coming_of(village, sample_config(), date(2027, 5, 1))
+        if obligation.item.name == name
+    ]
 
-    assert [one.period for one in coming] == [Period.parse(text) for text in periods]
-    assert not any(one.due.is_binding for one in coming)
+    assert [obligation.period for obligation in coming] == [Period.parse(text) for text in periods]
+    assert not any(obligation.due.is_binding for obligation in coming)

@@ -32,11 +32,15 @@ def test_a_yearly_list_covers_quarters_unless_quarterly_lists_exist(
         county.put_private(f"subsidy/{stem}.csv", LIST)
     book = county.book(AFTER_THE_YEAR)
     package = book.checked_village.package
-    duties = [one for one in book.checked_village.obligations if one.item.name == "subsidy"]
+    duties = [
+        obligation for obligation in book.checked_village.obligations if obligation.item.name == "subsidy"
+    ]
     since_july = {"2026Q3", "2026Q4"}
 
-    assert {one.resource.stem for one in duties if one.resource} == set(stems)
-    assert "period-kind" not in {found.code for one in package.resources for found in one.findings}
-    assert sorted(since_july & {one.period.text for one in duties if not one.resource}) == missing
+    assert {duty.resource.stem for duty in duties if duty.resource} == set(stems)
+    assert "period-kind" not in {
+        finding.code for resource in package.resources for finding in resource.findings
+    }
+    assert sorted(since_july & {duty.period.text for duty in duties if not duty.resource}) == missing
     overdue = missing_periods(package, book.config, AFTER_THE_YEAR, {"subsidy"})
     assert sorted(since_july & {period.text for _item, period in overdue}) == missing

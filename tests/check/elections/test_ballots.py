@@ -11,7 +11,7 @@ ELECTION, RULES = "election/2026-02-08.yaml", "village_rules/2026.yaml"
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected_lines"),
     [
         ([('登记选民: "600", 参加投票: "500"', '登记选民: "999", 参加投票: "500"')], []),
         (
@@ -48,14 +48,14 @@ ELECTION, RULES = "election/2026-02-08.yaml", "village_rules/2026.yaml"
         ([("类型: 换届", "类型: 换届\n公告:\n  - {类型: 结果公告, 日期: '2026-02-08'}")], []),
     ],
 )
-def test_an_election_adds_up(spoilt: Spoil, edits: list[tuple[str, str]], found: list[str]):
+def test_an_election_adds_up(spoilt: Spoil, edits: list[tuple[str, str]], expected_lines: list[str]):
     # A repeated key holds the document back before its votes are counted.
-    expected = [line for line in found if "key-duplicate" in line] or found
+    expected = [line for line in expected_lines if "key-duplicate" in line] or expected_lines
     assert spoilt(ELECTION, *edits) == sorted(f"{ELECTION}:{line}" for line in expected)
 
 
 @pytest.mark.parametrize(
-    ("columns", "found"),
+    ("columns", "expected"),
     [
         ('委托投票: "20", 本人投票: "480"', []),
         ('委托投票: "20", 本人投票: "479"', ["5:本人投票:ballots-channels"]),
@@ -76,14 +76,14 @@ def test_an_election_adds_up(spoilt: Spoil, edits: list[tuple[str, str]], found:
         ('参选率: "83.34"', ["5:参选率:ratio"]),
     ],
 )
-def test_the_ways_to_vote_add_up_to_those_who_voted(spoilt: Spoil, columns: str, found: list[str]):
-    found = [f"{ELECTION}:{line}" for line in found]
+def test_the_ways_to_vote_add_up_to_those_who_voted(spoilt: Spoil, columns: str, expected: list[str]):
+    expected = [f"{ELECTION}:{line}" for line in expected]
 
-    assert spoilt(ELECTION, ('委托投票: "20"', columns)) == found
+    assert spoilt(ELECTION, ('委托投票: "20"', columns)) == expected
 
 
 @pytest.mark.parametrize(
-    ("votes", "found"),
+    ("votes", "expected"),
     [
         ('得票: "301", 反对: "150", 弃权: "39"', []),
         ('得票: "301", 反对: "150", 弃权: "38"', ["11:得票:ballots-answers"]),
@@ -91,12 +91,12 @@ def test_the_ways_to_vote_add_up_to_those_who_voted(spoilt: Spoil, columns: str,
         ('得票: "301", 反对: "190"', ["11:得票:ballots-answers"]),
     ],
 )
-def test_votes_for_and_against_are_the_valid_ballots(spoilt: Spoil, votes: str, found: list[str]):
-    assert spoilt(ELECTION, ('得票: "301"', votes)) == [f"{ELECTION}:{line}" for line in found]
+def test_votes_for_and_against_are_the_valid_ballots(spoilt: Spoil, votes: str, expected: list[str]):
+    assert spoilt(ELECTION, ('得票: "301"', votes)) == [f"{ELECTION}:{line}" for line in expected]
 
 
 @pytest.mark.parametrize(
-    ("mode", "second", "found"),
+    ("mode", "second", "expected"),
     [
         ("全体选民", "292", []),
         ("全体选民", "291", ["5:本届:ballots-roll"]),
@@ -104,14 +104,14 @@ def test_votes_for_and_against_are_the_valid_ballots(spoilt: Spoil, votes: str, 
     ],
 )
 def test_the_groups_rolls_add_up_to_the_voters_registered(
-    spoilt: Spoil, mode: str, second: str, found: list[str]
+    spoilt: Spoil, mode: str, second: str, expected: list[str]
 ):
     groups = '选民登记:\n  - {组: 一组, 本届: "308"}\n' + f'  - {{组: 二组, 本届: "{second}"}}\n'
 
     kind = "换届" if mode == "全体选民" else "补选\n事由: 委员辞职"
 
     assert spoilt(ELECTION, ("类型: 换届\n", f"类型: {kind}\n选举方式: {mode}\n{groups}")) == [
-        f"{ELECTION}:{line}" for line in found
+        f"{ELECTION}:{line}" for line in expected
     ]
 
 
@@ -122,7 +122,7 @@ def test_a_groups_roll_is_the_last_one_with_those_added_and_without_those_remove
 
 
 @pytest.mark.parametrize(
-    ("edit", "found"),
+    ("edit", "expected"),
     [
         (('  - {步骤: 征集民意, 日期: "2025-11-02"}\n', ""), ["6:步骤:stage-missing"]),
         (('"2025-11-20"', '"2025-11-02"'), []),
@@ -130,5 +130,5 @@ def test_a_groups_roll_is_the_last_one_with_those_added_and_without_those_remove
         (('"2026-01-28"', '"2025-01-28"'), ["10:日期:stage-order"]),
     ],
 )
-def test_stages_are_all_taken_in_order(spoilt: Spoil, edit: tuple[str, str], found: list[str]):
-    assert spoilt(RULES, edit) == [f"{RULES}:{line}" for line in found]
+def test_stages_are_all_taken_in_order(spoilt: Spoil, edit: tuple[str, str], expected: list[str]):
+    assert spoilt(RULES, edit) == [f"{RULES}:{line}" for line in expected]

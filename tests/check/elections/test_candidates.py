@@ -24,14 +24,14 @@ def elected(tmp_path: Path) -> Callable[..., list[str]]:
         changed(root, ELECTION, *edits)
         if zhejiang:
             changed(root, "site_config/county.yaml", IN_ZHEJIANG)
-        found = [finding for finding in verdict_on(root).findings if finding.place.file == ELECTION]
-        return [f"{finding.place.column}:{finding.code}" for finding in found]
+        findings = [finding for finding in verdict_on(root).findings if finding.place.file == ELECTION]
+        return [f"{finding.place.column}:{finding.code}" for finding in findings]
 
     return elect
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected"),
     [
         ([("姓名: 庚氏竹林, 性别: 男, 提名: 另选人", "姓名: 庚氏竹林, 性别: 男")], []),
         (
@@ -56,13 +56,13 @@ def elected(tmp_path: Path) -> Callable[..., list[str]]:
     ],
 )
 def test_more_stand_than_there_are_seats_unless_nobody_is_nominated(
-    elected, edits: list[tuple[str, str]], found: list[str]
+    elected, edits: list[tuple[str, str]], expected: list[str]
 ):
-    assert elected(*edits) == found
+    assert elected(*edits) == expected
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected"),
     [
         ([('得票: "149", 结果: 未当选', '得票: "150", 结果: 未当选')], ["得票:elected-tie"]),
         ([('得票: "149", 结果: 未当选', '得票: "151", 结果: 未当选')], ["得票:elected-not-top"]),
@@ -72,9 +72,9 @@ def test_more_stand_than_there_are_seats_unless_nobody_is_nominated(
     ],
 )
 def test_those_with_most_votes_win_and_those_next_stand_again(
-    elected, edits: list[tuple[str, str]], found: list[str]
+    elected, edits: list[tuple[str, str]], expected: list[str]
 ):
-    assert elected(*edits) == found
+    assert elected(*edits) == expected
 
 
 def test_a_tie_is_settled_by_another_vote_between_those_who_tied(elected):
@@ -99,29 +99,33 @@ def test_a_tie_is_settled_by_another_vote_between_those_who_tied(elected):
 
 
 @pytest.mark.parametrize(
-    ("day", "zhejiang", "found"),
+    ("day", "zhejiang", "expected"),
     [
         ("2026-03-10", True, []),
         ("2026-03-11", True, ["投票日:gap-long"]),
         ("2026-03-11", False, []),
     ],
 )
-def test_only_a_province_says_how_soon_people_vote_again(elected, day: str, zhejiang: bool, found: list[str]):
+def test_only_a_province_says_how_soon_people_vote_again(
+    elected, day: str, zhejiang: bool, expected: list[str]
+):
     edit = ('{轮次: 另行选举, 投票日: "2026-02-08"', f'{{轮次: 另行选举, 投票日: "{day}"')
 
-    assert elected(edit, zhejiang=zhejiang) == found
+    assert elected(edit, zhejiang=zhejiang) == expected
 
 
-@pytest.mark.parametrize(("day", "found"), [("2026-02-03", []), ("2026-02-04", ["候选人公布日:gap-short"])])
-def test_a_province_sets_how_early_the_candidates_are_announced(elected, day: str, found: list[str]):
+@pytest.mark.parametrize(
+    ("day", "expected"), [("2026-02-03", []), ("2026-02-04", ["候选人公布日:gap-short"])]
+)
+def test_a_province_sets_how_early_the_candidates_are_announced(elected, day: str, expected: list[str]):
     edits = [('候选人公布日: "2026-02-03"', f'候选人公布日: "{day}"')]
 
-    assert elected(*edits, zhejiang=True) == found
+    assert elected(*edits, zhejiang=True) == expected
     assert elected(*edits) == []
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected"),
     [
         ([('应选总数: "3"', '应选总数: "2"')], ["应选总数:members-number", "应选总数:part-totals"]),
         (
@@ -134,13 +138,13 @@ def test_a_province_sets_how_early_the_candidates_are_announced(elected, day: st
     ],
 )
 def test_a_committee_has_its_number_a_woman_and_no_relatives(
-    elected, edits: list[tuple[str, str]], found: list[str]
+    elected, edits: list[tuple[str, str]], expected: list[str]
 ):
-    assert sorted(elected(*edits)) == found
+    assert sorted(elected(*edits)) == expected
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected"),
     [
         ([('结果公布日: "2026-02-08"', '结果公布日: "2026-02-09"')], ["结果公布日:result-late"]),
         ([('移交日: "2026-02-18"', '移交日: "2026-02-19"')], ["移交日:gap-long"]),
@@ -159,12 +163,12 @@ def test_a_committee_has_its_number_a_woman_and_no_relatives(
         ([('公告, 日期: "2026-01-19"', '公告, 日期: "2026-01-05"')], ["日期:not-ascending"]),
     ],
 )
-def test_each_step_comes_in_its_time(elected, edits: list[tuple[str, str]], found: list[str]):
-    assert sorted(elected(*edits)) == sorted(found)
+def test_each_step_comes_in_its_time(elected, edits: list[tuple[str, str]], expected: list[str]):
+    assert sorted(elected(*edits)) == sorted(expected)
 
 
 @pytest.mark.parametrize(
-    ("edits", "found"),
+    ("edits", "expected"),
     [
         ([('退出日: "2026-02-03"', '退出日: "2026-02-04"')], ["退出日:committee-exit"]),
         ([(', 退出日: "2026-02-03"', "")], ["退出日:committee-exit"]),
@@ -172,8 +176,10 @@ def test_each_step_comes_in_its_time(elected, edits: list[tuple[str, str]], foun
         ([('候选人公布日: "2026-02-03"\n', "")], []),
     ],
 )
-def test_a_candidate_has_left_the_election_committee(elected, edits: list[tuple[str, str]], found: list[str]):
-    assert elected(*edits) == found
+def test_a_candidate_has_left_the_election_committee(
+    elected, edits: list[tuple[str, str]], expected: list[str]
+):
+    assert elected(*edits) == expected
 
 
 @pytest.mark.parametrize(("votes", "codes"), [(10, []), (25, ["elected-not-top"])])
@@ -190,6 +196,6 @@ def test_groups_that_vote_separately_are_ranked_separately(tmp_path: Path, votes
         encoding="utf-8",
     )
 
-    found = [one.code for one in verdict_on(root).findings if one.place.file == path]
+    finding_codes = [finding.code for finding in verdict_on(root).findings if finding.place.file == path]
 
-    assert [code for code in found if code.startswith("elected-")] == codes
+    assert [code for code in finding_codes if code.startswith("elected-")] == codes

@@ -24,13 +24,13 @@ articles:
 """
 
 
-@pytest.mark.parametrize(("province", "found"), [("chongqing", []), ("shandong", ["12:会议:decided-by"])])
+@pytest.mark.parametrize(("province", "expected"), [("chongqing", []), ("shandong", ["12:会议:decided-by"])])
 def test_representatives_adopt_rules_only_where_the_province_allows_it(
-    county: Path, spoilt: Spoil, province: str, found: list[str]
+    county: Path, spoilt: Spoil, province: str, expected: list[str]
 ):
     written(county, "schemas/law/XX26.yaml", ALLOWANCE.format(province=province, key="VC25-31"))
 
-    assert spoilt(RULES, BY_REPRESENTATIVES) == [f"{RULES}:{line}" for line in found]
+    assert spoilt(RULES, BY_REPRESENTATIVES) == [f"{RULES}:{line}" for line in expected]
 
 
 def test_an_article_cannot_extend_an_unknown_one(county: Path):
@@ -40,22 +40,24 @@ def test_an_article_cannot_extend_an_unknown_one(county: Path):
         load_config(county)
 
 
-@pytest.mark.parametrize(("body", "found"), [("居民代表会议", []), ("党员大会", ["12:会议:decided-by"])])
+@pytest.mark.parametrize(("body", "expected"), [("居民代表会议", []), ("党员大会", ["12:会议:decided-by"])])
 def test_a_community_may_leave_its_rules_to_representatives(
-    county: Path, spoilt: Spoil, body: str, found: list[str]
+    county: Path, spoilt: Spoil, body: str, expected: list[str]
 ):
     changed(county, "content/dong/xi/village.yaml", ("kind: village", "kind: community"))
 
     lines = spoilt(RULES, ("会议: 村民会议", f"会议: {body}"))
 
-    assert [line for line in lines if line.startswith(RULES)] == [f"{RULES}:{line}" for line in found]
+    assert [line for line in lines if line.startswith(RULES)] == [f"{RULES}:{line}" for line in expected]
 
 
-@pytest.mark.parametrize(("kind", "found"), [("换届", ["3:选举方式:decided-by"]), ("补选\n事由: 辞职", [])])
-def test_representatives_only_fill_vacancies(spoilt: Spoil, kind: str, found: list[str]):
+@pytest.mark.parametrize(
+    ("kind", "expected"), [("换届", ["3:选举方式:decided-by"]), ("补选\n事由: 辞职", [])]
+)
+def test_representatives_only_fill_vacancies(spoilt: Spoil, kind: str, expected: list[str]):
     lines = spoilt(ELECTION, ("类型: 换届", f"类型: {kind}\n选举方式: 村民代表会议"))
 
-    assert lines == [f"{ELECTION}:{line}" for line in found]
+    assert lines == [f"{ELECTION}:{line}" for line in expected]
 
 
 def test_representatives_do_not_share_out_land_money(county: Path):
@@ -73,6 +75,6 @@ def test_representatives_do_not_share_out_land_money(county: Path):
     rows = (f"D{n},村集体,修路,土地补偿费,1,,900,0,900,0,3,,{text},,,\n" for n, text in enumerate(meetings))
     written(county, "content/dong/xi/land_compensation/2026-01-20.csv", head + "".join(rows))
 
-    found = [one.place.line for one in verdict_on(county).findings if one.code == "decided-by"]
+    lines = [finding.place.line for finding in verdict_on(county).findings if finding.code == "decided-by"]
 
-    assert found == [2, 3]
+    assert lines == [2, 3]

@@ -54,7 +54,7 @@ ASSEMBLY = ('弃权: "0"}\n', '弃权: "0"}\n  - {会议: 村民会议, 日期: 
 def test_a_decision_is_passed_by_enough_of_enough(
     spoilt: Spoil, body: str, members: int, present: int, yes: int, codes: list[str]
 ):
-    found = spoilt(
+    lines = spoilt(
         RULES,
         ("会议: 村民会议", f"会议: {body}"),
         ASSEMBLY,
@@ -64,18 +64,18 @@ def test_a_decision_is_passed_by_enough_of_enough(
         ),
     )
 
-    assert found == sorted(f"{RULES}:12:{code}" for code in codes)
+    assert lines == sorted(f"{RULES}:12:{code}" for code in codes)
 
 
-@pytest.mark.parametrize(("present", "found"), [(66, ["实到:majority-attendance"]), (67, [])])
-def test_a_meeting_of_households_needs_two_thirds_of_them(spoilt: Spoil, present: int, found: list[str]):
+@pytest.mark.parametrize(("present", "expected"), [(66, ["实到:majority-attendance"]), (67, [])])
+def test_a_meeting_of_households_needs_two_thirds_of_them(spoilt: Spoil, present: int, expected: list[str]):
     lines = spoilt(
         RULES,
         ("会议: 村民会议", "会议: 村民会议, 参会方式: 户代表"),
         ('应到: "42", 实到: "28", 同意: "27"', f'应到: "100", 实到: "{present}", 同意: "{present - 1}"'),
     )
 
-    assert lines == [f"{RULES}:12:{code}" for code in found]
+    assert lines == [f"{RULES}:12:{code}" for code in expected]
 
 
 @pytest.mark.parametrize(
@@ -106,14 +106,14 @@ def test_the_article_is_that_of_the_day_of_the_vote(
 
 @pytest.mark.parametrize(("body", "day"), [("居民会议", "2025-12-31"), ("成员大会", "2025-04-30")])
 def test_a_vote_before_the_earliest_known_statute_is_not_checked(spoilt: Spoil, body: str, day: str):
-    found = spoilt(
+    lines = spoilt(
         RULES,
         ("会议: 村民会议", f"会议: {body}"),
         ASSEMBLY,
         ('日期: "2026-01-20", 应到: "42"', f'日期: "{day}", 应到: "80"'),
     )
 
-    assert found == []
+    assert lines == []
 
 
 def meeting(body: str, notice: str, urgent: str = "") -> str:
@@ -126,7 +126,7 @@ def meeting(body: str, notice: str, urgent: str = "") -> str:
 
 
 @pytest.mark.parametrize(
-    ("body", "notice", "urgent", "found"),
+    ("body", "notice", "urgent", "expected"),
     [
         ("村民会议", '通知日: "2026-01-10"\n', "", []),
         ("村民会议", '通知日: "2026-01-11"\n', "", ["3:通知日:gap-short"]),
@@ -141,18 +141,18 @@ def meeting(body: str, notice: str, urgent: str = "") -> str:
     ],
 )
 def test_a_meeting_of_all_is_announced_ten_days_before_unless_it_is_urgent(
-    county: Path, body: str, notice: str, urgent: str, found: list[str]
+    county: Path, body: str, notice: str, urgent: str, expected: list[str]
 ):
     path = county / "content/dong/xi" / MEETING
     path.parent.mkdir()
     path.write_text(meeting(body, notice, urgent), encoding="utf-8")
 
     lines = [line for line in verdict_on(county).lines if not line.endswith("publication-missing")]
-    assert lines == [f"content/dong/xi/{MEETING}:{line}" for line in found]
+    assert lines == [f"content/dong/xi/{MEETING}:{line}" for line in expected]
 
 
 @pytest.mark.parametrize(
-    ("mode", "registered", "voted", "found"),
+    ("mode", "registered", "voted", "expected"),
     [
         ("全体选民", 999, 500, []),
         ("全体选民", 1000, 500, ["turnout"]),
@@ -163,7 +163,7 @@ def test_a_meeting_of_all_is_announced_ten_days_before_unless_it_is_urgent(
     ],
 )
 def test_a_community_elects_by_enough_voters_households_or_representatives(
-    tmp_path: Path, mode: str, registered: int, voted: int, found: list[str]
+    tmp_path: Path, mode: str, registered: int, voted: int, expected: list[str]
 ):
     root = county_at(tmp_path)
     changed(root, "content/dong/xi/village.yaml", COMMUNITY)
@@ -178,7 +178,7 @@ def test_a_community_elects_by_enough_voters_households_or_representatives(
     )
 
     codes = [finding.code for finding in verdict_on(root).findings if finding.place.file.endswith(ELECTION)]
-    assert codes == [f"majority-{code}" for code in found]
+    assert codes == [f"majority-{code}" for code in expected]
 
 
 def test_an_election_by_representatives_of_residents_allows_no_proxies(tmp_path: Path):
@@ -186,8 +186,8 @@ def test_an_election_by_representatives_of_residents_allows_no_proxies(tmp_path:
     changed(root, "content/dong/xi/village.yaml", COMMUNITY)
     changed(root, f"content/dong/xi/{ELECTION}", ("类型: 换届", "类型: 换届\n选举方式: 居民代表"))
 
-    found = [f for f in verdict_on(root).findings if f.place.file.endswith(ELECTION)]
-    assert [(f.code, f.place.column) for f in found] == [("forbidden", "委托投票")]
+    findings = [f for f in verdict_on(root).findings if f.place.file.endswith(ELECTION)]
+    assert [(f.code, f.place.column) for f in findings] == [("forbidden", "委托投票")]
 
 
 @pytest.mark.parametrize("name", OFFERS)

@@ -63,7 +63,7 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
 
 
 @pytest.mark.parametrize(
-    ("told", "profile", "codes"),
+    ("announced", "profile", "codes"),
     [
         ("2026-01-02", "chongqing", []),
         ("2026-01-03", "chongqing", ["公布日:gap-short"]),
@@ -74,12 +74,12 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
     ],
 )
 def test_the_deadline_of_the_leaving_audit_depends_on_the_profile(
-    tmp_path: Path, told: str, profile: str, codes: list[str]
+    tmp_path: Path, announced: str, profile: str, codes: list[str]
 ):
     root = county_at(tmp_path, EXAMPLES / "good" / "election-with-every-column")
     changed(root, "site_config/county.yaml", ("profile: chongqing", f"profile: {profile}"))
     head = "名称: 离任审计\n类型: 离任\n对象: 主任\n审计: 镇农经站\n"
-    days = f'开始日: "2023-01-01"\n截止日: "2025-11-30"\n报告日: "2025-12-30"\n公布日: "{told}"\n'
+    days = f'开始日: "2023-01-01"\n截止日: "2025-11-30"\n报告日: "2025-12-30"\n公布日: "{announced}"\n'
     counts = '问题数: "0"\n已整改数: "0"\n涉及金额: "0.00"\n'
     written(root, AUDIT, head + days + counts)
 
@@ -166,14 +166,14 @@ def test_a_date_outside_every_term_gives_no_finding(began: str):
     assert findings_of("same_term", TERM, table_of(TERMS, [span(began, "9999-12-31")]), context) == []
 
 
-@pytest.mark.parametrize(("own", "codes"), [("2027-02-09", ["too-late"]), ("2027-02-10", [])])
-def test_a_record_more_than_a_year_away_belongs_to_another_election(own: str, codes: list[str]):
+@pytest.mark.parametrize(("own_day", "codes"), [("2027-02-09", ["too-late"]), ("2027-02-10", [])])
+def test_a_record_more_than_a_year_away_belongs_to_another_election(own_day: str, codes: list[str]):
     there = table_of("日:date", [[date(2026, 2, 8)]])
     context = context_of(article(days=10), others=[resource_of(there, item="other")])
 
     for law in ("ahead", "precedes"):
         rule = {"column": "日", "item": "other", "other": "日", **LAW}
-        found_in = findings_of(law, rule, table_of("日:date", [[date.fromisoformat(own)]]), context)
+        found_in = findings_of(law, rule, table_of("日:date", [[date.fromisoformat(own_day)]]), context)
         assert [finding.code for finding in found_in] == codes
 
 

@@ -61,7 +61,7 @@ def test_the_report_has_no_chinese(report: str):
 def test_json_names_a_column_in_the_countys_language(county: EnglishCounty):
     findings = json.loads(county.run("check", "--workers", "1", "--format", "json", code=1))
 
-    assert [one["column"] for one in findings if one["code"] == "key-duplicate"] == ["number"]
+    assert [finding["column"] for finding in findings if finding["code"] == "key-duplicate"] == ["number"]
 
 
 def test_an_import_names_a_lists_column_by_its_heading(county: EnglishCounty):

@@ -34,28 +34,28 @@ def finding(village: int, number: int, severity: str = "warning") -> Finding:
 
 
 def test_findings_are_read_in_order_of_file_line_column_and_code_however_they_came():
-    told = [finding(village, number) for village in range(30) for number in range(20)]
-    told.append(replace(finding(3, 4, "error"), place=Place("content/\udce9.csv")))
-    random.Random(1).shuffle(told)
-    found = FindingStore()
-    for start in range(0, len(told), 50):
-        found.add(told[start : start + 50])
+    findings = [finding(village, number) for village in range(30) for number in range(20)]
+    findings.append(replace(finding(3, 4, "error"), place=Place("content/\udce9.csv")))
+    random.Random(1).shuffle(findings)
+    store = FindingStore()
+    for start in range(0, len(findings), 50):
+        store.add(findings[start : start + 50])
 
-    def place(one: Finding) -> tuple[Any, ...]:
-        return one.place.file, one.place.line or 0, one.place.column or "", one.code
+    def place(finding: Finding) -> tuple[Any, ...]:
+        return finding.place.file, finding.place.line or 0, finding.place.column or "", finding.code
 
-    assert list(found) == sorted(told, key=place)
-    assert (len(found), found.errors) == (601, 1)
-    assert [file for file, _own in found.by_file()] == sorted({one.place.file for one in told})
+    assert list(store) == sorted(findings, key=place)
+    assert (len(store), store.errors) == (601, 1)
+    assert [file for file, _own in store.by_file()] == sorted({finding.place.file for finding in findings})
 
 
 @pytest.mark.soak
 def test_a_hundred_thousand_findings_would_take_a_few_tens_of_megabytes():
     tracemalloc.start()
-    found = FindingStore()
+    store = FindingStore()
     for village in range(300):
-        found.add(finding(village, number) for number in range(20))
+        store.add(finding(village, number) for number in range(20))
     kept = tracemalloc.get_traced_memory()[0]
     tracemalloc.stop()
 
-    assert kept / len(found) < MOST
+    assert kept / len(store) < MOST

@@ -39,16 +39,18 @@ def county_with(root: Path, files: dict[str, str]) -> SmallCounty:
 def closings(village: VillageData) -> dict[str, object]:
     """Return the closing balance of each book that is published for the last period."""
     ledgers = village.items["finance"]
-    last = [one for one in ledgers if one.period == ledgers[-1].period and not one.is_held_back]
-    books = [totals for one in last for totals in LedgerFile(one).books]
-    found: dict[str, object] = {one.book.owner.name + one.book.account.name: one.closing for one in books}
-    assert len(found) == len(books)
-    return found
+    last = [ledger for ledger in ledgers if ledger.period == ledgers[-1].period and not ledger.is_held_back]
+    books = [totals for ledger in last for totals in LedgerFile(ledger).books]
+    closings: dict[str, object] = {
+        book.book.owner.name + book.book.account.name: book.closing for book in books
+    }
+    assert len(closings) == len(books)
+    return closings
 
 
 def codes(village: VillageData) -> list[str]:
-    findings = (one for one in village.checked_village.findings if "/finance/2" in one.place.file)
-    return [one.code for one in findings if one.code != "publication-missing"]
+    findings = (finding for finding in village.checked_village.findings if "/finance/2" in finding.place.file)
+    return [finding.code for finding in findings if finding.code != "publication-missing"]
 
 
 @pytest.mark.parametrize(
@@ -208,7 +210,9 @@ def test_one_side_of_a_transfer_changes_the_balance_but_is_not_spending(tmp_path
 
     (ledger,) = county_with(tmp_path, {"2026-10": text}).book(TODAY).items["finance"]
 
-    assert [(one.money_out, one.moved, one.closing) for one in LedgerFile(ledger).books] == [(0, -400, 500)]
+    assert [(book.money_out, book.moved, book.closing) for book in LedgerFile(ledger).books] == [
+        (0, -400, 500)
+    ]
 
 
 @pytest.mark.parametrize(("other", "count"), [("二组", 1), ("收支", 0)])
@@ -257,7 +261,7 @@ def test_ten_times_the_books_or_entries_cost_at_most_eleven_times_the_calls(
 
 def findings_with(code: str, root: Path, files: dict[str, str]) -> list[Finding]:
     findings = county_with(root, files).book(TODAY).checked_village.findings
-    return [one for one in findings if one.code == code]
+    return [finding for finding in findings if finding.code == code]
 
 
 JOURNAL = "日期,凭证号,摘要,对方科目,收入,支出\n10-1,,上月结转,,{},\n"
@@ -284,27 +288,27 @@ def journals(bank: str, cash: str | None) -> dict[str, str]:
     ids=["missing", "wrong amount", "whole", "booked late", "in transit", "only one book"],
 )
 def test_half_a_transfer_gets_a_warning(tmp_path: Path, day: int, cash: str | None, amounts: list[str]):
-    found = findings_with("transfer-half", tmp_path, journals(f"10-{day},,提现,库存现金,,700\n", cash))
+    findings = findings_with("transfer-half", tmp_path, journals(f"10-{day},,提现,库存现金,,700\n", cash))
 
-    assert [one.facts["amount"] for one in found] == amounts
+    assert [finding.facts["amount"] for finding in findings] == amounts
 
 
 @pytest.mark.parametrize(("last", "gaps"), [("记-3", []), ("记-4", [("记-2", "记-4")])])
 def test_a_voucher_in_another_file_of_the_period_is_not_missing(tmp_path: Path, last: str, gaps):
     bank = f"10-3,记-1,付电费,管理费用,,40\n10-9,{last},修路,公益支出,,55\n"
 
-    found = findings_with("sequence-gap", tmp_path, journals(bank, "10-5,记-2,买纸,管理费用,,12\n"))
+    findings = findings_with("sequence-gap", tmp_path, journals(bank, "10-5,记-2,买纸,管理费用,,12\n"))
 
-    assert [(one.facts["before"], one.facts["after"]) for one in found] == gaps
+    assert [(finding.facts["before"], finding.facts["after"]) for finding in findings] == gaps
 
 
 def test_a_misspelt_counter_account_is_reported_without_being_quoted(tmp_path: Path):
     bank = "10-3,,付电费,管理费用,,40\n10-9,,收回欠款,内部住来-覃某庚,55,\n"
 
-    (found,) = findings_with("account-unknown", tmp_path, journals(bank, None))
+    (finding,) = findings_with("account-unknown", tmp_path, journals(bank, None))
 
-    assert found.place.line == 4
-    assert "覃" not in str(found)
+    assert finding.place.line == 4
+    assert "覃" not in str(finding)
 
 
 @pytest.mark.parametrize("name", ["银行存款-专户", "10202 银行存款（专户）"])
@@ -319,17 +323,17 @@ def test_a_column_names_an_account_as_the_name_of_a_file_does(tmp_path: Path, na
 def test_a_new_book_without_an_opening_is_named_beside_the_known_ones(tmp_path: Path):
     november = ACCOUNTS + "11-3,基本户,付电费,,40,\n11-4,专用户,修路,,55,\n"
 
-    (found,) = findings_with("opening-missing", tmp_path, {"2026-10": TWO, "2026-11": november})
+    (finding,) = findings_with("opening-missing", tmp_path, {"2026-10": TWO, "2026-11": november})
 
-    assert "没有「专用户」，只有：专户、基本户" in found.hint
+    assert "没有「专用户」，只有：专户、基本户" in finding.hint
 
 
 def test_a_file_whose_number_is_taken_is_offered_a_free_one(tmp_path: Path):
     files = {"2026-10现金--2": CASH, "2026-10银行--2": BANK, "2026-10--3": TWO}
 
-    (found,) = findings_with("period-duplicate", tmp_path, files)
+    (finding,) = findings_with("period-duplicate", tmp_path, files)
 
-    assert found.hint.endswith("改成 --4")
+    assert finding.hint.endswith("改成 --4")
 
 
 def test_all_books_of_a_month_are_read_back():

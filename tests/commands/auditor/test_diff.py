@@ -30,10 +30,10 @@ LEDGER, NEXT = f"{VILLAGE}/finance/2026-01.csv", f"{VILLAGE}/finance/2026-02.csv
 def records(tmp_path: Path) -> Records:
     """Return a county with three states: as drawn up, tagged 初稿; corrected in February; in March."""
     root = county_at(tmp_path / "county")
-    found = Records(root)
-    found.commit("2026-01-31", "初稿")
-    found.git("tag", "first")
-    return found
+    repository = Records(root)
+    repository.commit("2026-01-31", "初稿")
+    repository.git("tag", "first")
+    return repository
 
 
 def correct(records: Records, day: str = "2026-02-10") -> str:
@@ -139,13 +139,13 @@ def test_a_program_is_given_every_cell_and_no_float(records: Records):
 
 def test_a_merge_request_is_summarised_in_a_table_that_holds_no_markup_of_its_own(records: Records):
     changed(records.root, LEDGER, ("买办公用纸", "买[纸](x)<b>@all|"))
-    told = run(records, "HEAD", "--format", "markdown").stdout
+    output = run(records, "HEAD", "--format", "markdown").stdout
 
-    assert told.startswith("<!-- cunwu-diff -->\n")
-    assert "|---|---|---|---|" in told
-    assert "[纸](x)" not in told
-    assert "<b>" not in told
-    assert "@all" not in told
+    assert output.startswith("<!-- cunwu-diff -->\n")
+    assert "|---|---|---|---|" in output
+    assert "[纸](x)" not in output
+    assert "<b>" not in output
+    assert "@all" not in output
 
 
 def test_a_page_shows_old_and_new_and_loads_nothing(records: Records, tmp_path: Path):
@@ -225,11 +225,11 @@ def test_the_driver_tells_files_that_came_went_or_cannot_be_compared(records: Re
     (records.root / NEXT).unlink()
     text = (records.root / LEDGER).read_text(encoding="utf-8")
     (records.root / LEDGER).write_text(text + text.splitlines()[1] + "\n", encoding="utf-8")
-    told = records.git("diff", "HEAD")
+    output = records.git("diff", "HEAD")
 
-    assert "已删去的文件" in told
-    assert "没有比较" in told
-    assert "+序号" in told  # the lines, since the rows cannot be matched
+    assert "已删去的文件" in output
+    assert "没有比较" in output
+    assert "+序号" in output  # the lines, since the rows cannot be matched
 
 
 def test_a_clone_of_the_end_of_history_says_what_it_cannot_see(records: Records, tmp_path: Path):

@@ -32,12 +32,12 @@ def test_a_clone_without_the_lists_of_persons_is_read_and_says_so_once(tmp_path:
     root = lean(county_at(tmp_path / "county"))
     shutil.copy(ROOT / "mkdocs.yml", root)
     shutil.rmtree(root / "content_private", ignore_errors=True)
-    said = "这里没有名单的仓库，不查名单"
+    notice = "这里没有名单的仓库，不查名单"
 
     for verb in (("check",), ("export", tmp_path / "out"), ("build",)):
         done = cunwu(*verb, "--root", root)
-        assert (done.returncode, done.stderr.count(said)) == (0, 1), done.stderr
+        assert (done.returncode, done.stderr.count(notice)) == (0, 1), done.stderr
         assert "Traceback" not in done.stderr
-    assert cunwu("verify", root / "site", "--root", root).stdout.count(said) == 1
+    assert cunwu("verify", root / "site", "--root", root).stdout.count(notice) == 1
     # Who puts out a site must have them.
     assert cunwu("publish", tmp_path / "public", "--root", root).returncode == 3

@@ -76,7 +76,7 @@ def test_each_file_has_its_words(root: Path, photo: Path, tmp_path: Path):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "said"),
+    ("arguments", "expected"),
     [
         ((*WHERE,), "请写明要附的照片或 PDF"),
         (("no.jpg", *WHERE), "找不到 no.jpg"),
@@ -86,8 +86,8 @@ def test_each_file_has_its_words(root: Path, photo: Path, tmp_path: Path):
         (("no.jpg", "--village", "xi", "--item", "finance", "--period", "二月"), "「二月」不是一个期间"),
     ],
 )
-def test_attach_asks_for_missing_arguments(root: Path, arguments: tuple[str, ...], said: str):
+def test_attach_asks_for_missing_arguments(root: Path, arguments: tuple[str, ...], expected: str):
     done = cunwu("attach", *arguments, "--root", root)
 
     assert done.returncode == 2
-    assert said in done.stderr
+    assert expected in done.stderr

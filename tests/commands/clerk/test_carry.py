@@ -57,13 +57,13 @@ class Books(Records):
 
 @pytest.fixture
 def books(tmp_path: Path) -> Books:
-    found = Books(county_at(tmp_path / "county"))
-    for folder in filter(Path.is_dir, list(found.month(1).parents[1].iterdir())):
+    county_books = Books(county_at(tmp_path / "county"))
+    for folder in filter(Path.is_dir, list(county_books.month(1).parents[1].iterdir())):
         shutil.rmtree(folder)
-    found.month(1).parent.mkdir()
+    county_books.month(1).parent.mkdir()
     for number, text in enumerate((JANUARY, FEBRUARY, MARCH), 1):
-        found.month(number).write_bytes(text.format(3200, **OLD).encode())
-    return found
+        county_books.month(number).write_bytes(text.format(3200, **OLD).encode())
+    return county_books
 
 
 @pytest.mark.parametrize(

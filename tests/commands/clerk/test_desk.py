@@ -56,11 +56,11 @@ def test_a_port_that_is_free_is_kept():
 
 @pytest.mark.soak
 def test_a_huge_upload_is_refused_in_chinese_and_a_restart_keeps_the_port(county: Path, tmp_path: Path):
-    port, said = free_port(), tmp_path / "said"
+    port, output_file = free_port(), tmp_path / "said"
     words = ["desk", "--root", str(county), "--home", str(tmp_path / "home"), "--port", str(port)]
     sender, browser = (http.client.HTTPConnection("127.0.0.1", port) for _ in range(2))
-    with running([sys.executable, "-m", "generator.cli", *words, "--no-browser"], said):
-        wait_until(lambda: "填报台已经打开" in said.read_text("utf-8"), said)
+    with running([sys.executable, "-m", "generator.cli", *words, "--no-browser"], output_file):
+        wait_until(lambda: "填报台已经打开" in output_file.read_text("utf-8"), output_file)
         sender.request("POST", "/works", headers={"Content-Length": str(330 << 20)})
         answer = sender.getresponse()
         page = answer.read().decode()

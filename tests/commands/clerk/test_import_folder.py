@@ -88,7 +88,7 @@ def section(place: Path, title: str) -> str:
 
 def closing(place: Path, month: str) -> Any:
     ledgers = verdict_on(place / "county").checked_villages["wangcun"].package.of_item("finance")
-    return next(one.table.column("结余")[-1] for one in ledgers if one.stem == month)
+    return next(ledger.table.column("结余")[-1] for ledger in ledgers if ledger.stem == month)
 
 
 def test_a_balance_is_carried_forward_in_the_order_of_months(place: Path):
@@ -247,12 +247,12 @@ def test_a_sheet_is_filed_only_where_all_evidence_agrees_and_every_file_is_count
         (tmp_path / "旧账" / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / "旧账" / name).write_text(text, "utf-8")
 
-    told = json.loads(imported(tmp_path, "--dry-run", "--format", "json").stdout)
+    report = json.loads(imported(tmp_path, "--dry-run", "--format", "json").stdout)
     *_rest, counted, totals = imported(tmp_path, "--dry-run").stdout.splitlines()
 
-    standing = {copy["file"]: copy["of"] for copy in told["copies"]}
-    fates = {(table["file"], table["period"]) for table in told["tables"] if table["state"] == "new"}
-    errors = {(finding["file"], finding["code"]) for finding in told["findings"]}
+    standing = {copy["file"]: copy["of"] for copy in report["copies"]}
+    fates = {(table["file"], table["period"]) for table in report["tables"] if table["state"] == "new"}
+    errors = {(finding["file"], finding["code"]) for finding in report["findings"]}
     assert [row for row in PATHS if (standing.get(row[0], row[0]), row[3]) not in fates | errors] == []
     assert len(fates) == 6
     assert list(map(int, re.findall("[0-9]+", counted))) == [len(files), 6, 0, len(files) - 8, 1, 1]

@@ -66,10 +66,10 @@ def test_new_refuses_an_unreadable_record_with_the_reason(county, arguments, rea
 
 
 def test_a_new_village_is_built_with_the_others(small):
-    made = cunwu("new-village", "清溪镇", "yanqian", "岩前村", "999901203000", "--root", small)
+    result = cunwu("new-village", "清溪镇", "yanqian", "岩前村", "999901203000", "--root", small)
     built = cunwu("build", "--root", small)
 
-    assert made.returncode == 0, made.stderr
+    assert result.returncode == 0, result.stderr
     assert built.returncode in (0, 1)
     assert "岩前村" in (small / "site/index.html").read_text(encoding="utf-8")
     assert (small / "site/yanqian/index.html").is_file()

@@ -41,7 +41,7 @@ def others(county: Path) -> dict[str, bytes]:
 def test_two_villages_merge_and_no_record_is_touched(county: Path):
     before, was = others(county), known(county)
 
-    told = change(county, "merge", "青石村", "竹园村", "--into", NEW, "--on", DAY)
+    output = change(county, "merge", "青石村", "竹园村", "--into", NEW, "--on", DAY)
 
     now = known(county)
     assert {name: text for name, text in others(county).items() if "qingzhu" not in name} == before
@@ -52,8 +52,8 @@ def test_two_villages_merge_and_no_record_is_touched(county: Path):
     new = now["qingzhu"]
     assert (new.name, new.code, str(new.valid_from)) == ("青竹村", "999901203000", DAY)
     assert set(new.contacts) == {*was["qingshi"].contacts, *was["zhuyuan"].contacts}
-    assert "网址和二维码都保留" in told
-    assert "上期结余" in told
+    assert "网址和二维码都保留" in output
+    assert "上期结余" in output
 
 
 @pytest.mark.parametrize(
@@ -134,9 +134,9 @@ def test_a_code_that_the_merged_village_takes_over_leads_to_it(county: Path):
     moved = redirects_by_code(known(county).values())
     assert moved["999901201000"] == "qingzhu"
     assert moved["999901202000"] == "zhuyuan"
-    found = walk_county(load_config(county)).village_named("999901201000")
-    assert found is not None
-    assert found.slug == "qingzhu"
+    village = walk_county(load_config(county)).village_named("999901201000")
+    assert village is not None
+    assert village.slug == "qingzhu"
 
 
 def test_old_and_new_villages_lead_to_each_other(county: Path):

@@ -105,8 +105,8 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     installed: Path, demo: Path, tmp_path: Path
 ):
     county = copy_whole(demo, tmp_path / "county")
-    own, stale = county / "schemas/finance.yaml", county / "ci/check.sh"
-    own.write_bytes(own.read_bytes() + b"# ours\n")
+    finance_schema, stale = county / "schemas/finance.yaml", county / "ci/check.sh"
+    finance_schema.write_bytes(finance_schema.read_bytes() + b"# ours\n")
     content = stale.read_bytes()
     lock = county / "site_config/engine.lock"
     facts = json.loads(lock.read_bytes())
@@ -114,15 +114,15 @@ def test_an_upgrade_lists_its_changes_and_makes_them_only_on_request(
     facts["files"]["ci/check.sh"] = hashlib.sha256(b"# old\n").hexdigest()
     lock.write_text(json.dumps(facts), encoding="utf-8")
 
-    told = run(installed, "upgrade", cwd=county)
-    assert "ci/check.sh" in told.stdout
-    assert "加上 --apply 才改" in told.stdout
+    upgrade = run(installed, "upgrade", cwd=county)
+    assert "ci/check.sh" in upgrade.stdout
+    assert "加上 --apply 才改" in upgrade.stdout
     assert stale.read_bytes() == b"# old\n"
     done = run(installed, "upgrade", "--apply", cwd=county)
 
     assert done.returncode == 0, done.stderr
     assert stale.read_bytes() == content
-    assert own.read_bytes().endswith(b"# ours\n")
+    assert finance_schema.read_bytes().endswith(b"# ours\n")
     assert "保留本县的" in done.stdout
     assert "仍是 " in done.stdout
     assert "升级到" not in done.stdout
@@ -162,8 +162,8 @@ def test_a_county_is_made_from_options(tmp_path: Path):
     assert (tmp_path / "county-private/.git").is_dir()
     assert (county / "content/qingxi/township.yaml").is_file()
     assert not (county / ".github").exists()
-    made = cunwu("new-village", "qingxi", "shan", "山村", "500199101201", cwd=county)
-    assert made.returncode == 0, made.stderr
+    result = cunwu("new-village", "qingxi", "shan", "山村", "500199101201", cwd=county)
+    assert result.returncode == 0, result.stderr
     assert cunwu("check", cwd=county).returncode == 0
 
 
@@ -208,15 +208,15 @@ def test_at_a_terminal_three_things_are_asked_and_again_when_wrong(installed: Pa
     )
     os.close(follower)
     answers = iter(("99", "999900", "某某县", "清溪镇", "清溪镇=999901000", ""))
-    said = b""
+    output = b""
     asked = 0
     while process.poll() is None:
         try:
-            said += os.read(leader, 4096)
+            output += os.read(leader, 4096)
         except OSError:
             break
-        prompts = said.count("位）: ".encode()) + said.count("名称: ".encode())
-        prompts += sum(said.count(f"   {number}: ".encode()) for number in (1, 2))
+        prompts = output.count("位）: ".encode()) + output.count("名称: ".encode())
+        prompts += sum(output.count(f"   {number}: ".encode()) for number in (1, 2))
         if prompts > asked:
             asked = prompts
             os.write(leader, next(answers).encode() + b"\n")
@@ -224,7 +224,7 @@ def test_at_a_terminal_three_things_are_asked_and_again_when_wrong(installed: Pa
     process.wait(timeout=60)
     os.close(leader)
 
-    text = said.decode("utf-8", "replace")
+    text = output.decode("utf-8", "replace")
     assert process.returncode == 0, text
     assert "区划代码是 6 位或 12 位数字" in text
     assert "清溪镇，代码 999901000000，文件夹 qingxi" in text

@@ -53,10 +53,14 @@ def test_a_saved_row_is_on_the_page_without_a_restart(small):
 @pytest.mark.parametrize(("demo", "count"), [("true", 1), ("false", 0)])
 def test_only_a_demonstration_s_audit_site_is_served(small: Path, tmp_path: Path, demo: str, count: int):
     changed(small, "site_config/county.yaml", ('demo: "true"', f'demo: "{demo}"'))
-    port, said, program = free_port(), tmp_path / "said", Path(sys.executable).with_name("cunwu")
-    with running([program, "serve", "--root", with_compiled_templates(small), "--port", str(port)], said):
+    port, output_file, program = free_port(), tmp_path / "said", Path(sys.executable).with_name("cunwu")
+    with running(
+        [program, "serve", "--root", with_compiled_templates(small), "--port", str(port)], output_file
+    ):
         wait_for(f"http://127.0.0.1:{port}/", "青石村")
-        pages = [wait_for(url, "青石村") for url in re.findall(r"审计页在 (\S+)", said.read_text("utf-8"))]
+        pages = [
+            wait_for(url, "青石村") for url in re.findall(r"审计页在 (\S+)", output_file.read_text("utf-8"))
+        ]
 
     assert pages == [(small / "site-audit/index.html").read_text("utf-8")] * count
 

@@ -27,11 +27,11 @@ def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProc
 def test_a_new_language_begins_with_every_message(county: Path):
     result = cunwu("words", "bo", cwd=county)
     sheet = county / "site_config/locale/bo.po"
-    found = [entry for entry in read_translation(sheet) if entry.id]
+    entries = [entry for entry in read_translation(sheet) if entry.id]
 
     assert result.returncode == 0, result.stderr
     wanted = sum(1 for pot in (POT, TERMS_POT) for entry in read_translation(pot) if entry.id)
-    assert len(found) == wanted
+    assert len(entries) == wanted
     assert f"bo：共 {wanted} 条，已译 0 条，还缺 {wanted} 条" in result.stdout
 
 
@@ -90,10 +90,10 @@ def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(small: Path):
 def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path: Path):
     county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
     for workers in ("1", "2"):
-        told = asked("en", "check", "--workers", workers, cwd=county)
-        assert "is missing for September 2026" in told.stdout
-        assert "3 places" in told.stdout
-        assert "逾期" not in told.stdout
+        result = asked("en", "check", "--workers", workers, cwd=county)
+        assert "is missing for September 2026" in result.stdout
+        assert "3 places" in result.stdout
+        assert "逾期" not in result.stdout
 
 
 @pytest.mark.soak
@@ -140,10 +140,10 @@ def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
 
 def test_every_help_is_english_but_for_quoted_words():
     for path, _command in [("cunwu", None), *commands_of(verbs)]:
-        said = cunwu("--lang=en", *path.split()[1:], "--help").stdout
+        output = cunwu("--lang=en", *path.split()[1:], "--help").stdout
 
-        assert said.startswith("Usage: "), path
-        assert chinese_in(re.sub("“[^”]*”", "", said)) == [], path
+        assert output.startswith("Usage: "), path
+        assert chinese_in(re.sub("“[^”]*”", "", output)) == [], path
     assert "For English, add --lang en" in cunwu("--help").stdout
 
 

@@ -33,10 +33,10 @@ def test_json_has_always_the_same_keys_and_never_the_value(folder: Path):
 
     done = cunwu("privacy", "scan", folder, "--format", "json")
 
-    found = json.loads(done.stdout)
+    report = json.loads(done.stdout)
     assert done.returncode == 1
-    assert all(set(leak) == KEYS for leak in found)
-    assert found[0] == {
+    assert all(set(leak) == KEYS for leak in report)
+    assert report[0] == {
         "file": "a.csv",
         "line": 2,
         "column": "说明",

@@ -67,11 +67,11 @@ def test_a_file_with_the_value_inside_the_repository_is_refused(repository: Repo
     assert "不能放在仓库里" in done.output
 
 
-@pytest.mark.parametrize(("given", "said"), [("", "没有给出"), ("2026\n", "太短"), ("王\n", "太短")])
-def test_no_value_and_a_value_too_short_are_refused(repository: Repo, given: str, said: str):
+@pytest.mark.parametrize(("given", "expected"), [("", "没有给出"), ("2026\n", "太短"), ("王\n", "太短")])
+def test_no_value_and_a_value_too_short_are_refused(repository: Repo, given: str, expected: str):
     done = run(repository, given=given)
 
-    assert (done.exit_code, said in done.output) == (1, True)
+    assert (done.exit_code, expected in done.output) == (1, True)
 
 
 def test_a_value_that_occurs_nowhere_is_reported_as_absent(repository: Repo):

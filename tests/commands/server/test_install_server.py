@@ -64,7 +64,7 @@ class Hub:
 
 
 @pytest.fixture(scope="module")
-def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Hub]:
+def installed_hub(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Hub]:
     """Return a server to which a county was pushed once; its tests leave it as it was pushed to."""
     with pytest.MonkeyPatch.context() as patch:
         for name in [name for name in os.environ if name.startswith("GIT_")]:
@@ -86,9 +86,9 @@ def made(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Hub]:
 
 
 @pytest.fixture
-def hub(made: Hub) -> Hub:
-    made.follow()
-    return made
+def hub(installed_hub: Hub) -> Hub:
+    installed_hub.follow()
+    return installed_hub
 
 
 def test_the_first_push_is_on_the_page_and_in_the_log(hub: Hub):

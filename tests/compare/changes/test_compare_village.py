@@ -219,7 +219,7 @@ def test_the_number_of_a_group_is_not_an_uncounted_figure(config: CountyConfig):
 
     changes = compared(config, {first: BANK + gravel, second: CASH}, {first: BANK, second: CASH + gravel})
 
-    (change,) = (one for one in changes.records if one.amount)
+    (change,) = (record for record in changes.records if record.amount)
     assert not has_uncounted_figures(change.subject.item, change.rows.tables)
 
 
@@ -307,7 +307,7 @@ def test_moving_a_text_to_an_earlier_year_puts_another_one_in_force(config: Coun
         config, older | {"village_rules/2026.md": RULES}, older | {"village_rules/2023.md": RULES}
     )
 
-    assert [one[0] for one in named(changes)] == ["RulesReplaced"]
+    assert [change[0] for change in named(changes)] == ["RulesReplaced"]
 
 
 def test_a_new_text_beside_the_renamed_old_one_replaces_it(config: CountyConfig):
@@ -318,7 +318,7 @@ def test_a_new_text_beside_the_renamed_old_one_replaces_it(config: CountyConfig)
 
     changes = compared(config, {"village_rules/2026.md": RULES}, after)
 
-    assert [one[0] for one in named(changes)] == ["RulesReplaced"]
+    assert [change[0] for change in named(changes)] == ["RulesReplaced"]
 
 
 def test_another_order_of_a_mappings_keys_is_only_formatting(config: CountyConfig):

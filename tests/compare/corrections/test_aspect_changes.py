@@ -26,6 +26,6 @@ def test_a_file_explains_only_which_optional_columns_are_shown(
     old_village = {"optional": before} if before else {}
     new_village = {"optional": after} if after else {}
 
-    found = can_file_explain_rules(({"rules": "a"}, {"rules": "b"}), (old_village, new_village))
+    can_explain = can_file_explain_rules(({"rules": "a"}, {"rules": "b"}), (old_village, new_village))
 
-    assert found == is_explained
+    assert can_explain == is_explained

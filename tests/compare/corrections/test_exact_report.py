@@ -54,14 +54,14 @@ def test_the_report_cites_the_author_s_commit_and_the_feed_keeps_its_id(county: 
     records.git("branch", "township")
     records.git("checkout", "--quiet", "-b", "fix")
     county.put(*RIGHT)
-    own = records.commit("2026-10-10")
-    tip = own
+    commit = records.commit("2026-10-10")
+    tip = commit
     for target in targets:
         records.git("checkout", "--quiet", target)
         tip = records.merge(tip, "2026-10-11", "合并")
     county.publish("2026-10-12")
 
-    assert f"提交里自称：2026-10-10 · 报账员 · 提交 {own[:7]}" in report(county)
+    assert f"提交里自称：2026-10-10 · 报账员 · 提交 {commit[:7]}" in report(county)
     assert [news.commit for news in correction_news(county.book())] == [tip[:7]]
 
 

@@ -45,7 +45,10 @@ class Audited(Public):
         )
 
     def report(self, *keys: str, part: str = "corrections") -> list[tuple[Any, ...]]:
-        return [tuple(one[key] for key in keys) for one in json.loads(corrections_json(self.found()))[part]]
+        return [
+            tuple(correction[key] for key in keys)
+            for correction in json.loads(corrections_json(self.found()))[part]
+        ]
 
     def reasons(self) -> list[tuple[Any, ...]]:
         return self.report("money", "reason", "reviewed")
@@ -167,9 +170,11 @@ def test_a_change_that_is_not_published_is_marked_in_every_format_and_not_counte
     county.put(*RIGHT)
     county.records.commit("2026-10-10")
 
-    found = county.found()
-    assert (county.report("is_published"), found.money) == ([(False,)], 0)
-    assert all("还没有发布" in told(found) for told in (corrections_text, corrections_csv, corrections_html))
+    report = county.found()
+    assert (county.report("is_published"), report.money) == ([(False,)], 0)
+    assert all(
+        "还没有发布" in render(report) for render in (corrections_text, corrections_csv, corrections_html)
+    )
 
 
 def test_a_deleted_record_keeps_the_day_of_its_first_publication(county: Audited):
@@ -199,9 +204,13 @@ def test_a_changed_first_opening_is_counted_once_however_many_months_carry_it(co
         county.county.put("finance/2026-10.csv", october.replace("-09-", "-10-"))
         county.step(day)
 
-    told = [one[1:] for one in county.report("day", "file", "money", "changes") if one[0] == "2026-10-11"]
+    later = [
+        correction[1:]
+        for correction in county.report("day", "file", "money", "changes")
+        if correction[0] == "2026-10-11"
+    ]
     rows = ["影响村集体 银行 本期结余 +5,000.00 元", "改 第 2 行 序号 001 「期初」：结余 1000.00 → 6000.00"]
-    assert told == [(SEPTEMBER, "5000.00", rows)]
+    assert later == [(SEPTEMBER, "5000.00", rows)]
 
 
 @pytest.mark.parametrize(

@@ -44,12 +44,12 @@ def config() -> CountyConfig:
 @pytest.fixture
 def records(tmp_path: Path) -> Records:
     """Return a repository in which three months were committed before they were posted."""
-    found = Records(tmp_path)
-    found.write(JANUARY, ledger(1000, 380))
-    found.write(FEBRUARY, ledger(620, 20))
-    found.write(MARCH, ledger(600, 50))
-    found.commit("2026-02-01")
-    return found
+    repository = Records(tmp_path)
+    repository.write(JANUARY, ledger(1000, 380))
+    repository.write(FEBRUARY, ledger(620, 20))
+    repository.write(MARCH, ledger(600, 50))
+    repository.commit("2026-02-01")
+    return repository
 
 
 def corrected(
@@ -85,10 +85,10 @@ def test_a_change_after_posting_says_when_who_why_and_what(records: Records, con
     records.write(JANUARY, ledger(1000, 308))
     commit = records.commit("2026-02-20", "更正\n\n更正原因: 票据录入错误\n审核: 监委会\n编制: 会计\n")
 
-    (found,) = corrected(records, config)
-    assert (found.path, found.day, found.commit) == (JANUARY, date(2026, 2, 20), commit[:7])
-    assert (found.role, found.reason, found.reviewed) == ("会计", "票据录入错误", "监委会")
-    assert cells(found) == [("支出", "380.00", "308.00")]
+    (correction,) = corrected(records, config)
+    assert (correction.path, correction.day, correction.commit) == (JANUARY, date(2026, 2, 20), commit[:7])
+    assert (correction.role, correction.reason, correction.reviewed) == ("会计", "票据录入错误", "监委会")
+    assert cells(correction) == [("支出", "380.00", "308.00")]
 
 
 def test_later_periods_that_only_carry_the_balance_are_counted_and_not_listed(
@@ -99,8 +99,8 @@ def test_later_periods_that_only_carry_the_balance_are_counted_and_not_listed(
     records.write(MARCH, ledger(672, 50))
     records.commit("2026-05-01", "更正\n\n更正原因: 抄错\n")
 
-    (found,) = corrected(records, config)
-    assert (found.path, found.followed_by) == (JANUARY, 2)
+    (correction,) = corrected(records, config)
+    assert (correction.path, correction.followed_by) == (JANUARY, 2)
 
 
 def test_a_later_period_with_a_change_of_its_own_is_listed(records: Records, config: CountyConfig):
@@ -108,18 +108,18 @@ def test_a_later_period_with_a_change_of_its_own_is_listed(records: Records, con
     records.write(FEBRUARY, ledger(692, 20, note="补记"))
     records.commit("2026-05-01")
 
-    found = corrected(records, config)
-    assert [(c.path, c.followed_by) for c in found] == [(JANUARY, 1), (FEBRUARY, 0)]
+    corrections = corrected(records, config)
+    assert [(c.path, c.followed_by) for c in corrections] == [(JANUARY, 1), (FEBRUARY, 0)]
 
 
 def test_an_opening_that_moved_by_itself_is_listed(records: Records, config: CountyConfig):
     records.write(FEBRUARY, ledger(692, 20))
     records.commit("2026-05-01")
 
-    (found,) = corrected(records, config)
-    assert found.path == FEBRUARY
-    assert cells(found) == [("结余", "620.00", "692.00")]
-    assert [effect.opening for table in found.changes.tables for effect in table.entered.effects] == [72]
+    (correction,) = corrected(records, config)
+    assert correction.path == FEBRUARY
+    assert cells(correction) == [("结余", "620.00", "692.00")]
+    assert [effect.opening for table in correction.changes.tables for effect in table.entered.effects] == [72]
 
 
 def test_the_first_version_counts_as_published_when_history_begins_after_posting(
@@ -128,8 +128,8 @@ def test_the_first_version_counts_as_published_when_history_begins_after_posting
     records.write(JANUARY, ledger(1000, 308))
     records.commit("2026-02-20")
 
-    (found,) = corrected(records, config, {JANUARY: date(2025, 1, 1)})
-    assert cells(found) == [("支出", "380.00", "308.00")]
+    (correction,) = corrected(records, config, {JANUARY: date(2025, 1, 1)})
+    assert cells(correction) == [("支出", "380.00", "308.00")]
 
 
 def test_a_file_that_changed_its_encoding_is_no_correction(records: Records, config: CountyConfig):
@@ -155,9 +155,9 @@ def test_keys_that_became_duplicates_in_one_version_are_refused_there(records: R
     records.write(JANUARY, twice)
     records.commit("2026-02-20")
 
-    (found,) = corrected(records, config)
-    assert found.changes.refusal is not None
-    assert not found.changes.unread
+    (correction,) = corrected(records, config)
+    assert correction.changes.refusal is not None
+    assert not correction.changes.unread
 
 
 def test_a_file_taken_away_and_put_back_is_reported_as_such(records: Records, config: CountyConfig):
@@ -177,8 +177,8 @@ def test_a_wrong_clock_makes_no_correction_a_draft(records: Records, config: Cou
     records.write(JANUARY, ledger(1000, 308))
     records.commit("2001-01-01")
 
-    (found,) = corrected(records, config)
-    assert found.day == date(2001, 1, 1)
+    (correction,) = corrected(records, config)
+    assert correction.day == date(2001, 1, 1)
 
 
 def test_a_version_that_a_clone_lacks_is_reported_as_missing(records: Records, config: CountyConfig):
@@ -191,8 +191,8 @@ def test_a_version_that_a_clone_lacks_is_reported_as_missing(records: Records, c
     last = timeline.of(JANUARY)[-1].blob
 
     with BlobReader(records.root) as reader:
-        (found,) = corrections_of([published], lambda blob: None if blob == last else reader.read(blob))
-    assert found.changes.unread == "after"
+        (correction,) = corrections_of([published], lambda blob: None if blob == last else reader.read(blob))
+    assert correction.changes.unread == "after"
 
 
 def test_a_correction_that_was_undone_keeps_who_made_each_and_why(records: Records, config: CountyConfig):
@@ -209,17 +209,20 @@ def test_a_correction_that_was_undone_keeps_who_made_each_and_why(records: Recor
     file = PublishedFile(JANUARY, subject, timeline.of(JANUARY), None, public=versions)
 
     with BlobReader(records.root) as reader:
-        found = corrections_of([file], reader.read)
-    assert [(one.role, one.reason) for one in found] == [("报账员", "没有抄错"), ("报账员", "抄错")]
+        corrections = corrections_of([file], reader.read)
+    assert [(correction.role, correction.reason) for correction in corrections] == [
+        ("报账员", "没有抄错"),
+        ("报账员", "抄错"),
+    ]
 
 
 def test_a_removed_file_s_contents_are_known(records: Records, config: CountyConfig):
     (records.root / MARCH).unlink()
     records.commit("2026-04-20")
 
-    (found,) = corrected(records, config)
-    assert not found.changes
-    assert [len(table.entered.removed) for table in found.gone.tables] == [2]
+    (correction,) = corrected(records, config)
+    assert not correction.changes
+    assert [len(table.entered.removed) for table in correction.gone.tables] == [2]
 
 
 def test_an_author_who_only_renamed_a_published_file_is_named(records: Records, config: CountyConfig):
@@ -232,5 +235,5 @@ def test_an_author_who_only_renamed_a_published_file_is_named(records: Records, 
     file = PublishedFile(now, parse_record_path(now, config), timeline.of(now), None, public=public)
 
     with BlobReader(records.root) as reader:
-        (found,) = corrections_of([file], reader.read)
-    assert (found.kind, found.role, found.reason) == (CorrectionKind.MOVED, "会计", "分账")
+        (correction,) = corrections_of([file], reader.read)
+    assert (correction.kind, correction.role, correction.reason) == (CorrectionKind.MOVED, "会计", "分账")

@@ -46,12 +46,12 @@ class Refiled(Public):
         self.publish("2026-10-11", engine)
 
     def report(self) -> list[dict[str, Any]]:
-        found = read_county_corrections(self.config, (date.min, date.max), date(2026, 10, 20))
-        return json.loads(corrections_json(found))["corrections"]
+        report = read_county_corrections(self.config, (date.min, date.max), date(2026, 10, 20))
+        return json.loads(corrections_json(report))["corrections"]
 
     def report_text(self) -> str:
-        found = read_county_corrections(self.config, (date.min, date.max), date(2026, 10, 20))
-        return corrections_text(found)
+        report = read_county_corrections(self.config, (date.min, date.max), date(2026, 10, 20))
+        return corrections_text(report)
 
     def amounts(self) -> list[str]:
         return [entry["money"] for entry in self.report()]

@@ -158,7 +158,7 @@ def test_a_version_between_two_publications_is_in_the_log_and_not_on_the_page(co
     county.change("2026-10-11", ledger(gate("1380.00")))
 
     (row,) = county.log("柳河村 记-020")
-    assert [one["published"] for one in row["versions"]] == ["2026-10-09", "", "2026-10-11"]
+    assert [version["published"] for version in row["versions"]] == ["2026-10-09", "", "2026-10-11"]
     assert "1,380元" in county.fold("n002")
     assert "999" not in county.fold("n002")
 
@@ -170,7 +170,7 @@ def test_the_register_gives_the_reason_and_a_faulty_version_is_passed_over(count
     county.change("2026-10-11", ledger(gate("1380.00")))
 
     log = county.log("柳河村 记-020")
-    assert [(one["kind"], one["reason"]) for one in log[0]["versions"]] == [
+    assert [(version["kind"], version["reason"]) for version in log[0]["versions"]] == [
         ("added", ""),
         ("changed", "抄错了"),
     ]
@@ -227,9 +227,9 @@ def test_articles_and_counts_of_votes_are_rows(county: Logged):
     county.change("2026-10-11", rules(GRAZE, SWEEP, WATER), file="village_rules/2026.yaml")
     county.change("2026-10-12", rules(GRAZE, "每周六打扫院坝。", WATER), file="village_rules/2026.yaml")
 
-    told = [("renumbered", {"条": ["1", "2"]}), ("changed", {"内容": [SWEEP, "每周六打扫院坝。"]})]
-    assert county.cells("柳河村村规民约 第二条") == told
-    assert county.cells("https://example.invalid/liuhe/village_rules/2026/#a2") == told
+    changes = [("renumbered", {"条": ["1", "2"]}), ("changed", {"内容": [SWEEP, "每周六打扫院坝。"]})]
+    assert county.cells("柳河村村规民约 第二条") == changes
+    assert county.cells("https://example.invalid/liuhe/village_rules/2026/#a2") == changes
     assert county.cells("柳河村 election 候选人", name) == [("changed", {"得票": [votes, "400"]})]
     assert f"<del>{SWEEP}</del>" in county.content("village_rules/2026/")
     assert f"<del>{votes}票</del>" in county.content("election/2026-04-18/")
@@ -249,7 +249,7 @@ def test_no_version_repeats_personal_data(county: Logged, was: str, now: str, hi
 
     (row,) = county.log("柳河村 记-020")
     assert len(row["versions"]) == 3
-    assert hidden not in json.dumps([one["cells"] for one in row["versions"]], ensure_ascii=False)
+    assert hidden not in json.dumps([version["cells"] for version in row["versions"]], ensure_ascii=False)
     assert hidden not in county.fold("n002")
 
 
@@ -281,13 +281,13 @@ def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path
     why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
     county.commit()
     county.run("privacy", "purge", "--value-from", tmp_path / "name", *why)
-    told = everything_told(county, "记-001")
+    text = everything_told(county, "记-001")
     county.publish()
 
     page = county.served("finance/2026-08/index.html")
-    assert "付【已清除】修渠" in told
+    assert "付【已清除】修渠" in text
     assert "<del>付【已清除】修渠</del>" in page
-    assert name not in told + everything_told(county) + page
+    assert name not in text + everything_told(county) + page
 
 
 def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path: Path):
@@ -301,9 +301,9 @@ def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path: Path)
         county.run("privacy", "expire")
         county.publish()
 
-        told, page = everything_told(county), county.served("subsidy/2026Q2--elderly/index.html")
-        assert "250.00 → 300.00" in told
-        assert not re.findall("某戊|某壬|某丁", told)
+        text, page = everything_told(county), county.served("subsidy/2026Q2--elderly/index.html")
+        assert "250.00 → 300.00" in text
+        assert not re.findall("某戊|某壬|某丁", text)
         assert ("孙某丁" in page) is is_on_display
         assert "某戊" not in page
         assert 'class="life"' not in page
@@ -323,7 +323,9 @@ def test_the_command_tells_a_deleted_row_a_missing_one_and_a_shallow_clone(count
     missing = cunwu("log", SEPTEMBER, "99", cwd=root)
     assert (missing.returncode, missing.stderr) == (2, "柳河村 2026年9月 财务收支的版本历史里没有「99」\n")
     cut = json.loads(cunwu("log", "柳河村", "记-020", "--format", "json", cwd=shallow).stdout)
-    assert [(one["kind"], one["reason"]) for one in cut["rows"][0]["versions"]] == [("earliest", "")]
+    assert [(version["kind"], version["reason"]) for version in cut["rows"][0]["versions"]] == [
+        ("earliest", "")
+    ]
     assert "git fetch --unshallow" in cut["notes"][0]
 
 

@@ -50,12 +50,12 @@ class CachedHistory:
 
 def last_commits(root: Path) -> dict[str, str]:
     """Return of each path the newest commit that touched it and was no merge, by the order of descent."""
-    found: dict[str, str] = {}
+    first_commits: dict[str, str] = {}
     for commit in list_commits(root):
         for change in commit.changes if len(commit.parents) < 2 else ():
-            found.setdefault(change.path, commit.id)
-            found.setdefault(change.former, commit.id)
-    return found
+            first_commits.setdefault(change.path, commit.id)
+            first_commits.setdefault(change.former, commit.id)
+    return first_commits
 
 
 def followed(commits: list[Commit], place: str) -> Timeline:
@@ -66,15 +66,17 @@ def followed(commits: list[Commit], place: str) -> Timeline:
         latest = max(latest, commit.day)
         sources: dict[str, Commit] = {}
         passed: dict[str, dict[str, None]] = {}
-        for one in brought:
-            for change in one.changes:
-                sources.setdefault(change.path, one._replace(changes=()))
+        for brought_commit in brought:
+            for change in brought_commit.changes:
+                sources.setdefault(change.path, brought_commit._replace(changes=()))
                 if change.blob:
                     passed.setdefault(change.path, {})[change.blob] = None
         for change in commit.changes:
             source = sources.get(change.path) or sources.get(change.former)
-            own, blobs = commit._replace(changes=()), passed_by(change, passed)
-            add_version(chains, change, FileVersion(change.path, change.blob, own, source, latest, blobs))
+            bare_commit, blobs = commit._replace(changes=()), passed_by(change, passed)
+            add_version(
+                chains, change, FileVersion(change.path, change.blob, bare_commit, source, latest, blobs)
+            )
     inside = {path: tuple(chain) for path, chain in sorted(chains.items()) if path.startswith(f"{place}/")}
     return Timeline(commits[0].id, False, inside)
 
@@ -84,16 +86,16 @@ def require_same(root: Path, place: str, memory: Path) -> None:
     whole = followed(list_commits(root), place)
     assert read_timeline(root / place, place) == whole
     lines = whole.split_by_folder(FOLDERS, place)
-    found, last = CachedHistory(root, place, memory), last_commits(root)
-    for own in FOLDERS:
-        versions, chains = found.of(own)
-        own_paths = {path for path in last if path.startswith(f"{place}/{own}/")}
+    history, last = CachedHistory(root, place, memory), last_commits(root)
+    for folder in FOLDERS:
+        versions, chains = history.of(folder)
+        own_paths = {path for path in last if path.startswith(f"{place}/{folder}/")}
         assert {p: last[p][: len(v.commit)] for p, v in versions.items()} == {
             path: version.commit for path, version in versions.items()
         }
         assert set(versions) == own_paths
-        assert Timeline(found.head, False, chains) == lines[own]
-        assert list(chains) == list(lines[own].by_path)
+        assert Timeline(history.head, False, chains) == lines[folder]
+        assert list(chains) == list(lines[folder].by_path)
 
 
 def test_the_part_of_a_village_is_the_same_whether_git_or_the_memory_tells_it(
@@ -145,9 +147,9 @@ def test_a_village_has_its_own_versions_wherever_the_records_lie(records: Record
         records.commit("2026-02-09")
 
         require_same(records.root, place, tmp_path / place)
-        found = CachedHistory(records.root, place, tmp_path / place)
-        assert len(found.of("dong/xi")[1][f"{place}/dong/xi/finance/2026-01.csv"]) == 2
-        assert set(found.of("_county")[1]) == {f"{place}/_county/finance/2026-01.csv"}
+        history = CachedHistory(records.root, place, tmp_path / place)
+        assert len(history.of("dong/xi")[1][f"{place}/dong/xi/finance/2026-01.csv"]) == 2
+        assert set(history.of("_county")[1]) == {f"{place}/_county/finance/2026-01.csv"}
 
 
 @pytest.mark.parametrize("seed", range(3))
@@ -185,8 +187,8 @@ def test_each_part_of_the_index_matches_the_whole_after_moves_merges_and_removal
 
 def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: Records, tmp_path: Path):
     def marks() -> dict[str, str]:
-        found = CachedHistory(records.root, "content", tmp_path / "memory")
-        return {folder: found.digests.get(folder, "") for folder in FOLDERS}
+        history = CachedHistory(records.root, "content", tmp_path / "memory")
+        return {folder: history.digests.get(folder, "") for folder in FOLDERS}
 
     records.write(LEDGER, ROWS)
     records.write("content/dong/bei/finance/2026-01.csv", ROWS.replace("甲", "乙"))
@@ -205,10 +207,10 @@ def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: R
     records.merge("side", "2026-02-05", "采用")
     fourth = marks()
 
-    own, other = "dong/xi", "dong/bei"
-    assert len({first[own], second[own], third[own]}) == 3
+    folder, other = "dong/xi", "dong/bei"
+    assert len({first[folder], second[folder], third[folder]}) == 3
     assert first[other] == second[other] == third[other] != fourth[other]
-    assert third[own] == fourth[own]
+    assert third[folder] == fourth[folder]
 
 
 @pytest.mark.usefixtures("system_tools")  # macOS refuses names that are no UTF-8
@@ -273,12 +275,12 @@ def test_a_file_costs_a_hundred_bytes_until_its_village_is_asked_for():
     def kept(villages: int) -> int:
         tracemalloc.start()
         folders = [f"t{n // 17:03}/v{n:04}" for n in range(villages)]
-        found = HistoryIndex(
+        index = HistoryIndex(
             history_of(villages, 40), folders, prefix="content/", display_path="content", length=7
         )
         held = tracemalloc.get_traced_memory()[0]
         tracemalloc.stop()
-        assert len(found.of("t000/v0007")[1]) == 40
+        assert len(index.of("t000/v0007")[1]) == 40
         return held
 
     assert (kept(260) - kept(60)) / (200 * 40) < 100

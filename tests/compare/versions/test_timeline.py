@@ -135,10 +135,10 @@ def test_a_change_before_a_merge_is_reported_once(records: Records):
     records.commit("2026-02-02")
     records.git("checkout", "--quiet", "main")
     records.write(LEDGER, ROWS.replace("29.00", "92.00"))
-    own = records.commit("2026-02-03")
+    edit_commit = records.commit("2026-02-03")
     records.merge("late", "2026-02-04", "合并")
 
-    assert [version.commit.id for version in timeline(records).of(LEDGER)][1:] == [own]
+    assert [version.commit.id for version in timeline(records).of(LEDGER)][1:] == [edit_commit]
 
 
 def test_another_branch_has_a_timeline_of_its_own(records: Records):
@@ -172,9 +172,9 @@ def test_a_clone_of_the_end_of_history_says_so(records: Records, tmp_path: Path)
     subprocess.run(command, check=True, capture_output=True)
 
     assert not timeline(records).is_shallow
-    found = read_timeline(shallow / "content", "content")
-    assert found.is_shallow
-    assert len(found.of(LEDGER)) == 1
+    history = read_timeline(shallow / "content", "content")
+    assert history.is_shallow
+    assert len(history.of(LEDGER)) == 1
 
 
 def test_a_detached_head_has_the_history_that_leads_to_it(records: Records):

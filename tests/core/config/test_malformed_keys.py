@@ -104,7 +104,7 @@ def faults(files: list[Path], load: Callable[[Path], object], depth: int) -> lis
     """Break each kind of key once, and return the crashes and the errors that name no file or no key."""
     chance = random.Random(SEED)
     seen = set()
-    found = []
+    problems = []
     refused = 0
     for file in files:
         load(file)
@@ -124,12 +124,12 @@ def faults(files: list[Path], load: Callable[[Path], object], depth: int) -> lis
                     refused += 1
                     is_missing_file = error.problem == "缺少这个文件"
                     if not (error.file and (error.key or is_missing_file)):
-                        found.append(f"{file.name} {path}: {error}")
+                        problems.append(f"{file.name} {path}: {error}")
                 except Exception as error:
-                    found.append(f"{file.name} {path}: {error!r}")
+                    problems.append(f"{file.name} {path}: {error!r}")
         file.write_text(text, "utf-8")
     assert refused
-    return found
+    return problems
 
 
 @pytest.mark.soak

@@ -38,7 +38,7 @@ def test_a_reviewer_covers_a_village_a_township_or_everything(tmp_path: Path):
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         ("reviewers: {}\n", "一组条目"),
         ("people: []\n", "不认识「people」"),
@@ -52,8 +52,8 @@ def test_a_reviewer_covers_a_village_a_township_or_everything(tmp_path: Path):
         (GOOD.replace("name:", "phone: x, name:"), "不认识「phone」"),
     ],
 )
-def test_a_list_that_makes_no_sense_is_a_broken_set_up(tmp_path: Path, text: str, said: str):
-    with pytest.raises(SetupError, match=said) as broken:
+def test_a_list_that_makes_no_sense_is_a_broken_set_up(tmp_path: Path, text: str, message: str):
+    with pytest.raises(SetupError, match=message) as broken:
         listed(tmp_path, text)
     assert broken.value.file == FILE
 
@@ -77,7 +77,7 @@ def test_everybody_is_known_by_name_and_by_account(tmp_path: Path):
     listed(tmp_path, EDITORS + "keepers:\n  - {name: admin, role: 县管理员}\n" + GOOD)
     people = load_staff(tmp_path)
 
-    assert [one.role for one in people.named("bzy")] == ["报账员"]
+    assert [grant.role for grant in people.named("bzy")] == ["报账员"]
     assert people.named("BZY") == people.named("bzy")
     assert people.named("@bzy") == people.named("org/team") == people.named("bzy")
     assert people.named("nobody") == ()
@@ -86,15 +86,15 @@ def test_everybody_is_known_by_name_and_by_account(tmp_path: Path):
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "message"),
     [
         (GOOD + EDITORS, "移到文件的最后"),
         (EDITORS.replace("@bzy", "@b z y"), "账号"),
         (EDITORS.replace("[qingxi/qingshi]", "[]"), "写 content 下面的文件夹"),
     ],
 )
-def test_lists_that_make_no_sense_are_a_broken_set_up(tmp_path: Path, text: str, said: str):
-    with pytest.raises(SetupError, match=said):
+def test_lists_that_make_no_sense_are_a_broken_set_up(tmp_path: Path, text: str, message: str):
+    with pytest.raises(SetupError, match=message):
         listed(tmp_path, text)
 
 

@@ -31,17 +31,17 @@ def test_a_county_of_one_language_reads_no_catalogue(tmp_path: Path):
 
 def test_the_command_line_starts_without_the_library_of_catalogues():
     program = "import sys, generator.cli, generator.core.config.county_config; print('babel' in sys.modules)"
-    told = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
+    output = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=True)
 
-    assert told.stdout == "False\n"
+    assert output.stdout == "False\n"
 
 
 def test_a_word_that_is_missing_falls_back_to_the_main_language(tmp_path: Path):
     write(tmp_path, '\nmsgid "首页"\nmsgstr "ꀋ"\n')
-    _source, own = load_languages(tmp_path, ("zh-Hans", "ii"))
+    _source, custom = load_languages(tmp_path, ("zh-Hans", "ii"))
     _english, over_english = load_languages(tmp_path, ("en", "ii"))
 
-    with use_language(own):
+    with use_language(custom):
         assert (_("Home"), _("Disclosure calendar")) == ("ꀋ", "公开日历")
     with use_language(over_english):
         assert (_("Home"), _("Disclosure calendar")) == ("ꀋ", "Disclosure calendar")
@@ -57,9 +57,9 @@ def test_a_county_has_the_last_word_on_the_package_s_own_translation(tmp_path: P
 def test_each_language_is_called_by_its_own_name_and_knows_its_direction(tmp_path: Path):
     for code in ("ug", "bo", "qaa"):
         write(tmp_path, '"X-Native-Name: 土话\\n"\n' if code == "qaa" else "", code)
-    found = [load_language(tmp_path, code) for code in ("en", "zh-Hant", "ug", "bo", "qaa")]
+    languages = [load_language(tmp_path, code) for code in ("en", "zh-Hant", "ug", "bo", "qaa")]
 
-    assert [(one.name, one.is_rtl) for one in found] == [
+    assert [(language.name, language.is_rtl) for language in languages] == [
         ("English", False),
         ("繁體", False),
         ("ئۇيغۇرچە", True),
@@ -79,12 +79,22 @@ def test_a_language_counts_in_its_own_forms(tmp_path: Path):
     )
 
     with use_language(load_language(tmp_path, "ii")):
-        told = {
+        endings = {
             n: ngettext("{count} entry", "{count} entries", n).format(count=n)[-1]
             for n in (1, 2, 5, 11, 21, 112, 1002, 1011, 1_000_021)
         }
 
-    assert told == {1: "a", 2: "b", 5: "c", 11: "c", 21: "a", 112: "c", 1002: "b", 1011: "c", 1_000_021: "a"}
+    assert endings == {
+        1: "a",
+        2: "b",
+        5: "c",
+        11: "c",
+        21: "a",
+        112: "c",
+        1002: "b",
+        1011: "c",
+        1_000_021: "a",
+    }
 
 
 @pytest.mark.parametrize(

@@ -33,10 +33,10 @@ def test_a_schema_says_which_columns_may_be_absent(tmp_path: Path):
 @pytest.mark.parametrize("constraint", ["required", "unique"])
 def test_an_optional_field_is_neither_required_nor_unique(tmp_path: Path, constraint: str):
     other = f"optional: true\n    constraints: {{{constraint}: true}}"
-    found = problem(changed(county_at(tmp_path), FINANCE, (NOTE, other)))
+    error = problem(changed(county_at(tmp_path), FINANCE, (NOTE, other)))
 
-    assert "required" in found.problem
-    assert found.file == FINANCE
+    assert "required" in error.problem
+    assert error.file == FINANCE
 
 
 def test_a_key_is_always_there(tmp_path: Path):

@@ -37,22 +37,22 @@ def test_a_commit_s_day_is_china_s_as_a_publication_s_is(records: Records):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "gb18030"])
 def test_a_reason_is_read_in_the_encoding_in_which_an_editor_saved_it(records: Records, encoding: str):
-    found = told(records, MESSAGE.encode(encoding))
+    commit = told(records, MESSAGE.encode(encoding))
 
-    assert (found.trailers.reason, found.trailers.reviewed) == (REASON, "村监委会 陈婷")
+    assert (commit.trailers.reason, commit.trailers.reviewed) == (REASON, "村监委会 陈婷")
 
 
 @pytest.mark.parametrize("written", ["gbk", "utf-8"])
 def test_a_commit_that_names_gbk_is_read_whether_that_is_true_or_not(records: Records, written: str):
-    found = told(records, MESSAGE.encode(written), "-c", "i18n.commitEncoding=GBK")
+    commit = told(records, MESSAGE.encode(written), "-c", "i18n.commitEncoding=GBK")
 
-    assert found.trailers.reason == REASON
+    assert commit.trailers.reason == REASON
 
 
 def test_lines_of_two_encodings_are_read_each_in_its_own(records: Records):
-    found = told(records, MESSAGE.encode("gbk") + "编制: 报账员\n".encode())
+    commit = told(records, MESSAGE.encode("gbk") + "编制: 报账员\n".encode())
 
-    assert (found.trailers.reason, found.trailers.prepared) == (REASON, "报账员")
+    assert (commit.trailers.reason, commit.trailers.prepared) == (REASON, "报账员")
 
 
 def test_a_written_commit_text_reaches_the_guard_too(records: Records):

@@ -31,16 +31,16 @@ PHONE = str(mobile(Random(7)))
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    found = Repo(tmp_path / "county", hashes="sha256")
-    found.commit("起点", a="1\n", b="2\n")
-    return found
+    repository = Repo(tmp_path / "county", hashes="sha256")
+    repository.commit("起点", a="1\n", b="2\n")
+    return repository
 
 
 def test_a_record_is_taken_away(repo: Repo):
-    own = Repository(repo.root)
-    head = own.tip("HEAD")
+    repository = Repository(repo.root)
+    head = repository.tip("HEAD")
 
-    commit = own.commit(
+    commit = repository.commit(
         head,
         {"a.csv": None},
         "撤下",
@@ -48,8 +48,8 @@ def test_a_record_is_taken_away(repo: Repo):
         parents=(head,),
     )
 
-    assert own.changes(head, commit) == {"a.csv": None}
-    assert own.move([("refs/heads/main", commit, head), ("refs/heads/new", commit, "")], "x")
+    assert repository.changes(head, commit) == {"a.csv": None}
+    assert repository.move([("refs/heads/main", commit, head), ("refs/heads/new", commit, "")], "x")
 
 
 def test_a_site_begins_a_branch_and_goes_on_there(repo: Repo, tmp_path: Path):
@@ -81,12 +81,12 @@ def test_a_leak_is_purged(repo: Repo):
     repo.commit("误传", c=f"电话\n{PHONE}\n")
     patterns = ValuePatterns.of([PHONE])
     require_rewritable(repo.root, patterns)
-    found = find_values(repo.root, patterns, (), embedded_texts)
+    matches = find_values(repo.root, patterns, (), embedded_texts)
 
     done = purge_history(
         repo.root,
         PurgeRequest(patterns, (), "mobile", "县管理员", "误传", date(2026, 1, 2)),
-        found,
+        matches,
         embedded_texts,
         None,
     )

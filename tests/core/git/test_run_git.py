@@ -121,43 +121,43 @@ VARIABLES = {
 @pytest.fixture
 def records(tmp_path: Path) -> Records:
     """Return a history with a renamed village, a merge, a record of Windows, and work that lies about."""
-    found = Records(tmp_path / "county")
-    found.write("content/清溪/青石/a.csv", ROWS)
-    found.write("content/清溪/青石/b.csv", "日期\r\n")
-    found.write("mkdocs.yml", "1")
-    found.commit("2026-01-05", "开始")
-    found.write("content/清溪/白云/a.csv", ROWS + "41,新\n")
-    (found.root / "content/清溪/青石/a.csv").unlink()
-    found.commit("2026-02-05", "合并村\n\n更正原因: 改了名称")
-    found.git("switch", "--quiet", "--create", "draft")
-    found.write("content/清溪/白云/c.csv", "1")
-    found.commit("2026-02-06", "草稿")
-    found.git("switch", "--quiet", "main")
-    found.write("mkdocs.yml", "2")
-    found.commit("2026-02-07", "设置")
-    found.merge("draft", "2026-02-08", "批准")
-    found.git("tag", "--annotate", "--message", "存档", "year")
-    found.write("content/清溪/白云/new.csv", "1")
-    found.write("content/清溪/青石/b.csv", "日期\n")
-    found.write("content/清溪/白云/staged.csv", "1")
-    found.git("add", "content/清溪/白云/staged.csv")
-    return found
+    repository = Records(tmp_path / "county")
+    repository.write("content/清溪/青石/a.csv", ROWS)
+    repository.write("content/清溪/青石/b.csv", "日期\r\n")
+    repository.write("mkdocs.yml", "1")
+    repository.commit("2026-01-05", "开始")
+    repository.write("content/清溪/白云/a.csv", ROWS + "41,新\n")
+    (repository.root / "content/清溪/青石/a.csv").unlink()
+    repository.commit("2026-02-05", "合并村\n\n更正原因: 改了名称")
+    repository.git("switch", "--quiet", "--create", "draft")
+    repository.write("content/清溪/白云/c.csv", "1")
+    repository.commit("2026-02-06", "草稿")
+    repository.git("switch", "--quiet", "main")
+    repository.write("mkdocs.yml", "2")
+    repository.commit("2026-02-07", "设置")
+    repository.merge("draft", "2026-02-08", "批准")
+    repository.git("tag", "--annotate", "--message", "存档", "year")
+    repository.write("content/清溪/白云/new.csv", "1")
+    repository.write("content/清溪/青石/b.csv", "日期\n")
+    repository.write("content/清溪/白云/staged.csv", "1")
+    repository.git("add", "content/清溪/白云/staged.csv")
+    return repository
 
 
 def answers(root: Path) -> dict[str, object]:
     """Return all that is asked of a history anywhere."""
-    content, own = root / "content", Repository(root)
+    content, repository = root / "content", Repository(root)
     versions = read_versions(content, "content")
     return {
         "commits": list_commits(content),
         "versions": (versions.head, dict(versions.by_path), sorted(versions.changed)),
         "uncommitted": uncommitted_paths(content, "content"),
-        "unclean": own.dirty_paths(["content/清溪/青石/b.csv", "content/清溪/白云/new.csv"]),
+        "unclean": repository.dirty_paths(["content/清溪/青石/b.csv", "content/清溪/白云/new.csv"]),
         "contents": contents_by_path(content, "content"),
         "renamed": renamed_between(content, "content", "HEAD~3", "HEAD"),
         "changes": list_changes(root, ["HEAD"]),
         "staged": list_staged(root),
-        "differences": own.changes("HEAD~1", "HEAD"),
+        "differences": repository.changes("HEAD~1", "HEAD"),
         "messages": list(list_messages(root, ["HEAD"])),
         "refs": list(list_refs(root)),
         "notes": list(list_notes(root, "-F", "--grep=批准", "HEAD", "--", ":(top,literal)content")),
@@ -171,14 +171,14 @@ def answers(root: Path) -> dict[str, object]:
 def test_nobodys_own_settings_change_what_a_history_tells(
     records: Records, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
-    own, settings = tmp_path / "own", tmp_path / "gitconfig"
-    own.write_text("*.csv text eol=crlf\n*.csv\ncontent/清溪/白云\n", encoding="utf-8")
+    own_config, settings = tmp_path / "own", tmp_path / "gitconfig"
+    own_config.write_text("*.csv text eol=crlf\n*.csv\ncontent/清溪/白云\n", encoding="utf-8")
     settings.write_text("", encoding="utf-8")
     monkeypatch.setenv("GIT_CONFIG_NOSYSTEM", "1")
     monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(settings))
     plain = answers(records.root)
 
-    settings.write_text(PERSONAL.format(own=own), encoding="utf-8")
+    settings.write_text(PERSONAL.format(own=own_config), encoding="utf-8")
     for name, value in VARIABLES.items():
         monkeypatch.setenv(name, value)
 

@@ -46,12 +46,12 @@ def hub(tmp_path: Path) -> Repo:
 
 @pytest.fixture
 def clone(tmp_path: Path, hub: Repo) -> Repo:
-    made = Repo(tmp_path / "county")
+    repo = Repo(tmp_path / "county")
     settings = (line for line in SETTINGS.splitlines(keepends=True) if "private_content" not in line)
-    made.write("site_config/county.yaml", "".join(settings))
-    made.commit(content__a=CLEAN)
-    made.git("remote", "add", "origin", hub.root)
-    return made
+    repo.write("site_config/county.yaml", "".join(settings))
+    repo.commit(content__a=CLEAN)
+    repo.git("remote", "add", "origin", hub.root)
+    return repo
 
 
 @pytest.mark.parametrize("sent_to", [None, "main", "another"])

@@ -85,18 +85,18 @@ def test_a_stranger_cannot_sign_in_the_name_of_an_allowed_signer(allowed: Path, 
 def test_a_key_that_nobody_listed_is_distinguished_from_a_text_that_was_changed(
     key: Path, allowed: Path, tmp_path: Path
 ):
-    strange, own = Signer(str(make_key(tmp_path, "other")), "").sign(TEXT), Signer(str(key), "").sign(TEXT)
+    strange, listed = Signer(str(make_key(tmp_path, "other")), "").sign(TEXT), Signer(str(key), "").sign(TEXT)
 
-    told = [
+    verdicts = [
         verify_signature(TEXT, strange, "县管理员", allowed),
-        verify_signature(b"x", own, "县管理员", allowed),
+        verify_signature(b"x", listed, "县管理员", allowed),
     ]
-    told += [
+    verdicts += [
         verify_signature(TEXT, b"no signature\n", "县管理员", allowed),
-        verify_signature(TEXT, own, "县管理员", allowed),
+        verify_signature(TEXT, listed, "县管理员", allowed),
     ]
 
-    assert [(verdict.holds, verdict.is_stranger) for verdict in told] == [
+    assert [(verdict.holds, verdict.is_stranger) for verdict in verdicts] == [
         *((False, True), (False, False), (False, False)),
         (True, False),
     ]
@@ -120,7 +120,7 @@ def test_the_key_in_gits_settings_is_used_when_none_is_given(key: Path, allowed:
 
 
 @pytest.mark.parametrize(
-    ("options", "said"),
+    ("options", "message"),
     [
         ('namespaces="file"', "没有获准签署"),
         ('valid-before="20200101"', "已过有效期"),
@@ -128,11 +128,11 @@ def test_the_key_in_gits_settings_is_used_when_none_is_given(key: Path, allowed:
     ],
 )
 def test_a_key_that_may_not_sign_is_refused_before_anything_is_done(
-    key: Path, tmp_path: Path, options: str, said: str
+    key: Path, tmp_path: Path, options: str, message: str
 ):
     allowed = allow(tmp_path / "list", "县管理员", key, options)
 
-    with pytest.raises(SetupError, match=said):
+    with pytest.raises(SetupError, match=message):
         find_signer(tmp_path, key, allowed)
 
 

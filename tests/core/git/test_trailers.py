@@ -58,8 +58,8 @@ def test_a_squash_keeps_each_reason_once(message: str):
 
 def test_addresses_and_long_numbers_are_not_repeated():
     number = "1" + "3" * 10
-    found = read_trailers(f"更正原因: 电话 {number}，<a.b@example.invalid> 来信\x1b[31m\n").reason
+    reason = read_trailers(f"更正原因: 电话 {number}，<a.b@example.invalid> 来信\x1b[31m\n").reason
 
-    assert number not in found
-    assert "@" not in found
-    assert "\x1b" not in found
+    assert number not in reason
+    assert "@" not in reason
+    assert "\x1b" not in reason

@@ -46,9 +46,9 @@ def results(tasks: Sequence[int]) -> tuple[list[int], set[int]]:
 
 
 def test_results_come_in_order_from_other_processes():
-    found, processes = results(MANY)
+    values, processes = results(MANY)
 
-    assert found == [number * number for number in MANY]
+    assert values == [number * number for number in MANY]
     assert os.getpid() not in processes
 
 

@@ -48,7 +48,7 @@ def read_filled(item: DisclosureItem, form: str, example: Callable[[Field], str]
     text = re.sub('""', lambda _blank: next(values), form)
     readers = {name: TableReader(schema) for name, schema in item.parts.items()}
     table, parts, findings = read_document(text.encode(), "form.yaml", head, readers)
-    return [list(one.records()) for one in (table, *parts.values())], list(findings)
+    return [list(parsed.records()) for parsed in (table, *parts.values())], list(findings)
 
 
 @pytest.mark.parametrize("item", FORMS, ids=lambda item: item.name)
@@ -95,7 +95,7 @@ def test_words_csv_takes_english_names_and_reports_an_unknown_one(header: str):
     content = f"{header}\nfinance,category,Bank loan,borrowed\nfinance,category,Tea,Drinks\n".encode()
 
     assert resolved_words(content, CATALOGUE)[0] == ("finance", "类别", "Bank loan", "借入款")
-    assert [one.place.line for one in word_findings(content, "words.csv", CATALOGUE)] == [3]
+    assert [finding.place.line for finding in word_findings(content, "words.csv", CATALOGUE)] == [3]
 
 
 def test_english_names_look_up_a_row_s_cells_without_being_its_keys():

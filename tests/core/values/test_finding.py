@@ -41,7 +41,7 @@ def test_places_are_ordered_as_one_reads():
 
 
 @pytest.mark.parametrize(
-    ("where", "said"),
+    ("where", "expected"),
     [
         ({"file": "a.yaml", "line": 3, "key": "name"}, "a.yaml，第 3 行，name：必须填写"),
         ({"file": "a.yaml", "key": "name"}, "a.yaml，name：必须填写"),
@@ -49,8 +49,8 @@ def test_places_are_ordered_as_one_reads():
         ({}, "必须填写"),
     ],
 )
-def test_a_set_up_error_says_where_as_far_as_it_is_known(where: dict[str, str], said: str):
-    assert str(SetupError("必须填写", **where)) == said
+def test_a_set_up_error_says_where_as_far_as_it_is_known(where: dict[str, str], expected: str):
+    assert str(SetupError("必须填写", **where)) == expected
 
 
 def test_every_wording_speaks_chinese_says_what_to_do_and_never_accuses():

@@ -43,9 +43,9 @@ def slow_root(rows: list[tuple[str, ...]], salt: bytes) -> str:
     """Return the root as its definition has it, one level after the other."""
     level = []
     for index, row in enumerate(rows):
-        own = hmac.new(salt, index.to_bytes(8, "big"), hashlib.sha256).digest()
+        row_salt = hmac.new(salt, index.to_bytes(8, "big"), hashlib.sha256).digest()
         text = json.dumps(row, ensure_ascii=False, separators=(",", ":"))
-        level.append(hashlib.sha256(b"\0" + own + text.encode()).digest())
+        level.append(hashlib.sha256(b"\0" + row_salt + text.encode()).digest())
     while len(level) > 1:
         above = []
         for left in range(0, len(level), 2):

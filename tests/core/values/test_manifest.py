@@ -52,8 +52,8 @@ def test_the_order_of_the_files_does_not_matter(entries: dict[str, str], order: 
 
 
 @given(TABLES, TABLES)
-def test_other_files_have_another_root(one: dict[str, str], other: dict[str, str]):
-    assert (merkle_root(one.items()) == merkle_root(other.items())) == (one == other)
+def test_other_files_have_another_root(first: dict[str, str], other: dict[str, str]):
+    assert (merkle_root(first.items()) == merkle_root(other.items())) == (first == other)
 
 
 @given(TABLES, TABLES, st.dictionaries(PATHS, PATHS, max_size=3))

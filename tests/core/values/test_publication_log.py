@@ -137,14 +137,14 @@ def test_one_byte_that_is_flipped_is_seen(position: int, flip: int):
 
 
 def test_a_line_that_is_dropped_moved_doubled_or_cut_is_seen():
-    one, two, three = (line + b"\n" for line in THREE.split(b"\n")[:3])
+    first, second, third = (line + b"\n" for line in THREE.split(b"\n")[:3])
 
-    assert faults(two + three) == [(1, "log-chain"), (1, "log-number"), (2, "log-number")]
-    assert faults(one + three) == [(2, "log-chain"), (2, "log-number")]
-    assert (2, "log-chain") in faults(one + three + two)
-    assert (3, "log-chain") in faults(one + two + two + three)
-    assert faults(one + two + three[:-5]) == [(3, "log-cut")]
-    assert faults(one + b"\n" + two) == [(2, "log-line"), (3, "log-chain"), (3, "log-number")]
+    assert faults(second + third) == [(1, "log-chain"), (1, "log-number"), (2, "log-number")]
+    assert faults(first + third) == [(2, "log-chain"), (2, "log-number")]
+    assert (2, "log-chain") in faults(first + third + second)
+    assert (3, "log-chain") in faults(first + second + second + third)
+    assert faults(first + second + third[:-5]) == [(3, "log-cut")]
+    assert faults(first + b"\n" + second) == [(2, "log-line"), (3, "log-chain"), (3, "log-number")]
 
 
 def test_a_file_whose_name_is_not_utf_8_stands_in_the_log_and_the_log_is():

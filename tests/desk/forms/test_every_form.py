@@ -46,7 +46,7 @@ def rows_in(database: Path) -> dict[str, object]:
             name for (name,) in connection.execute("SELECT name FROM sqlite_master WHERE type = 'table'")
         ]
         rows = {name: connection.execute(f"SELECT * FROM {name}").fetchall() for name in tables}
-    return {name: found for name, found in rows.items() if found} | {
+    return {name: row for name, row in rows.items() if row} | {
         "events": None,
         "sessions": len(rows.get("sessions", ())),
     }

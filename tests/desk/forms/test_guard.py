@@ -199,13 +199,13 @@ def test_a_slow_autosave_does_not_conflict_with_its_own_window(clerk: Clerk):
 
 
 def test_a_draft_is_discarded_after_its_own_autosave_but_not_after_another_windows(clerk: Clerk):
-    own = begun(clerk, "notice")
-    other = clerk.get(work_of(own))
-    drop = f"{work_of(own)}/drop"
-    form = ShownForm(own)
+    draft = begun(clerk, "notice")
+    other = clerk.get(work_of(draft))
+    drop = f"{work_of(draft)}/drop"
+    form = ShownForm(draft)
     clerk.post(form.action, form.values | {"field.标题": "停水", "act": "keep"})
 
-    assert [clerk.post(drop, hidden_fields(page, drop)).status for page in (other, own)] == [409, 302]
+    assert [clerk.post(drop, hidden_fields(page, drop)).status for page in (other, draft)] == [409, 302]
 
 
 def test_two_clicks_at_once_begin_one_draft(clerk: Clerk):

@@ -71,7 +71,7 @@ def test_the_doctor_sees_that_the_desk_s_own_certificate_has_run_out(tmp_path: P
 
     readings = examine(paths, datetime.now(UTC) + timedelta(days=3), "0.2.0")
 
-    assert [one.state for one in readings if str(certificate) in one.message] == [Health.BAD]
+    assert [reading.state for reading in readings if str(certificate) in reading.message] == [Health.BAD]
 
 
 def test_systemd_accepts_both_services(tmp_path: Path):
@@ -116,10 +116,10 @@ def test_the_desk_s_user_pushes_as_desk_and_cannot_read_the_log_s_key(place: tup
     server.keep_lists_apart()
     server.run("sync", server.store)
     gate, desk = printed_commands(done.stdout)
-    said, home = folder / "said", folder / "srv/county-desk"
+    output_file, home = folder / "said", folder / "srv/county-desk"
 
-    with running(gate, folder / "gate", cwd="/", env=left_alone()), running(desk, said, cwd="/"):
-        wait_until(lambda: Visitor(address).get("/sign-in").status == 200, said)
+    with running(gate, folder / "gate", cwd="/", env=left_alone()), running(desk, output_file, cwd="/"):
+        wait_until(lambda: Visitor(address).get("/sign-in").status == 200, output_file)
         assert "密码已设置" in accept_invitation(Visitor(address), done.stdout, PASSWORD).text
         git = ("git", "-C", home / "clones/county", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
         as_user(desk_user, *git, "commit", "--allow-empty", "--message=空")
@@ -134,7 +134,7 @@ def test_the_desk_s_user_pushes_as_desk_and_cannot_read_the_log_s_key(place: tup
 
     assert pushed.returncode == 0, pushed.stderr
     assert re.search(r" desk$", (server.store / "cunwu-pushes").read_text("utf-8"), re.MULTILINE)
-    assert [(one.returncode, one.stdout) for one in beyond] == [(2, ""), (2, ""), (2, ""), (3, "")]
+    assert [(result.returncode, result.stdout) for result in beyond] == [(2, ""), (2, ""), (2, ""), (3, "")]
     assert list(home.glob("clones/county-private/content/*/*/subsidy/*.csv"))
     assert list(home.glob("clones/county/receipts/*/*.jpg"))
     assert (folder / "srv/county-keys/desk-accounts").stat().st_size > 0

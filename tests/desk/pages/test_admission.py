@@ -84,8 +84,8 @@ def test_a_clerk_alone_gets_no_reviewer_and_publishes_nothing(clerk, county, has
 
     page = clerk.follow(asked(clerk, at=address))
     request = request_at(clerk)
-    own = {"reviewer": request.person.name, "passphrase": OWN, "code": request.code, "act": "pass"}
-    answers = [clerk.post(url, own).status for url in ("/reviewers/request", address)]
+    approval = {"reviewer": request.person.name, "passphrase": OWN, "code": request.code, "act": "pass"}
+    answers = [clerk.post(url, approval).status for url in ("/reviewers/request", address)]
 
     assert "等批准" in page.text
     assert request.code in page.text

@@ -60,8 +60,8 @@ def test_an_auditor_finds_a_withdrawal_to_the_fen_and_marks_a_sound_month(browse
     page.get_by_role("button", name="是同一笔", exact=True).click()
     page.get_by_text("记为已与银行对账").wait_for()
     assert "已经交过" in bring(qingshi_export(county, "2026-07"))
-    said = bring(qingshi_export(county, "2026-08", ("2026-08-14", "-36000.57", "现金支取")))
-    assert "1 笔没有对上，共 36,000.57 元" in said
+    output = bring(qingshi_export(county, "2026-08", ("2026-08-14", "-36000.57", "现金支取")))
+    assert "1 笔没有对上，共 36,000.57 元" in output
     assert cunwu("build", "--workers", "1", cwd=county).returncode == 0
     assert "36,000.57" in cunwu("flags", "--village", "qingshi", cwd=county).stdout
     pages = [county / f"site/qingshi/finance/2026-0{month}/index.html" for month in (7, 8)]
@@ -95,14 +95,17 @@ def test_the_desk_sends_a_statement_to_the_lists_and_its_mark_to_the_records(tmp
 @in_county(lean_git_county)
 def test_an_unknown_statement_is_mapped_once_in_the_form(desk, county):
     auditor = desk.person("auditor", "qingxi")
-    said = {"起算": "日期", "进": "收入", "出": "支出", "存量": "余额"}
+    column_by_heading = {"起算": "日期", "进": "收入", "出": "支出", "存量": "余额"}
 
     def bring(month, **form):
         with (county / f"content/qingxi/qingshi/finance/{month}.csv").open(encoding="utf-8") as file:
             _opening, *rows = (
                 r for r in csv.DictReader(file) if (r["主体"], r["账户"]) == ("村集体", "银行")
             )
-        lines = [f"账号：{NUMBER},起止日期：{month}-01至{Period.parse(month).end}", ",".join(said)]
+        lines = [
+            f"账号：{NUMBER},起止日期：{month}-01至{Period.parse(month).end}",
+            ",".join(column_by_heading),
+        ]
         lines += [",".join(row[name] for name in ("日期", "收入", "支出", "结余")) for row in rows]
         return auditor.post(
             "/bank/qingshi", {"file": (BytesIO("\n".join(lines).encode()), "流水.csv"), **form}
@@ -110,9 +113,9 @@ def test_an_unknown_statement_is_mapped_once_in_the_form(desk, county):
 
     refused = bring("2026-08")
     headings = re.findall(r'name="heading" value="(.*?)"', refused.html)
-    assert (refused.status, headings) == (422, list(said))
+    assert (refused.status, headings) == (422, list(column_by_heading))
 
-    assert bring("2026-08", heading=headings, column=list(said.values())).status == 302
+    assert bring("2026-08", heading=headings, column=list(column_by_heading.values())).status == 302
     assert bring("2026-09").status == 302
     assert '"存量": "余额"' in git(county, "show", "HEAD:mappings/qingxi/_township.yaml")
     assert "2026-09,村集体" in git(county, "show", "HEAD:content/qingxi/qingshi/reconciled.csv")

@@ -231,7 +231,7 @@ def test_a_personal_column_that_was_left_out_is_told_to_the_clerk_alone(desk):
     imported = clerk.context.read(clerk.context.uploads.load(work[-16:]))
     (table,) = imported.report.placed
 
-    assert "sheet-personal-column" in {found.finding.code for _file, found in imported.findings}
+    assert "sheet-personal-column" in {cell_finding.finding.code for _file, cell_finding in imported.findings}
     assert "sheet-personal-column" not in str(list(reminder_notes(table, imported)))
 
 

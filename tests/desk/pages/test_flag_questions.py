@@ -38,21 +38,21 @@ def send(person: Clerk, address: str, page: Page | None = None, **form: str) -> 
 @in_county(lean_git_county)
 def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_change(desk: Desk, county: Path):
     flag = planted_flag(pay_twice(county))
-    own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
+    question_page, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
-    assert (own in clerk.get("/").html, clerk.get(own).status) == (False, 404)
+    assert (question_page in clerk.get("/").html, clerk.get(question_page).status) == (False, 404)
     assert "2026年10月11日 起的 2 笔支出都不超过 5,000.00 元" in township.get("/flags").text
     assert "石桥村" not in township.get("/flags/coverage").text
 
     send(township, asked, step="ASK", text="请拿出台班单")
-    form = clerk.get(own)
-    assert own in clerk.get("/").html
+    form = clerk.get(question_page)
+    assert question_page in clerk.get("/").html
     assert "请拿出台班单" in form.text
     assert "/flags/rules" not in form.html
     assert "/close" not in form.html + township.get(asked).html
-    private = send(clerk, own, form, text="司机电话 13812345678")
+    private = send(clerk, question_page, form, text="司机电话 13812345678")
     pay_twice(county, "4388.00")
-    stale = send(clerk, own, form, text="两台挖机")
+    stale = send(clerk, question_page, form, text="两台挖机")
 
     assert (private.status, "个人信息" in private.text) == (422, True)
     assert (stale.status, "刚才改过了" in stale.text, "两台挖机</textarea>" in stale.html) == (
@@ -60,8 +60,8 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
         True,
         True,
     )
-    assert send(clerk, own, stale, text="两台挖机").status == 302
-    assert send(clerk, own, stale, text="两台挖机").status == 409
+    assert send(clerk, question_page, stale, text="两台挖机").status == 302
+    assert send(clerk, question_page, stale, text="两台挖机").status == 409
     steps = parse_flag_log((county / LOG).read_bytes()).steps[flag.id]
     assert [(step.kind, step.by) for step in steps] == [
         (StepKind.ASK, "乡镇代理会计"),
@@ -72,21 +72,28 @@ def test_a_clerk_sees_only_what_was_asked_and_keeps_her_text_when_the_rows_chang
     village = desk.context.whole_county().county.village_named("qingshi")
     shared = flag._replace(rows=(*flag.rows, flag.rows[0]._replace(village="shiqiao")))
     assert not is_for_village(Question(shared, village, FlagStatus(FlagState.ASKED, AS_OF)))
-    logs = (parse_flag_log(with_step(b"", Step.on(one, StepKind.ASK, AS_OF, ""))) for one in (flag, shared))
+    logs = (
+        parse_flag_log(with_step(b"", Step.on(flag_to_ask, StepKind.ASK, AS_OF, "")))
+        for flag_to_ask in (flag, shared)
+    )
     assert [log.steps[flag.id][0].names_others for log in logs] == [False, True]
 
 
 def test_the_file_of_an_answer_is_scanned_and_kept_private(desk: Desk, county: Path):
     flag = planted_flag(pay_twice(county))
-    own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
+    question_page, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     send(township, asked, step="ASK")
 
-    refused = send(clerk, own, text="见附件", files=(BytesIO(paper("Tel 13812345678")), "台班单.pdf"))
+    refused = send(
+        clerk, question_page, text="见附件", files=(BytesIO(paper("Tel 13812345678")), "台班单.pdf")
+    )
     assert (refused.status, "13812345678" in refused.html, list(county.rglob("_flags"))) == (422, False, [])
-    assert send(clerk, own, text="见附件", files=(BytesIO(photograph()), "台班单.jpg")).status == 302
+    assert (
+        send(clerk, question_page, text="见附件", files=(BytesIO(photograph()), "台班单.jpg")).status == 302
+    )
 
-    (hers,) = re.findall(r"/questions/qingshi/files/\w+", clerk.get(own).html)
+    (hers,) = re.findall(r"/questions/qingshi/files/\w+", clerk.get(question_page).html)
     (theirs,) = re.findall(r"/flags/files/qingshi/\w+", township.get("/flags").html)
     assert [clerk.get(hers).status, township.get(theirs).status, clerk.get(theirs).status] == [200, 200, 403]
     assert list(county.rglob("_flags")) == [(county / LOG).with_name("_flags")]
@@ -151,21 +158,21 @@ def test_a_question_names_its_row_by_the_number_on_its_page(clerk: Clerk):
 
 def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go(clerk: Clerk, county: Path):
     flag = planted_flag(pay_twice(county))
-    own, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
+    question_page, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
     send(clerk, asked, step="ASK", text="请拿出台班单")
-    before = clerk.get(own)
+    before = clerk.get(question_page)
     (county / LEDGER).unlink()
 
-    assert own in clerk.get("/").html
+    assert question_page in clerk.get("/").html
     assert send(clerk, asked, step="REMIND").status == 302
-    form = send(clerk, own, before, text="记重了")
+    form = send(clerk, question_page, before, text="记重了")
     assert (form.status, "记重了</textarea>" in form.html) == (409, True)
     assert all(words in form.text for words in (flag.message, "请拿出台班单", "催了答复", "问的时候"))
-    assert send(clerk, own, form, text="记重了").status == 302
+    assert send(clerk, question_page, form, text="记重了").status == 302
     send(clerk, f"{asked}/close", text="看过退款单")
-    assert clerk.get(own).status == 404
+    assert clerk.get(question_page).status == 404
     send(clerk, asked, step="ASK", text="退到哪个账户")
-    again = clerk.get(own).text
+    again = clerk.get(question_page).text
     assert "退到哪个账户" in again
     assert "看过退款单" not in again
 

@@ -30,7 +30,9 @@ SMALLER = EXPENSE.replace("1200.00,614703.18", "1020.00,614883.18")
 
 
 def messages(person, month: str) -> dict[str, dict]:
-    return {one["page"]: one for one in json.loads(person.get(f"/handouts/messages?month={month}").content)}
+    return {
+        entry["page"]: entry for entry in json.loads(person.get(f"/handouts/messages?month={month}").content)
+    }
 
 
 def corrected_message(desk: Desk, rows: list[str], reason: str) -> dict:
@@ -91,10 +93,10 @@ def test_removing_a_name_warns_and_the_reason_may_not_repeat_it(desk: Desk):
 def test_lists_of_persons_are_not_handed_out(desk: Desk, county: Path):
     assert list(county.glob("content_private/qingxi/qingshi/subsidy/2026Q3*.csv"))
 
-    found = messages(desk.person("township", "qingxi"), "2026-09")
+    message_texts = messages(desk.person("township", "qingxi"), "2026-09")
 
-    assert "更正" not in found["qingshi/finance/2026-09/"]["text"]
-    assert [page for page in found if "subsidy" in page] == []
+    assert "更正" not in message_texts["qingshi/finance/2026-09/"]["text"]
+    assert [page for page in message_texts if "subsidy" in page] == []
 
 
 @in_county(lean_git_county)
@@ -138,19 +140,20 @@ def test_one_pdf_has_the_posters_of_all_villages(desk: Desk):
 @in_county(lean_git_county)
 def test_the_archive_has_each_text_beside_its_picture_in_its_villages_folder(desk: Desk):
     township = desk.person("township", "qingxi")
-    found = messages(township, "2026-08")
-    pictures = [(BytesIO(page.encode()), message["picture"]) for page, message in found.items()]
+    message_texts = messages(township, "2026-08")
+    pictures = [(BytesIO(page.encode()), message["picture"]) for page, message in message_texts.items()]
 
     archive = ZipFile(
         BytesIO(township.post("/handouts/archive?month=2026-08", {"pictures": pictures}).content)
     )
 
-    assert len(archive.namelist()) == 2 * len(found)
+    assert len(archive.namelist()) == 2 * len(message_texts)
     for name, page in (("青石村", "qingshi/finance/2026-08/"), ("竹园村", "zhuyuan/finance/2026-08/")):
         path = f"{name}/{name} 2026年8月 财务收支"
         assert archive.read(f"{path}.png") == page.encode()
         assert (
-            archive.read(f"{path}.txt").decode("utf-8-sig").splitlines() == found[page]["text"].splitlines()
+            archive.read(f"{path}.txt").decode("utf-8-sig").splitlines()
+            == message_texts[page]["text"].splitlines()
         )
 
 

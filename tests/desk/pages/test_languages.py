@@ -203,8 +203,8 @@ def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
     with user_reads(load_language(county, "en")), ThreadPoolExecutor(2) as threads:
         for address, phrases in expected.items():
             pages = threads.map(Person.get, (chinese, english), (address, address))
-            found = [[phrase for phrase in phrases if phrase in page.text] for page in pages]
-            assert found == [[phrases[0]], [phrases[1]]], address
+            phrases_by_page = [[phrase for phrase in phrases if phrase in page.text] for page in pages]
+            assert phrases_by_page == [[phrases[0]], [phrases[1]]], address
 
 
 def test_a_template_translates_only_messages():

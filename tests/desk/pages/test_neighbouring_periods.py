@@ -154,13 +154,13 @@ def test_a_village_that_moved_takes_no_later_period_and_its_people_are_told(desk
     assert moved.returncode == 0, moved.stdout + moved.stderr
     git(county, "add", "--all")
     git(county, "commit", "--quiet", "--allow-empty", "--message=划走")
-    told = re.compile("清溪镇青石村到 2026-10-31 为止，以后由白云.青石村接着公开")
+    notice = re.compile("清溪镇青石村到 2026-10-31 为止，以后由白云.青石村接着公开")
 
     refused = approve(supervisor, late)
-    assert (refused.status, bool(told.search(refused.text))) == (409, True)
-    assert told.search(clerk.get("/").text)
+    assert (refused.status, bool(notice.search(refused.text))) == (409, True)
+    assert notice.search(clerk.get("/").text)
     assert clerk.name in desk.person("administrator").get("/").text
-    assert told.search(clerk.put_in("账.csv", november(1)).text)
+    assert notice.search(clerk.put_in("账.csv", november(1)).text)
     chosen = clerk.put_in("账.csv", november(1), village="qingshi")
     assert "2026年11月的不能记在它名下" in chosen.text
     assert hand_in(clerk, clerk.put_in("账.csv", ledger())).status == 302

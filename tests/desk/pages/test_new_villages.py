@@ -80,7 +80,7 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
     administrator.post("/villages", YANGLIU)
     before = git(county, "rev-parse", "main")
 
-    for wrong, said in (
+    for wrong, expected in (
         ({}, "区划代码 999901209000 已经是杨柳村的"),
         ({"name": "槐树村", "township": "baiyun"}, "区划代码 999901209000 已经是杨柳村的"),
         ({"code": "999901000000"}, "已经是清溪镇的"),
@@ -97,7 +97,7 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
         page = administrator.post("/villages", YANGLIU | wrong)
         (refusal,) = re.findall(r'role="alert">(.*?)<', page.html)
         assert page.status == 422
-        assert said in refusal
+        assert expected in refusal
         assert page.field("name") == (YANGLIU | wrong)["name"]
     assert (git(county, "rev-parse", "main"), git(county, "status", "--porcelain")) == (before, "")
 

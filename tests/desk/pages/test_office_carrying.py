@@ -56,14 +56,14 @@ def test_a_submission_can_be_signed_off_on_another_machine(
     village.office.sync.push()
     reviewer = township.enrol()
     assert "收到 1 份" in township.office.sync.push()
-    assert [one.name for one in township.office.submissions()] == [handed.name]
+    assert [submission.name for submission in township.office.submissions()] == [handed.name]
     township.sign_off(handed.name, reviewer)
     township.office.sync.push()
     assert far.git("branch", "--list", "desk/*") == ""
 
-    said = village.office.sync.push()
+    output = village.office.sync.push()
 
-    assert "主线新增" in said
+    assert "主线新增" in output
     (seen,) = village.office.submissions()
     assert (seen.name, seen.state) == (handed.name, SubmissionStatus.LANDED)
     assert village.read(FINANCE) == township.read(FINANCE)
@@ -89,13 +89,13 @@ def test_a_returned_submission_reaches_the_clerk_with_its_reason(village: DeskCo
 @pytest.mark.soak
 def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskCounty, township: DeskCounty):
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
-    one = village.sign_off(village.hand_in().name, first)
+    submission = village.sign_off(village.hand_in().name, first)
     two = township.sign_off(township.hand_in(township.table(MICRO), minutes=1).name, second)
     township.office.sync.push()
 
     assert "主线新增" in village.office.sync.push()
 
-    assert {sub.name for sub in village.office.submissions()} == {one.name, two.name}
+    assert {sub.name for sub in village.office.submissions()} == {submission.name, two.name}
     assert village.read(MICRO) == township.read(MICRO)
     register = village.read(REGISTER).decode().splitlines()[-2:]
     assert sorted(line.split(",")[1] for line in register) == ["2026-08", "2026-09"]
@@ -108,7 +108,7 @@ def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskC
 @pytest.mark.soak
 def test_a_conflict_between_two_machines_loses_neither_table(village: DeskCounty, township: DeskCounty):
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
-    one = village.sign_off(village.hand_in().name, first)
+    submission = village.sign_off(village.hand_in().name, first)
     other = township.table(content=township.read(FINANCE) + b"\n")
     township.sign_off(township.hand_in(other, minutes=1).name, second)
     township.office.sync.push()
@@ -117,11 +117,11 @@ def test_a_conflict_between_two_machines_loses_neither_table(village: DeskCounty
     with pytest.raises(GitRefusedError, match="两台电脑都改了同一份表"):
         village.office.sync.push()
     assert village.read(FINANCE) == ours
-    village.office.undo(one.name, CLERK, "另一台先公开了", after(9), first.name, PASSPHRASE)
+    village.office.undo(submission.name, CLERK, "另一台先公开了", after(9), first.name, PASSPHRASE)
     village.office.sync.push()
 
     assert village.read(FINANCE) == other.content
-    assert village.office.details.tables_of(one.name)[0][2] == ours
+    assert village.office.details.tables_of(submission.name)[0][2] == ours
     assert village.is_clean()
 
 
@@ -246,11 +246,11 @@ def test_a_submission_with_personal_data_is_not_taken_from_a_bundle(
     village.repo.git("checkout", "--quiet", "main")
     (carried,) = village.office.sync.bundle(tmp_path, TODAY)
 
-    said = township.office.sync.receive(carried)
+    output = township.office.sync.receive(carried)
 
-    assert "收到 0 份" in said
-    assert "2026-09.csv" in said
-    assert phone not in said
+    assert "收到 0 份" in output
+    assert "2026-09.csv" in output
+    assert phone not in output
     assert township.office.submissions() == []
 
 

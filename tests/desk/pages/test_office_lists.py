@@ -136,10 +136,10 @@ def test_a_list_changed_since_in_a_folder_without_git_clashes(tmp_path: Path):
     path = lists / Path(LIST).relative_to("content_private")
     path.write_bytes(path.read_bytes() + b"\n")
 
-    found = county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
+    submission = county.office.sign_off(handed.name, reviewer.name, PASSPHRASE, after(1))
 
-    assert isinstance(found, tuple)
-    assert [clash.path for clash in found] == [LIST]
+    assert isinstance(submission, tuple)
+    assert [clash.path for clash in submission] == [LIST]
     assert path.read_bytes().endswith(b"\n\n")
 
 
@@ -171,7 +171,7 @@ def test_an_approval_that_reached_only_the_private_repository_changes_no_list(tm
         config = load_config(county.root)
         package = PackageReader(config).read_package(county.villages()["qingxi/qingshi"])
         shown = tables_as_shown(package, config, MORNING.date()).of_item("subsidy")
-        return {one.stem: one.sha256 for one in shown if not one.is_held_back}
+        return {resource.stem: resource.sha256 for resource in shown if not resource.is_held_back}
 
     before = published()
     county.sign_off(county.hand_in(brought(county, lists), brought(county, lists, NEW)).name, reviewer)

@@ -31,11 +31,11 @@ def test_the_desk_s_commits_merges_and_reverts_pass_the_servers_rule(
 ):
     start = far.git("rev-parse", "main")
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
-    one = village.sign_off(village.hand_in().name, first)
+    submission = village.sign_off(village.hand_in().name, first)
     township.sign_off(township.hand_in(township.table(MICRO), minutes=1).name, second)
     township.office.sync.push()
     village.office.sync.push()
-    village.office.undo(one.name, CLERK, "表交错了", after(9), first.name, PASSPHRASE)
+    village.office.undo(submission.name, CLERK, "表交错了", after(9), first.name, PASSPHRASE)
     village.office.sync.push()
 
     assert far.git("log", "--merges", "--format=%H", f"{start}..main").count("\n") >= 2

@@ -28,7 +28,11 @@ def accountant(desk: Desk) -> Person:
 
 def submitted(desk: Desk) -> list[str]:
     office = desk.context.office
-    return [table[2].decode() for one in office.waiting() for table in office.details.tables_of(one.name)]
+    return [
+        table[2].decode()
+        for submission in office.waiting()
+        for table in office.details.tables_of(submission.name)
+    ]
 
 
 @pytest.mark.soak
@@ -49,7 +53,7 @@ def test_nothing_to_report_is_submitted_with_the_others_once_it_is_pressed(desk,
 
     press(accountant, page, "提交这 2 个村")
 
-    assert sorted(len(one.nil_paths) for one in desk.context.office.waiting()) == [0, 1]
+    assert sorted(len(submission.nil_paths) for submission in desk.context.office.waiting()) == [0, 1]
 
 
 def test_a_subtotal_is_answered_in_its_row(accountant):

@@ -81,7 +81,7 @@ def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(county
     assert f'{OCTOBER}/002"' in auditor.get(f"{address}/rows").html
     assert re.findall(r'"/done/(\w{16})"', auditor.get("/done?corrected=on").html) == [address[-16:]]
     for page in (f"{first}/rows", f"{address}/rows", f"{address}/original"):
-        assert ["甲文具店" in one.get(page).text for one in (auditor, supervisor, clerk)] == [
+        assert ["甲文具店" in person.get(page).text for person in (auditor, supervisor, clerk)] == [
             True,
             False,
             False,
@@ -97,12 +97,12 @@ def test_a_question_about_a_spot_check_is_answered_and_closed_as_a_flag(desk: De
 
     asked = send(auditor, row, "<b>发票呢").onward
 
-    (own,) = re.findall(r"/questions/qingshi/\w+", clerk.get("/").html)
+    (question_page,) = re.findall(r"/questions/qingshi/\w+", clerk.get("/").html)
     assert asked in auditor.get("/flags").html
-    assert "&lt;b&gt;发票呢" in clerk.get(own).html
-    assert "/records" not in clerk.get(own).html
+    assert "&lt;b&gt;发票呢" in clerk.get(question_page).html
+    assert "/records" not in clerk.get(question_page).html
     assert "那一次没有问到" not in auditor.get(asked).text
-    send(clerk, own, "下周补开")
+    send(clerk, question_page, "下周补开")
     send(auditor, f"{asked}/close", "看过发票")
     assert picked(county) == [("3687.00", "closed")]
     assert git(county, "status", "--short") + git(county, "log", "--all", "-G发票呢") == ""
@@ -195,9 +195,9 @@ def test_published_tables_are_filtered_within_the_auditors_places(desk: Desk, co
 def test_a_pasted_text_names_its_row_and_no_other(tmp_path: Path, text: str, expected: object):
     books = books_of(tmp_path, ledger("2026-03-05,买纸,办公费,,215", start="2026-03", end="2026-03"))
 
-    found = referred_row(text, [books.village], lambda _village: books.package)
+    reference = referred_row(text, [books.village], lambda _village: books.package)
 
-    assert (found and (found[0].stem, found[1])) == expected
+    assert (reference and (reference[0].stem, reference[1])) == expected
 
 
 def found_rows(person: Clerk, words: str, query: str = "") -> list[str]:

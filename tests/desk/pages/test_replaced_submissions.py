@@ -98,7 +98,7 @@ def test_a_figure_typed_over_a_colleagues_is_told_to_her_and_to_the_reviewer(des
 
     text = desk.person("supervisor").get(waiting(clerk)).text
     assert re.search("换掉了.*先交的.*预算.*6000.00 → 8000.00", text)
-    assert ["换掉" in one.board().text for one in (clerk, township)] == [True, False]
+    assert ["换掉" in person.board().text for person in (clerk, township)] == [True, False]
     township.post(f"/done/{waiting(clerk)[-16:]}/undo", {"reason": "填错"})
     assert re.search("6,?000.00", clerk.get(waiting(clerk)).text)
 

@@ -118,7 +118,7 @@ def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village
     asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
     neighbour = desk.person("supervisor", ZHUYUAN)
 
-    assert [one.post(asked, SIGNED).status for one in (neighbour, village.clerk)] == [403, 403]
+    assert [person.post(asked, SIGNED).status for person in (neighbour, village.clerk)] == [403, 403]
     assert (neighbour.get(asked).status, village.clerk.get(f"{asked}/rows").status) == (403, 404)
 
 

@@ -118,7 +118,7 @@ def test_the_review_of_a_groups_own_file_begins_with_the_whole_month(county: Pat
 
     pages = sorted((county / "site/qingshi/finance").glob("2026-10*/index.html"))
     assert signed == [sums_in(page.read_text("utf-8"), "adds")[0] for page in pages]
-    assert [one[-1] for one in signed] == [Decimal("678729.07"), 7900]
+    assert [figure[-1] for figure in signed] == [Decimal("678729.07"), 7900]
     # The group's new book opens with money that September did not have.
     assert "上期结余接得上" not in review.text
     assert re.search("678,029.07[^。]*669,029.07", review.text)

@@ -49,16 +49,18 @@ EXPECTED = (
 
 def requests_of(desk: Desk, key: str, name: str) -> list[tuple[str, str, bool]]:
     """Return method and address of every route, and whether it names 青石村's draft or submission."""
-    found = []
+    violations = []
     for rule in desk.app.url_map.iter_rules():
         kinds = {"work": key, "submission": name, "guide": "all"} if "kind" in rule.arguments else {"": key}
         for kind, value in kinds.items():
             values = {"kind": kind, "key": value, "name": name, "number": "999", "village": "qingshi"}
             address = re.sub(r"<(?:[^<>]*:)?(\w+)>", lambda match, v=values: v.get(match[1], "x"), rule.rule)
             is_placed = kind != "guide" and bool({"key", "name", "village"} & rule.arguments)
-            found += [(method, address, is_placed) for method in sorted(rule.methods - {"HEAD", "OPTIONS"})]
+            violations += [
+                (method, address, is_placed) for method in sorted(rule.methods - {"HEAD", "OPTIONS"})
+            ]
     # What ends a draft or a session comes last.
-    return sorted(found, key=lambda request: (request[1] == "/sign-out", request[1].endswith("/drop")))
+    return sorted(violations, key=lambda request: (request[1] == "/sign-out", request[1].endswith("/drop")))
 
 
 def is_let_through(person: Person, method: str, address: str) -> bool:
@@ -136,8 +138,8 @@ def test_another_villages_sheet_can_be_neither_compared_previewed_nor_handed_in(
     key = work_of(page).rpartition("/")[2]
 
     assert "这是青石村的表，不归这里交" in page.text
-    found = desk.context.read(desk.context.uploads.load(key)).findings
-    assert [finding.finding.code for _file, finding in found] == ["sheet-village-outside"]
+    findings = desk.context.read(desk.context.uploads.load(key)).findings
+    assert [finding.finding.code for _file, finding in findings] == ["sheet-village-outside"]
     assert "612" not in page.text
     assert (refused.status, neighbour.get(f"/preview/work/{key}/qingshi/").status) == (422, 404)
     assert git(county, "branch", "--list", "desk/*") == ""
@@ -182,7 +184,7 @@ def test_an_account_that_brings_too_many_files_is_stopped_and_keeps_its_drafts(d
         desk.county_desk.throttle.may_upload(desk.county_desk.accounts.named(clerk.name).number)
 
     refused, other = (
-        one.post("/works", {"files": (BytesIO(ledger()), "账.csv")}) for one in (clerk, neighbour)
+        person.post("/works", {"files": (BytesIO(ledger()), "账.csv")}) for person in (clerk, neighbour)
     )
 
     assert (refused.status, "以前的都在" in refused.text) == (429, True)

@@ -74,7 +74,7 @@ def test_a_nil_return_and_a_named_table_of_its_period_know_of_each_other(desk: D
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     nil = nothing(clerk, OCTOBER)
     table = hand_in(clerk, clerk.put_in("账.csv", ledger(), period="2026-10", slug="bank")).onward
-    assert all("一份是「本期无」，一份有内容" in supervisor.get(one).text for one in (nil, table))
+    assert all("一份是「本期无」，一份有内容" in supervisor.get(address).text for address in (nil, table))
 
     supervisor.post(table, APPROVE)
 
@@ -104,7 +104,10 @@ def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(cle
     assert "有 3 行（一组）您的表里没有" in clash.text
     assert "别人" not in clash.text
 
-    both = [(BytesIO(group_list(*one)), f"{one[0]}.csv") for one in (("一组", "田"), ("二组", "冉"))]
+    both = [
+        (BytesIO(group_list(*household)), f"{household[0]}.csv")
+        for household in (("一组", "田"), ("二组", "冉"))
+    ]
     sheet = clerk.follow(clerk.post("/works", {"files": both}))
     clash = hand_in(clerk, sheet)
     assert "加 3 行" in clash.text

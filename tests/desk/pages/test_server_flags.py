@@ -59,8 +59,8 @@ def read_for_the_auditor(desk: Desk, days_later: int = 0) -> set[str]:
         return worklist.examined, worklist.questions, worklist.gone, worklist.county_notes, records
 
     with villages_read() as slugs:
-        found = result(desk.context.flags)
-    assert found == result(DeskFlags())
+        flags = result(desk.context.flags)
+    assert flags == result(DeskFlags())
     return slugs
 
 
@@ -77,9 +77,9 @@ def test_the_pages_and_the_search_read_no_village_that_the_server_has_built(desk
 
     with villages_read() as slugs:
         statuses = [auditor.get(address).status for address in ("/records", "/flags")]
-        found = auditor.post("/records", {"reference": "竹林"})
+        page = auditor.post("/records", {"reference": "竹林"})
 
-    assert (slugs, statuses, "修剪竹林" in found.text) == (set(), [200, 200], True)
+    assert (slugs, statuses, "修剪竹林" in page.text) == (set(), [200, 200], True)
     assert read_for_the_auditor(desk) == set()
 
 

@@ -88,7 +88,7 @@ def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(adminis
 def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county):
     before = (county / FILE).read_bytes()
 
-    for page, name, text, said in (
+    for page, name, text, expected in (
         ("county", "county.name", '"><script>县', "尖括号"),
         ("county", "county.name", "", "县的名称：必须填写"),
         ("county", "title", "=SUM(A1)", "公式"),
@@ -104,7 +104,7 @@ def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county)
         ("thresholds", "thresholds.cash_limit", "-2万", "用数字写"),
     ):
         refused = send(administrator, page, {name: text, "act": "save"})
-        assert said in refusal(refused)
+        assert expected in refusal(refused)
         assert (refused.field(name), "<script>" in refused.html) == (text, False)
     assert (county / FILE).read_bytes() == before
 

@@ -62,7 +62,7 @@ def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Des
         assert "提交账号：王秀英、刘会计 · 审核账号：李桂兰" in auditor.get(address).text
         assert "王秀英" not in township.get(address).text + supervisor.get(address).text
     history = git(county, "log", "--all", "--patch", "--format=fuller")
-    assert not [one.name for one in (clerk, township, supervisor) if one.name in history]
+    assert not [person.name for person in (clerk, township, supervisor) if person.name in history]
 
 
 @pytest.mark.soak
@@ -74,10 +74,10 @@ def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk:
 
     township.post(f"/done/{name}/dismiss", {})
     asked(township, "垃圾没人收")
-    assert ["请写清楚" in one.board().text for one in (clerk, township)] == [True, False]
+    assert ["请写清楚" in person.board().text for person in (clerk, township)] == [True, False]
 
     clerk.post(f"/submissions/{name}/take-up")
-    assert ["请写清楚" in one.board().text for one in (clerk, township)] == [False, False]
+    assert ["请写清楚" in person.board().text for person in (clerk, township)] == [False, False]
 
 
 @pytest.mark.soak
@@ -88,8 +88,8 @@ def test_a_clerk_gets_back_her_sheet_that_the_township_withdrew(desk: Desk):
     township.post(f"/done/{name}/undo", {"reason": "先别交"})
     desk.context.clean_up()
 
-    told = "乡镇代理会计收回了：「先别交」"
-    assert [told in one.board().text for one in (clerk, township)] == [True, False]
+    notice = "乡镇代理会计收回了：「先别交」"
+    assert [notice in person.board().text for person in (clerk, township)] == [True, False]
     assert "账.csv" in clerk.follow(clerk.post(f"/submissions/{name}/take-up")).text
 
 

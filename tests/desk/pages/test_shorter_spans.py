@@ -58,13 +58,13 @@ def test_the_command_speaks_of_two_months_and_never_calls_the_next_one_the_same(
         )
         return done.returncode, done.stdout + done.stderr
 
-    code, said = imported("10-11月")
+    code, output = imported("10-11月")
     is_written = any(county.glob(f"content*/*/*/{item}/2026Q4*"))
     assert (code, is_written) == ((0, True) if item == "subsidy" else (1, False))
-    assert "sheet-span-shorter" in said
-    (reply,) = re.findall(r"--map (\S+=只有这一次)", said)
+    assert "sheet-span-shorter" in output
+    (reply,) = re.findall(r"--map (\S+=只有这一次)", output)
     assert is_written or imported("10-11月", "--map", reply)[0] == 0
 
-    for code, said in (imported("11月", "--map", reply), imported("第四季度", name="11月")):
-        assert (code, said_of("sheet-span-repeated") in said) == (1, True)
+    for code, output in (imported("11月", "--map", reply), imported("第四季度", name="11月")):
+        assert (code, said_of("sheet-span-repeated") in output) == (1, True)
     assert imported("第四季度")[0] == 0

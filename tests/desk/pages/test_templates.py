@@ -19,7 +19,7 @@ def test_templates_have_short_lines_plain_words_and_no_spelled_addresses():
     paths = sorted(TEMPLATES.rglob("*.j2"))
 
     # The jargon is Chinese, and an English message stays on one line however long it is.
-    found = [
+    faults = [
         f"{path.name}:{number}: {fault}"
         for path in paths
         for number, line in enumerate(with_chinese_messages(path.read_text("utf-8")).splitlines(), 1)
@@ -28,4 +28,4 @@ def test_templates_have_short_lines_plain_words_and_no_spelled_addresses():
     ]
 
     assert paths
-    assert found == []
+    assert faults == []

@@ -70,7 +70,7 @@ def test_months_are_approved_in_their_order(clerk, october):
 
     assert (refused.status, f'href="{october}"' in refused.html) == (409, True)
     assert "2026年10月的账还在等审核" in refused.text
-    assert [reviewed(clerk, one).status for one in (october, later)] == [302, 302]
+    assert [reviewed(clerk, address).status for address in (october, later)] == [302, 302]
 
 
 @pytest.mark.soak
@@ -94,7 +94,7 @@ def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):
     assert "那一份却没有公开" in reviewed(clerk, later).text
 
     again = submit(clerk, ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")))
-    assert [reviewed(clerk, one).status for one in (again, later)] == [302, 302]
+    assert [reviewed(clerk, address).status for address in (again, later)] == [302, 302]
 
 
 @pytest.mark.soak

@@ -61,8 +61,12 @@ class Walk:
 
     def step(self) -> None:
         """Do one thing that can be done now."""
-        waiting = [one for one in self.office.submissions() if one.is_open]
-        landed = [one for one in self.office.submissions() if one.state is SubmissionStatus.LANDED]
+        waiting = [submission for submission in self.office.submissions() if submission.is_open]
+        landed = [
+            submission
+            for submission in self.office.submissions()
+            if submission.state is SubmissionStatus.LANDED
+        ]
         self.clerk = self.random.choice(self.clerks)
         board = self.boards[self.clerk]
         signable = re.findall('href="(/review/\\w+)">去签字', self.boards[self.supervisor])
@@ -71,7 +75,7 @@ class Walk:
             (self.bring, ["10", "10", "11"], 3),
             (
                 self.hand_in,
-                [f"/works/{one.key}" for one in self.desk.context.uploads.listed(self.desk.now)],
+                [f"/works/{draft.key}" for draft in self.desk.context.uploads.listed(self.desk.now)],
                 4,
             ),
             (self.approve, waiting, 6),
@@ -139,7 +143,7 @@ class Walk:
                 f"{work}/submit",
                 form | {"version": page.field("version"), "over": page.field("over")},
             )
-        for merged in (one for one in self.office.waiting() if one not in before):
+        for merged in (submission for submission in self.office.waiting() if submission not in before):
             line = "".join(self.office.details.registers_of(merged.name).values())
             for earlier in self.office.details.included_in(merged.name):
                 assert set(earlier.roles) <= set(merged.roles)
@@ -158,12 +162,12 @@ class Walk:
         assert self.post(self.supervisor, f"/review/{submission_slug(submission.name)}", form).status == 302
 
     def withdraw(self, submission: Submission) -> None:
-        own = self.words_in(submission).difference(
+        own_words = self.words_in(submission).difference(
             *map(self.words_in, self.office.details.included_in(submission.name))
         )
         address = f"/done/{submission_slug(submission.name)}/undo"
         assert self.post(self.clerk, address, {"reason": "不交了"}).status == 302
-        self.typed -= own
+        self.typed -= own_words
 
     def take_up(self, address: str) -> None:
         assert self.post(self.clerk, address, {}).status == 302
@@ -207,7 +211,7 @@ class Walk:
             ):
                 assert re.search(OFFERS[label], person.get(address).html), f"{label} leads nowhere"
         to_review = set(re.findall('href="/review/(\\w+)">去审核', self.boards[self.supervisor]))
-        waiting = {submission_slug(one.name) for one in self.office.waiting()}
+        waiting = {submission_slug(submission.name) for submission in self.office.waiting()}
         assert to_review <= waiting
         # A month that no longer follows from the month before goes back to the clerk instead.
         clerks_board = self.boards[self.clerks[0]]
@@ -222,11 +226,13 @@ class Walk:
         boards = "".join(self.boards[clerk] for clerk in self.clerks)
         kept = {
             *published,
-            *WORDS.findall(str([one.document for one in self.desk.context.uploads.listed(self.desk.now)])),
+            *WORDS.findall(
+                str([draft.document for draft in self.desk.context.uploads.listed(self.desk.now)])
+            ),
         }
-        for one in submissions:
-            if submission_slug(one.name) in boards and (one.is_open or one.is_sent_back):
-                kept |= self.words_in(one)
+        for submission in submissions:
+            if submission_slug(submission.name) in boards and (submission.is_open or submission.is_sent_back):
+                kept |= self.words_in(submission)
         assert self.typed <= kept, "a question is on no board"
         assert "已经公开" not in boards
 
@@ -235,11 +241,12 @@ class Walk:
         assert cunwu("build", "--workers", "1", cwd=self.county).returncode in (0, 1)
         assert cunwu("publish", self.site, cwd=self.county).returncode == 0
         seen = set[str]()
-        for one in self.office.submissions():
-            if one.state is SubmissionStatus.LANDED and not seen.issuperset(one.paths):
-                seen.update(one.paths)
+        for submission in self.office.submissions():
+            if submission.state is SubmissionStatus.LANDED and not seen.issuperset(submission.paths):
+                seen.update(submission.paths)
                 assert (
-                    "村民的网页上就是这一份" in self.supervisor.get(f"/done/{submission_slug(one.name)}").text
+                    "村民的网页上就是这一份"
+                    in self.supervisor.get(f"/done/{submission_slug(submission.name)}").text
                 )
         for path in seen:
             page = (

@@ -133,7 +133,7 @@ def test_a_body_over_the_limit_is_answered_in_chinese(clerk: Clerk, monkeypatch:
 
 
 @pytest.mark.parametrize(
-    ("says", "told"),
+    ("says", "expected"),
     [
         ({"village": "nowhere"}, "没有这个村"),
         ({"item": "nothing"}, "没有这个公开项目"),
@@ -141,11 +141,11 @@ def test_a_body_over_the_limit_is_answered_in_chinese(clerk: Clerk, monkeypatch:
         ({"slug": "../x"}, "这个名称不能用"),
     ],
 )
-def test_an_unknown_option_cannot_be_chosen(clerk: Clerk, says: dict[str, str], told: str):
+def test_an_unknown_option_cannot_be_chosen(clerk: Clerk, says: dict[str, str], expected: str):
     page = clerk.post("/works", {"files": (BytesIO(ledger()), "账.csv"), **says})
 
     assert page.status == 422
-    assert told in page.text
+    assert expected in page.text
 
 
 @pytest.mark.parametrize(

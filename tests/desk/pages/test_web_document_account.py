@@ -82,7 +82,7 @@ def test_each_statement_of_a_workbook_is_handed_in_for_its_quarter(clerk: Clerk)
     for upload in list(clerk.context.uploads.listed(clerk.context.clock())):
         hand_in(clerk, clerk.get(f"/works/{upload.key}"))
 
-    assert {path for one in clerk.context.office.submissions() for path in one.paths} == {
+    assert {path for submission in clerk.context.office.submissions() for path in submission.paths} == {
         f"content/qingxi/qingshi/{item}/2026Q3.yaml" for item in ("interim_balance", "interim_income")
     }
 
@@ -104,10 +104,10 @@ def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form(langu
                 sheet.append([cells.get(column.name) for column in schema.fields])
         workbook.save(buffer)
 
-        found = recognise_document(item, read_source("表.xlsx", buffer.getvalue()))
+        recognised = recognise_document(item, read_source("表.xlsx", buffer.getvalue()))
 
-        lost += [(item.name, line.text, line.why) for line in found.lines if line.disposition == "open"]
-        lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(found.fields.items())]
+        lost += [(item.name, line.text, line.why) for line in recognised.lines if line.disposition == "open"]
+        lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(recognised.fields.items())]
     assert lost == []
 
 

@@ -139,16 +139,20 @@ def test_no_document_of_the_sample_is_changed_by_being_kept_again():
 def test_every_document_item_is_offered_with_a_field_for_each_column(clerk: Clerk):
     home = clerk.get("/").html
     documents = [
-        found[-1]
-        for found in load_config(chinese_sample()).catalogue.versions.values()
-        if found[-1].is_document
+        versions[-1]
+        for versions in load_config(chinese_sample()).catalogue.versions.values()
+        if versions[-1].is_document
     ]
     assert len(documents) == 28
     for item in documents:
         assert f'<option value="{item.name}">{item.title}</option>' in home
         view = document_view(item, {}, ())
-        shown = {cell.name for cells in (view.head, *(one.rows[0] for one in view.lists)) for cell in cells}
-        columns = [f"{part}.0.{one.name}" for part, schema in item.parts.items() for one in schema.fields]
+        shown = {
+            cell.name
+            for cells in (view.head, *(list_view.rows[0] for list_view in view.lists))
+            for cell in cells
+        }
+        columns = [f"{part}.0.{field.name}" for part, schema in item.parts.items() for field in schema.fields]
         assert shown == {*(field.name for field in item.schema.fields), *columns}
 
 
@@ -169,7 +173,7 @@ def test_two_notices_of_one_day_are_two(clerk: Clerk):
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
     hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE | {"标题": "停水"}))
 
-    paths = {path for one in clerk.context.office.submissions() for path in one.paths}
+    paths = {path for submission in clerk.context.office.submissions() for path in submission.paths}
     assert paths == {FILE, FILE.replace("2026-11-20", "2026-11-20--2")}
 
 
@@ -330,8 +334,18 @@ def test_a_form_folds_what_is_neither_filled_nor_required_nor_wrong():
 
     view = document_view(item, {"主持": "主任", "决定.0.金额": "5"}, findings)
 
-    assert [one.name for one in view.head if not one.is_spare] == ["议题", "通知日", "会议日", "主持", "决议"]
-    folded = {one.name: [one.columns[index].name for index in one.spare] for one in view.lists if one.is_open}
+    assert [field.name for field in view.head if not field.is_spare] == [
+        "议题",
+        "通知日",
+        "会议日",
+        "主持",
+        "决议",
+    ]
+    folded = {
+        list_view.name: [list_view.columns[index].name for index in list_view.spare]
+        for list_view in view.lists
+        if list_view.is_open
+    }
     assert folded == {"决定": ["关联", "期限"], "落实": ["计划日", "说明"]}
 
 

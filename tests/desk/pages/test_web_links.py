@@ -120,4 +120,4 @@ def test_a_correction_asks_only_about_the_row_that_is_new(clerk: Clerk):
 
     imported = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
     questions = questions_of(imported, tabs_of(imported), lambda _text: False)
-    assert [(one.topic, one.row) for one in questions if one.row] == [("category", 4)]
+    assert [(question.topic, question.row) for question in questions if question.row] == [("category", 4)]

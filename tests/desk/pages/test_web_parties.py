@@ -49,7 +49,11 @@ def submitted(clerk: Clerk, payee: str) -> str:
 
 def undo(clerk: Clerk, address: str) -> None:
     office = clerk.context.office
-    (name,) = (one.name for one in office.submissions() if address.endswith(submission_slug(one.name)))
+    (name,) = (
+        submission.name
+        for submission in office.submissions()
+        if address.endswith(submission_slug(submission.name))
+    )
     office.undo(name, "报账员", "交错了", NOW, office.keys.reviewers()[0].name, PASSPHRASE)
 
 

@@ -180,9 +180,9 @@ def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(cle
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("said", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
-def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, said: str):
-    assert answer(clerk, put_in(clerk), "rows", answer=said).status in (400, 422)
+@pytest.mark.parametrize("reply", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
+def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, reply: str):
+    assert answer(clerk, put_in(clerk), "rows", answer=reply).status in (400, 422)
 
 
 def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):

@@ -78,13 +78,13 @@ def test_rows_are_listed_by_date_words_and_amount_and_can_be_found(clerk: Clerk)
     work = work_of(clerk.put_in("账.csv", ledger()))
 
     everything = clerk.get(f"{work}/receipts")
-    found = clerk.get(f"{work}/receipts?words=水渠")
+    page = clerk.get(f"{work}/receipts?words=水渠")
 
     assert "附在哪一笔？" in everything.text
     assert "2026-10-09 · 修水渠 · 1200.00 序号 003" in everything.text
     assert "收鱼塘承包费" in everything.text
-    assert "修水渠" in found.text
-    assert "收鱼塘承包费" not in found.text
+    assert "修水渠" in page.text
+    assert "收鱼塘承包费" not in page.text
 
 
 def test_a_photograph_is_kept_cleaned_and_shown(clerk: Clerk, county: Path):
@@ -361,7 +361,7 @@ def test_several_are_attached_with_one_press_and_a_paper_is_handed_out_as_a_file
     assert "附好 2 张" in page.text
     assert "发票 PDF，" in page.text
     contents = [clerk.get(f"/receipts/{digest}") for digest in kept(page)]
-    (given,) = [one for one in contents if one.content.startswith(b"%PDF-")]
+    (given,) = [entry for entry in contents if entry.content.startswith(b"%PDF-")]
     assert given.headers["Content-Disposition"].startswith("attachment")
     assert b"SECRET" not in given.content
     again = clerk.follow(attach(clerk, work, "003", files[0]))

@@ -257,7 +257,7 @@ def test_minutes_get_a_reminder_until_their_project_is_linked(clerk):
 
     linked = send(clerk, page, {"决定.0.关联": "项目 2026-02"}, act="save")
 
-    assert ["这里写到了「三组道路硬化」" in one.text for one in (page, linked)] == [True, False]
+    assert ["这里写到了「三组道路硬化」" in form.text for form in (page, linked)] == [True, False]
     assert ShownForm(linked).values["field.决定.0.关联"] == "项目 2026-02"
 
 

@@ -236,8 +236,10 @@ def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk:
     assert page.field("cell.H2504") == "错"
     assert "没有列在这里" in page.text
     for start in (*range(1, 5000, step), 5001):
-        found = clerk.get(f"{work_of(page)}?rows={start}")
-        assert [row for row in range(start, min(start + 200, 5004)) if f'id="r{row}"' not in found.html] == []
+        later_page = clerk.get(f"{work_of(page)}?rows={start}")
+        assert [
+            row for row in range(start, min(start + 200, 5004)) if f'id="r{row}"' not in later_page.html
+        ] == []
 
 
 def test_the_marked_copy_is_a_workbook_with_the_clerk_s_own_name(clerk: Clerk):

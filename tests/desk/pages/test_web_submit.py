@@ -139,9 +139,9 @@ def test_a_correction_asks_why_and_shows_what_changes(clerk: Clerk, county: Path
     assert "要写为什么更正" in silent.text
 
     clerk.follow(hand_in(clerk, page, reason="摘要写错了字"))
-    told = clerk.get(waiting(clerk)).text
-    assert "更正原因：摘要写错了字" in told
-    assert "摘要： 9 月垃圾清运费 → 九月垃圾清运费" in told
+    text = clerk.get(waiting(clerk)).text
+    assert "更正原因：摘要写错了字" in text
+    assert "摘要： 9 月垃圾清运费 → 九月垃圾清运费" in text
 
 
 def test_a_refused_reason_is_named_as_on_the_form_and_not_as_in_the_register(clerk: Clerk):
@@ -185,7 +185,14 @@ def test_the_second_clerk_is_shown_the_difference_and_nothing_is_lost(clerk: Cle
     assert "摘要： 修水渠 → 修灌溉水渠" in clash.text
     assert "两份都不会丢" in clash.text
     assert (
-        len([one for one in clerk.context.office.submissions() if one.state is SubmissionStatus.WAITING]) == 1
+        len(
+            [
+                submission
+                for submission in clerk.context.office.submissions()
+                if submission.state is SubmissionStatus.WAITING
+            ]
+        )
+        == 1
     )
     assert "乙.csv" in other.get("/").text
 
@@ -204,7 +211,7 @@ def test_the_second_clerk_may_go_over_it_and_both_are_kept(clerk: Clerk):
     form = {"version": clash.field("version"), "over": clash.field("over"), "role": "报账员"}
     other.follow(other.post(f"{work_of(second)}/submit", form))
 
-    states = sorted(one.state.value for one in clerk.context.office.submissions())
+    states = sorted(submission.state.value for submission in clerk.context.office.submissions())
     assert states == ["stale", "waiting"]
 
 
@@ -232,9 +239,9 @@ def test_only_the_reviewer_sees_who_left_a_list(clerk: Clerk, county: Path):
 
     clerk.follow(hand_in(clerk, page, reason="多列了一户"))
 
-    told = clerk.get(waiting(clerk))
-    assert name not in told.html
-    assert lines[-1].split(",")[2] in told.text
+    review = clerk.get(waiting(clerk))
+    assert name not in review.html
+    assert lines[-1].split(",")[2] in review.text
     assert lines[-1].split(",")[2] not in git(county, "log", "--all", "--patch")
 
 
@@ -304,11 +311,11 @@ def test_each_village_s_committee_signs_its_own_part_of_what_was_handed_in_toget
         clerk.post("/works", {"files": [(BytesIO(ledger()), "甲.csv"), (BytesIO(other), "乙.csv")]})
     )
 
-    told = clerk.follow(hand_in(clerk, page)).text
+    text = clerk.follow(hand_in(clerk, page)).text
 
-    assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in told
-    assert "原表留给审核和查账的人看，最多留 30 天" in told
-    parts = [one.titles for one in clerk.context.office.submissions()]
+    assert "青石村 财务收支 2026-10、竹园村 财务收支 2026-10" in text
+    assert "原表留给审核和查账的人看，最多留 30 天" in text
+    parts = [submission.titles for submission in clerk.context.office.submissions()]
     assert sorted(parts) == [("竹园村 财务收支 2026-10",), ("青石村 财务收支 2026-10",)]
 
 
@@ -329,13 +336,15 @@ def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Pa
     published(clerk)
     assert "有 1 份审核通过了，还没有送出" in clerk.get("/done").text
     hook = far / "hooks/post-receive"
-    said = "没有发布，网站保持原样：有不该公开的个人信息"
-    hook.write_text(f"#!/bin/sh\necho '{said}\ncunwu-status: not-published' >&2\nexit 1\n", encoding="utf-8")
+    refusal = "没有发布，网站保持原样：有不该公开的个人信息"
+    hook.write_text(
+        f"#!/bin/sh\necho '{refusal}\ncunwu-status: not-published' >&2\nexit 1\n", encoding="utf-8"
+    )
     hook.chmod(0o755)
 
     sent = clerk.follow(clerk.post("/send")).text
 
-    assert f"县里没有发布，网站保持原样。县里说：{said}" in sent
+    assert f"县里没有发布，网站保持原样。县里说：{refusal}" in sent
     assert "县里没有发布" in clerk.get("/").text
     assert "县里没有发布" in clerk.follow(clerk.post("/send")).text
     hook.unlink()

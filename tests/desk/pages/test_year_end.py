@@ -25,11 +25,11 @@ RESULT = INCOME.replace("青石村", "柳树村").replace("90,80", "90,0").repla
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
     """Return a county on 8 January, whose one village has December's ledger."""
-    made = NewCounty(tmp_path)
-    changed(made.root, "site_config/county.yaml", ('"2026-08-01"', '"2026-12-01"'))
-    made.write(f"{VILLAGE}/finance/2026-12.csv", DECEMBER)
-    made.commit()
-    return made.root
+    county = NewCounty(tmp_path)
+    changed(county.root, "site_config/county.yaml", ('"2026-08-01"', '"2026-12-01"'))
+    county.write(f"{VILLAGE}/finance/2026-12.csv", DECEMBER)
+    county.commit()
+    return county.root
 
 
 @pytest.fixture(autouse=True)

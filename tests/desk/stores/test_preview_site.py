@@ -24,7 +24,7 @@ def test_a_correction_is_counted_once_with_its_reason_and_todays_date(tmp_path: 
     county = ShownCounty(tmp_path)
     county.begin()
     snapshot, (period, slug) = CountyCache(county.root).now(), read_stem("2026-08")
-    village = next(one for one in snapshot.county.villages if one.slug == "qingshi")
+    village = next(village for village in snapshot.county.villages if village.slug == "qingshi")
     item = snapshot.config.catalogue.governing("finance", period)
     table = StagedTable(item, period, slug, AUGUST, LEDGER.replace("1000.00", "1200.00").encode())
     line = open_line(
@@ -37,10 +37,10 @@ def test_a_correction_is_counted_once_with_its_reason_and_todays_date(tmp_path: 
 
     assert alone == {page: whole[page]}
     assert whole[page].decode().count("原因：金额抄错了") == 1
-    told = whole["qingshi/corrections/index.html"].decode()
-    assert "金额抄错了" in told
-    assert "未说明原因" not in told
-    assert not re.search(r"(?<!\d)1年1月1日", told)
+    corrections_page = whole["qingshi/corrections/index.html"].decode()
+    assert "金额抄错了" in corrections_page
+    assert "未说明原因" not in corrections_page
+    assert not re.search(r"(?<!\d)1年1月1日", corrections_page)
 
 
 def test_a_preview_has_the_scripts_that_a_subsidys_page_loads(county: Path):

@@ -95,7 +95,7 @@ def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Pu
 
     assert on_server(county.server, FINANCE) == theirs
     assert county.is_in_step()
-    states = [county.submission(one.name).state for one in (earlier, clashing, later)]
+    states = [county.submission(submission.name).state for submission in (earlier, clashing, later)]
     assert states == [SubmissionStatus.LANDED, SubmissionStatus.STALE, SubmissionStatus.WAITING]
     assert "县里也改了这张表" in county.submission(clashing.name).answer
     assert "请再审核一次" in county.submission(later.name).answer
@@ -242,8 +242,10 @@ def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(cou
 def purge(county: Publishing, clone: Repo) -> None:
     clone.git("pull", "--quiet", "--ff-only")
     (county.folder / "value").write_text(VALUE, encoding="utf-8")
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写", "--unsigned", "--yes")
-    done = cunwu("privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *told)
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写", "--unsigned", "--yes")
+    done = cunwu(
+        "privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *purge_options
+    )
     assert list(clone.root.glob("purges/*.json")), done.stdout + done.stderr
     clone.git("push", "--quiet", "--force", "origin", "main")
 
@@ -383,7 +385,9 @@ def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path:
         continue
 
     assert (desk.office.sync.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
-    assert [(one.name, one.state) for one in desk.office.submissions()] == [(handed.name, "waiting")]
+    assert [(submission.name, submission.state) for submission in desk.office.submissions()] == [
+        (handed.name, "waiting")
+    ]
     assert desk.office.details.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
 
 
@@ -486,7 +490,7 @@ def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(c
 
     county.settle(20)
 
-    states = {one.name: one.state for one in county.office.submissions(kinds=EVERY_KIND)}
+    states = {submission.name: submission.state for submission in county.office.submissions(kinds=EVERY_KIND)}
     assert states == {landed.name: "landed", asked.name: "waiting", raced.name: "stale"}
     assert on_server(county.lists, LIST_NAME) != before
     county.desk.sign_off(asked.name, reviewer)
@@ -588,9 +592,21 @@ def test_a_purge_says_in_words_that_the_server_dropped_a_branch(county: Publishi
     county.hook("pre-receive", "grep -q refs/heads/main", of_lists=True)
     county.hook("post-receive", "git update-ref -d refs/heads/desk/one", of_lists=True)
     (county.folder / "value").write_text(VALUE, encoding="utf-8")
-    told = ("--kind", "name", "--role", "县管理员", "--reason", "误写", "--unsigned", "--yes", "--push")
+    purge_options = (
+        "--kind",
+        "name",
+        "--role",
+        "县管理员",
+        "--reason",
+        "误写",
+        "--unsigned",
+        "--yes",
+        "--push",
+    )
 
-    done = cunwu("privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *told)
+    done = cunwu(
+        "privacy", "purge", "--root", clone.root, "--value-from", county.folder / "value", *purge_options
+    )
 
     assert "删去了清除以前的 refs/heads/desk/one" in done.stdout
     assert "不要删它的克隆" in done.stdout

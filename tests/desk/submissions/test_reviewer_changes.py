@@ -58,8 +58,8 @@ class Lists:
         }
 
     def codes(self, tip: str, user: str = "sun-2026", old: str = "") -> set[str]:
-        found = check_push(self.repo.root, old or self.start, tip, user, is_desk=user == "desk")
-        return {finding.code for finding in found}
+        findings = check_push(self.repo.root, old or self.start, tip, user, is_desk=user == "desk")
+        return {finding.code for finding in findings}
 
 
 @pytest.fixture
@@ -103,9 +103,9 @@ def test_the_servers_desk_changes_records_and_reviewers_and_no_rules(lists):
 
 
 def test_the_servers_desk_changes_only_the_settings_of_its_form(lists):
-    own = f"{SETTINGS}subsidies: [舞狮补助]\n"
-    foreign = lists.commit({COUNTY: f"{own}private_hosts: [a.invalid]\n"})
-    tips = (lists.commit({COUNTY: own}), foreign, lists.commit({COUNTY: own}, foreign))
+    settings = f"{SETTINGS}subsidies: [舞狮补助]\n"
+    foreign = lists.commit({COUNTY: f"{settings}private_hosts: [a.invalid]\n"})
+    tips = (lists.commit({COUNTY: settings}), foreign, lists.commit({COUNTY: settings}, foreign))
 
     assert [lists.codes(tip, "desk") for tip in tips] == [set(), {"change-setup"}, {"change-setup"}]
     assert lists.codes(tips[0]) == {"change-setup"}

@@ -34,8 +34,8 @@ SHEETS = (
 
 
 def test_a_slip_is_read_as_it_was_written(tmp_path):
-    said = {PREPARED: "报账员", REASON: "编制: 是别人: 写的", REVIEWED: "村务监督委员会（a-1）"}
-    text = format_message(tmp_path, "待审核", SHEETS, said, ("desk/older",))
+    trailers = {PREPARED: "报账员", REASON: "编制: 是别人: 写的", REVIEWED: "村务监督委员会（a-1）"}
+    text = format_message(tmp_path, "待审核", SHEETS, trailers, ("desk/older",))
 
     message = parse_message(text)
 

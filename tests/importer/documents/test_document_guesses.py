@@ -41,11 +41,11 @@ def county(tmp_path: Path) -> Path:
     ],
 )
 def test_a_vote_that_would_be_a_guess_is_asked_for_with_its_candidates(lines: tuple[str, ...], why: str):
-    found = read("meeting", *MET, *lines)
+    reading = read("meeting", *MET, *lines)
 
-    assert set(rows_of(found.fields, "表决")[0]) == {"会议", "日期", "应到", "实到"}
-    assert (why in found.notes[0], "弃权1人" in found.notes[0]) == (True, True)
-    assert lines[-1] in found.fields["决议"]
+    assert set(rows_of(reading.fields, "表决")[0]) == {"会议", "日期", "应到", "实到"}
+    assert (why in reading.notes[0], "弃权1人" in reading.notes[0]) == (True, True)
+    assert lines[-1] in reading.fields["决议"]
 
 
 @pytest.mark.parametrize(
@@ -57,9 +57,9 @@ def test_a_vote_that_would_be_a_guess_is_asked_for_with_its_candidates(lines: tu
     ],
 )
 def test_the_only_vote_of_a_meeting_is_taken(line: str, yes: str):
-    found = read("meeting", *MET, line)
+    reading = read("meeting", *MET, line)
 
-    assert (found.fields["表决.0.同意"], found.notes) == (yes, ())
+    assert (reading.fields["表决.0.同意"], reading.notes) == (yes, ())
 
 
 @pytest.mark.parametrize(
@@ -73,29 +73,29 @@ def test_the_only_vote_of_a_meeting_is_taken(line: str, yes: str):
     ],
 )
 def test_an_optional_count_that_is_stated_but_not_taken_is_quoted(item, stated, others, cell):
-    found = read(item, "公告", f"{stated}{others}。")
+    reading = read(item, "公告", f"{stated}{others}。")
 
-    assert cell.replace(".1.", ".0.") not in found.fields
-    assert [stated in note for note in found.notes if cell in note] == [True]
+    assert cell.replace(".1.", ".0.") not in reading.fields
+    assert [stated in note for note in reading.notes if cell in note] == [True]
 
 
 def test_an_article_about_voting_states_no_count():
-    found = read("village_rules", "村规民约", "第一条 修改须三分之二以上村民到会，经同意后三日内公布。")
+    reading = read("village_rules", "村规民约", "第一条 修改须三分之二以上村民到会，经同意后三日内公布。")
 
-    assert not [note for note in found.notes if "表决" in note]
+    assert not [note for note in reading.notes if "表决" in note]
 
 
 def test_a_table_of_votes_gets_the_attendance_above_it():
-    found = read("meeting", *MET, table("反对|弃权|同意", "1|2|17"))
+    reading = read("meeting", *MET, table("反对|弃权|同意", "1|2|17"))
 
-    assert [found.fields[f"表决.0.{name}"] for name in ("应到", "实到", "同意")] == ["25", "20", "17"]
+    assert [reading.fields[f"表决.0.{name}"] for name in ("应到", "实到", "同意")] == ["25", "20", "17"]
 
 
 @pytest.mark.parametrize("label", ["地点", "会议地点", "开会地点"])
 def test_the_place_of_a_meeting_is_no_part_of_its_decision(label: str):
-    found = read("meeting", "会议记录", "同意修路。", "施工地点：三组", f"{label}：村部", *SIGNED)
+    reading = read("meeting", "会议记录", "同意修路。", "施工地点：三组", f"{label}：村部", *SIGNED)
 
-    assert (found.fields["地点"], found.fields["决议"]) == ("村部", "同意修路。\n施工地点：三组")
+    assert (reading.fields["地点"], reading.fields["决议"]) == ("村部", "同意修路。\n施工地点：三组")
 
 
 def test_the_clerk_answers_with_the_counts_or_says_that_there_are_none(county: Path):
@@ -153,9 +153,9 @@ def test_candidates_in_sentences_are_taken_with_their_outcomes(lines: tuple[str,
     "lines", [("经过计票，一组的甲某得票560票，顺利当选。",), ("预选结果：", "委员：甲某得560票")]
 )
 def test_votes_that_reach_no_candidate_stay_open(lines: tuple[str, ...]):
-    found = read("election", *ELECTED, *lines)
+    reading = read("election", *ELECTED, *lines)
 
-    assert (rows_of(found.fields, "候选人"), open_texts(found)) == ([], [lines[-1]])
+    assert (rows_of(reading.fields, "候选人"), open_texts(reading)) == ([], [lines[-1]])
 
 
 def test_last_year_s_column_is_accounted_for_as_unchecked():
@@ -179,9 +179,9 @@ def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
 
 
 def test_white_words_are_left_out_and_that_is_reported():
-    found = read("notice", "通知", f"<w:p>{run('每户')}{run('80', WHITE)}{run('60元。')}</w:p>")
+    reading = read("notice", "通知", f"<w:p>{run('每户')}{run('80', WHITE)}{run('60元。')}</w:p>")
 
-    assert (found.fields["正文"], found.lines[-1].disposition) == ("每户60元。", "left_out")
+    assert (reading.fields["正文"], reading.lines[-1].disposition) == ("每户60元。", "left_out")
 
 
 def test_white_words_on_a_dark_ground_are_read():
@@ -202,12 +202,12 @@ def test_a_tally_in_a_text_has_the_same_rows_as_a_committed_one():
     item = sample_config().catalogue.versions["election"][-1]
     blocks = [*map(Paragraph, ELECTED), DocumentTable(rows), Paragraph("特此公告。")]
 
-    found = recognise_document(item, blocks)
+    recognised = recognise_document(item, blocks)
 
     assert [
-        (row["姓名"], row["职务"], row["得票"], row["结果"]) for row in rows_of(found.fields, "候选人")
+        (row["姓名"], row["职务"], row["得票"], row["结果"]) for row in rows_of(recognised.fields, "候选人")
     ] == [
         ("甲春（一组）", "委员", "421", "当选"),
         ("甲春（五组）", "委员", "400", "当选"),
     ]
-    assert (found.fields["投票.0.废票"], open_texts(found)) == ("8", [])
+    assert (recognised.fields["投票.0.废票"], open_texts(recognised)) == ("8", [])

@@ -24,12 +24,12 @@ def test_a_notice_gives_only_the_seats_that_it_states():
         ("副主任", "戊某某", "200", "进入另行选举"),
     )
 
-    found = recognise_document(
+    recognised = recognise_document(
         sample_config().catalogue.versions["election"][-1],
         [Paragraph("应选委员3名。现将选举结果公布如下。"), DocumentTable(rows)],
     )
 
-    assert rows_of(found.fields, "职数") == [{"轮次": "首次投票", "职务": "委员", "应选": "3"}]
+    assert rows_of(recognised.fields, "职数") == [{"轮次": "首次投票", "职务": "委员", "应选": "3"}]
 
 
 def test_a_tally_takes_its_kind_from_its_title_and_guesses_no_seats():
@@ -70,14 +70,14 @@ def notice(*lines: str | DocumentTable):
     ],
 )
 def test_a_notice_may_name_winners_without_votes(lines: tuple[str | DocumentTable, ...]):
-    found = notice(*lines, "特此公告。", "青石村村民选举委员会", "2026年1月18日")
+    recognised = notice(*lines, "特此公告。", "青石村村民选举委员会", "2026年1月18日")
 
-    assert [(row["职务"], row["姓名"], row["结果"]) for row in rows_of(found.fields, "候选人")] == [
+    assert [(row["职务"], row["姓名"], row["结果"]) for row in rows_of(recognised.fields, "候选人")] == [
         ("主任", "甲春", "当选"),
         ("委员", "乙某夏", "当选"),
         ("委员", "丙某秋", "当选"),
     ]
-    assert [line.text for line in found.lines if line.disposition == OPEN] == []
+    assert [line.text for line in recognised.lines if line.disposition == OPEN] == []
 
 
 MARKDOWN_TALLY = "| Name | Votes |\n|---|---|\n| Ann Lee | 400 |\n| Tom Reed | 30 |\n"
@@ -120,17 +120,19 @@ def test_another_list_of_people_names_no_winners(opening: str):
 
 
 def test_a_line_of_winners_that_cannot_be_read_is_left_to_the_clerk():
-    found = notice("当选人员如下：", "主任：甲春", "副主任：空缺", "委员：乙夏")
+    recognised = notice("当选人员如下：", "主任：甲春", "副主任：空缺", "委员：乙夏")
 
-    assert [line.text for line in found.lines if line.disposition == OPEN] == ["副主任：空缺"]
+    assert [line.text for line in recognised.lines if line.disposition == OPEN] == ["副主任：空缺"]
 
 
 def test_an_english_notice_may_list_its_winners():
     opening = "Voting ended at noon. The following were elected:"
-    found = notice(opening, "Chair: Ann Lake", "Members: Bo Moor and Cy Hill", "Qingshi Election Committee")
+    recognised = notice(
+        opening, "Chair: Ann Lake", "Members: Bo Moor and Cy Hill", "Qingshi Election Committee"
+    )
 
-    assert [row["姓名"] for row in rows_of(found.fields, "候选人")] == ["Ann Lake", "Bo Moor", "Cy Hill"]
-    assert [line.text for line in found.lines if line.disposition == OPEN] == []
+    assert [row["姓名"] for row in rows_of(recognised.fields, "候选人")] == ["Ann Lake", "Bo Moor", "Cy Hill"]
+    assert [line.text for line in recognised.lines if line.disposition == OPEN] == []
 
 
 @pytest.mark.parametrize(
@@ -149,15 +151,15 @@ def test_english_words_that_may_not_be_a_winner_elect_nobody(line: str):
 
 @pytest.mark.parametrize("line", ["Treasurer: Di Ford", "Cy Hill", "Bo Moor also won a seat."])
 def test_an_english_line_that_may_add_a_winner_is_left_to_the_clerk(line: str):
-    found = notice("The following were elected:", "Chair: Ann Lake", line)
+    recognised = notice("The following were elected:", "Chair: Ann Lake", line)
 
-    assert [one.text for one in found.lines if one.disposition == OPEN] == [line]
+    assert [line.text for line in recognised.lines if line.disposition == OPEN] == [line]
 
 
 def test_an_unreadable_sheet_has_one_error():
-    found = notice(DocumentTable((("Selectman", "A", "B"), ("Ann", "8", "6"), ("Bo", "3", "7"))))
+    recognised = notice(DocumentTable((("Selectman", "A", "B"), ("Ann", "8", "6"), ("Bo", "3", "7"))))
 
-    assert [one.code for one in found.tally_errors] == ["tally-layout"]
+    assert [error.code for error in recognised.tally_errors] == ["tally-layout"]
 
 
 def test_the_name_of_an_imported_file_may_state_the_round():
@@ -183,26 +185,28 @@ def test_a_sentence_names_the_winners_of_each_body():
         ("乙夏", "57", "丁冬", "9"),
     )
 
-    found = notice("得票如下。", DocumentTable(rows), "甲春 乙夏 当选为董事会成员。丙秋当选为监事会成员。")
+    recognised = notice(
+        "得票如下。", DocumentTable(rows), "甲春 乙夏 当选为董事会成员。丙秋当选为监事会成员。"
+    )
 
-    assert [row["结果"] for row in rows_of(found.fields, "候选人")] == ["当选", "当选", "当选", "未当选"]
+    assert [row["结果"] for row in rows_of(recognised.fields, "候选人")] == ["当选", "当选", "当选", "未当选"]
 
 
 def test_an_unknown_layout_inside_a_notice_gets_one_message():
     rows = (("甲类人选姓名", "甲类票", "乙类人选姓名", "乙类票"), ("甲春", "58", "丙秋", "49"))
 
-    found = notice("得票如下。", DocumentTable(rows), "特此公告。")
+    recognised = notice("得票如下。", DocumentTable(rows), "特此公告。")
 
-    assert [one.code for one in found.tally_errors] == ["tally-layout"]
+    assert [error.code for error in recognised.tally_errors] == ["tally-layout"]
 
 
 def test_a_row_of_another_village_in_a_notice_is_not_a_candidate():
     rows = (("村名", "姓名", "得票"), ("青石村", "甲春", "58"), ("松岭村", "丙秋", "49"))
 
-    found = notice("得票如下。", DocumentTable(rows), "特此公告。")
+    recognised = notice("得票如下。", DocumentTable(rows), "特此公告。")
 
-    assert [row["姓名"] for row in rows_of(found.fields, "候选人")] == ["甲春"]
-    assert [line.disposition for line in found.lines if "丙秋" in line.text] == [OPEN]
+    assert [row["姓名"] for row in rows_of(recognised.fields, "候选人")] == ["甲春"]
+    assert [line.disposition for line in recognised.lines if "丙秋" in line.text] == [OPEN]
 
 
 @pytest.mark.parametrize(
@@ -211,10 +215,10 @@ def test_a_row_of_another_village_in_a_notice_is_not_a_candidate():
 def test_a_by_election_may_elect_nobody(ending: str, result: str | None):
     lines = ("本村于2026年9月12日进行补选。", "主任候选人甲某春得票340票，乙某夏得票338票。", ending)
 
-    found = notice(*lines, "青石村村民选举委员会", "2026年9月13日")
+    recognised = notice(*lines, "青石村村民选举委员会", "2026年9月13日")
 
-    assert found.fields["选举日"] == "2026-09-12"
-    assert [row.get("结果") for row in rows_of(found.fields, "候选人")] == [result, result]
+    assert recognised.fields["选举日"] == "2026-09-12"
+    assert [row.get("结果") for row in rows_of(recognised.fields, "候选人")] == [result, result]
 
 
 @pytest.mark.parametrize(
@@ -224,7 +228,7 @@ def test_a_date_that_committed_rules_would_not_get_is_only_suggested(closing: st
     lines = ("青石村村规民约", "（2026年8月2日村民会议通过）", "第一条 扫路。", f"第二条 {closing}")
     item = sample_config().catalogue.versions["village_rules"][-1]
 
-    found = recognise_document(item, [Paragraph(line) for line in lines])
+    recognised = recognise_document(item, [Paragraph(line) for line in lines])
 
-    assert (found.fields["通过日期"], found.fields["施行日期"]) == ("2026-08-02", "2026-10-01")
-    assert any("施行日期" in note for note in found.notes) == is_asked
+    assert (recognised.fields["通过日期"], recognised.fields["施行日期"]) == ("2026-08-02", "2026-10-01")
+    assert any("施行日期" in note for note in recognised.notes) == is_asked

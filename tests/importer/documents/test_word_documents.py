@@ -30,10 +30,10 @@ def test_words_that_are_struck_hidden_or_deleted_are_left_out_and_that_is_report
     )
     kept = run("60元。", '<w:strike w:val="0"/><w:rPrChange><w:rPr><w:strike/></w:rPr></w:rPrChange>')
 
-    found = read("notice", "通知", f"<w:p>{run('每户')}{gone}<w:ins>{kept}</w:ins></w:p>", styles=styles)
+    reading = read("notice", "通知", f"<w:p>{run('每户')}{gone}<w:ins>{kept}</w:ins></w:p>", styles=styles)
 
-    assert found.fields["正文"] == "每户60元。"
-    assert [line.disposition for line in found.lines] == ["taken", "taken", "left_out"]
+    assert reading.fields["正文"] == "每户60元。"
+    assert [line.disposition for line in reading.lines] == ["taken", "taken", "left_out"]
 
 
 def test_a_text_box_stands_once_behind_its_paragraph():
@@ -53,9 +53,9 @@ def test_a_footnote_follows_the_text():
 
 
 def test_a_table_stays_in_its_notice_and_gives_it_no_date():
-    found = read("notice", "停水通知", table("日期|组别", "2026年10月20日|一组", "^|二组"), *SIGNED)
+    reading = read("notice", "停水通知", table("日期|组别", "2026年10月20日|一组", "^|二组"), *SIGNED)
 
-    assert found.fields == {
+    assert reading.fields == {
         "标题": "停水通知",
         "日期": "2026-10-15",
         "发布": "青石村村民委员会",
@@ -64,11 +64,11 @@ def test_a_table_stays_in_its_notice_and_gives_it_no_date():
 
 
 def test_a_picture_and_a_list_of_persons_stay_open_until_the_clerk_decides():
-    found = read("notice", "通知", "名单如下：", table("姓名|金额", "甲某|100"), PICTURE, *SIGNED)
+    reading = read("notice", "通知", "名单如下：", table("姓名|金额", "甲某|100"), PICTURE, *SIGNED)
 
-    settled = update_dispositions(index().items["notice"][-1], found.lines, found.fields, {3, 4})
+    settled = update_dispositions(index().items["notice"][-1], reading.lines, reading.fields, {3, 4})
 
-    assert open_texts(found) == ["姓名 ｜ 金额", "甲某 ｜ 100", "（图片）"]
+    assert open_texts(reading) == ["姓名 ｜ 金额", "甲某 ｜ 100", "（图片）"]
     assert [line.number for line in settled if line.disposition == "open"] == [5]
 
 
@@ -78,10 +78,10 @@ def test_a_picture_and_a_list_of_persons_stay_open_until_the_clerk_decides():
 def test_the_items_of_an_article_stay_inside_it(items: tuple[str, str]):
     blocks = (numbered("门前三包。"), numbered("办酒席，要做到："), *items, numbered("违反第二条的通报。"))
 
-    found = read("village_rules", "村规民约", "为管好村子，订立本约。", *blocks, numbering=ARTICLES)
+    reading = read("village_rules", "村规民约", "为管好村子，订立本约。", *blocks, numbering=ARTICLES)
 
-    assert found.fields["序言"] == "为管好村子，订立本约。"
-    assert [(row["条"], row["内容"]) for row in rows_of(found.fields, "条款")] == [
+    assert reading.fields["序言"] == "为管好村子，订立本约。"
+    assert [(row["条"], row["内容"]) for row in rows_of(reading.fields, "条款")] == [
         ("1", "门前三包。"),
         ("2", "办酒席，要做到：\n1. 先报告；\n2. 少摆桌。"),
         ("3", "违反第二条的通报。"),
@@ -89,25 +89,34 @@ def test_the_items_of_an_article_stay_inside_it(items: tuple[str, str]):
 
 
 @pytest.mark.parametrize("chapters", [("第一章 总则", "第二章 卫生"), ("总 则", "日常行为")])
-@pytest.mark.parametrize(("one", "two"), [("第一条", "第二条"), ("1.", "2.")])
-def test_chapters_and_numbers_stay_as_adopted(chapters: tuple[str, str], one: str, two: str):
-    lines = (chapters[0], f"{one} 守约。", chapters[1], f"{one} 门前三包：", "（一）扫路。", f"{two} 拴狗。")
+@pytest.mark.parametrize(("first_number", "second_number"), [("第一条", "第二条"), ("1.", "2.")])
+def test_chapters_and_numbers_stay_as_adopted(
+    chapters: tuple[str, str], first_number: str, second_number: str
+):
+    lines = (
+        chapters[0],
+        f"{first_number} 守约。",
+        chapters[1],
+        f"{first_number} 门前三包：",
+        "（一）扫路。",
+        f"{second_number} 拴狗。",
+    )
 
     first, *rest = rows_of(read("village_rules", "村规民约", *lines).fields, "条款")
 
     assert first["章"] == chapters[0]
     assert rest == [
-        {"条": "2", "章": chapters[1], "条号": one, "内容": "门前三包：\n（一）扫路。"},
-        {"条": "3", "条号": two, "内容": "拴狗。"},
+        {"条": "2", "章": chapters[1], "条号": first_number, "内容": "门前三包：\n（一）扫路。"},
+        {"条": "3", "条号": second_number, "内容": "拴狗。"},
     ]
 
 
 def test_an_article_keeps_its_number_and_a_last_line_that_names_an_office():
-    found = read(
+    reading = read(
         "village_rules", "村规民约", "第一条 守约。", "第三条 有争议的，先调解", "不成的报镇人民政府"
     )
 
-    assert rows_of(found.fields, "条款")[1] == {
+    assert rows_of(reading.fields, "条款")[1] == {
         "条": "3",
         "内容": "有争议的，先调解\n不成的报镇人民政府",
     }
@@ -133,11 +142,11 @@ def test_the_day_that_the_text_names_wins_over_the_signature(sentence: str, day:
 def test_minutes_give_their_counts_however_they_word_them(votes: str):
     lines = ("时间：2026年7月6日上午9:30", "主持人：甲某 记录人：乙某", "应到村民代表35人，实到31人。")
 
-    found = read("meeting", "村民代表会议决议", *lines, f"同意由甲某等3人修路。{votes}", *SIGNED)
+    reading = read("meeting", "村民代表会议决议", *lines, f"同意由甲某等3人修路。{votes}", *SIGNED)
 
     counts = {"应到": "35", "实到": "31", "同意": "29", "反对": "2", "弃权": "0"}
-    assert rows_of(found.fields, "表决") == [{"会议": "村民代表会议", "日期": "2026-07-06", **counts}]
-    assert (found.fields["主持"], found.fields["决议"]) == ("甲某", f"同意由甲某等3人修路。{votes}")
+    assert rows_of(reading.fields, "表决") == [{"会议": "村民代表会议", "日期": "2026-07-06", **counts}]
+    assert (reading.fields["主持"], reading.fields["决议"]) == ("甲某", f"同意由甲某等3人修路。{votes}")
 
 
 @pytest.mark.parametrize(
@@ -158,28 +167,28 @@ def test_an_election_s_announcement_gives_its_day_counts_and_candidates(results:
         *results,
     )
 
-    found = read("election", *blocks, *SIGNED)
+    reading = read("election", *blocks, *SIGNED)
 
     assert identify_document("a.docx", read_source("a.docx", word_file(*blocks)), index())[0] == "election"
-    assert [found.fields[f"投票.0.{name}"] for name in ("投票日", "登记选民", "参加投票")] == [
+    assert [reading.fields[f"投票.0.{name}"] for name in ("投票日", "登记选民", "参加投票")] == [
         "2026-10-14",
         "1281",
         "1062",
     ]
     assert [
-        [row[name] for name in ("职务", "姓名", "得票", "结果")] for row in rows_of(found.fields, "候选人")
+        [row[name] for name in ("职务", "姓名", "得票", "结果")] for row in rows_of(reading.fields, "候选人")
     ] == [
         ["主任", "甲某", "880", "当选"],
         ["委员", "丙某", "900", "当选"],
         ["委员", "丁某", "750", "当选"],
     ]
-    assert (rows_of(found.fields, "职数"), open_texts(found)) == ([], [])
+    assert (rows_of(reading.fields, "职数"), open_texts(reading)) == ([], [])
 
 
 def test_a_column_without_a_field_and_a_wrong_total_stay_open():
-    found = read("election", table("职务|姓名|年龄|得票", "主任|甲某|50|880", "合计|||881"))
+    reading = read("election", table("职务|姓名|年龄|得票", "主任|甲某|50|880", "合计|||881"))
 
-    assert open_texts(found) == ["职务 ｜ 姓名 ｜ 年龄 ｜ 得票", "合计 ｜  ｜  ｜ 881"]
+    assert open_texts(reading) == ["职务 ｜ 姓名 ｜ 年龄 ｜ 得票", "合计 ｜  ｜  ｜ 881"]
 
 
 @pytest.mark.parametrize(
@@ -214,9 +223,9 @@ def test_a_letter_with_a_timetable_is_a_document_whatever_its_title():
 def test_a_fine_and_a_rule_against_married_daughters_are_pointed_out_to_the_clerk():
     articles = ("第一条 不得罚款。", "第二条 烧秸秆的罚款200元。", "第三条 外嫁女不再享受分配。")
 
-    found = read("village_rules", "村规民约", *articles)
+    reading = read("village_rules", "村规民约", *articles)
 
-    assert [remark[:5] for remark in found.notes] == ["第 2 条", "第 3 条"]
+    assert [remark[:5] for remark in reading.notes] == ["第 2 条", "第 3 条"]
 
 
 def test_amended_rules_do_not_keep_the_dates_of_their_first_edition():

@@ -53,7 +53,7 @@ def hand_in(
     root: Path,
     month: int,
     *rows: str,
-    said: tuple[str, str, str] | None = None,
+    answer: tuple[str, str, str] | None = None,
     more: str = "",
     links: dict[tuple[str, str, str], bool] | None = None,
 ) -> ImportedTable:
@@ -65,12 +65,12 @@ def hand_in(
         *(f"2026-{month:02}-10,{row}" for row in rows),
     ]
     options = ImportOptions(
-        confirmed=ColumnMapping(values={said[:2]: said[2]} if said else {}), replaces=True, links=links
+        confirmed=ColumnMapping(values={answer[:2]: answer[2]} if answer else {}), replaces=True, links=links
     )
     (table,) = import_tables(
         [("账.csv", "\n".join(lines).encode())], load_config(root), options, date(2026, 10, 20)
     ).placed
-    assert table.is_sound, [one.finding.message for one in table.findings]
+    assert table.is_sound, [finding.finding.message for finding in table.findings]
     return table
 
 
@@ -79,7 +79,7 @@ def cells(table: ImportedTable, column: str) -> list[str]:
 
 
 def facts(table: ImportedTable, code: str, name: str) -> list[object]:
-    return [one.finding.facts[name] for one in table.findings if one.finding.code == code]
+    return [finding.finding.facts[name] for finding in table.findings if finding.finding.code == code]
 
 
 @pytest.mark.soak
@@ -92,7 +92,7 @@ def test_the_three_largest_guesses_are_offered_and_none_is_written(root: Path):
 
 @pytest.mark.parametrize(("answer", "cell"), [("合同 2026-01", "合同 2026-01"), ("无", "")])
 def test_an_answer_holds_next_month_but_not_for_the_shop_next_door(root: Path, answer: str, cell: str):
-    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", answer))
+    hand_in(root, 7, RENT, answer=("关联", "收村口1号门面租金", answer))
 
     table = hand_in(root, 8, RENT, RENT.replace("1", "2"))
 
@@ -103,8 +103,8 @@ def test_an_answer_holds_next_month_but_not_for_the_shop_next_door(root: Path, a
 def test_a_correction_takes_no_answer_that_was_given_since(root: Path):
     rows = (RENT, "收光伏收益,4120.66,")
     hand_in(root, 7, *rows, "复印费,,146")
-    hand_in(root, 8, *rows, said=("类别", "收光伏收益", "投资收益"))
-    hand_in(root, 9, *rows, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+    hand_in(root, 8, *rows, answer=("类别", "收光伏收益", "投资收益"))
+    hand_in(root, 9, *rows, answer=("关联", "收村口1号门面租金", "合同 2026-01"))
 
     table = hand_in(root, 7, *rows, "复印费,,164")
 
@@ -113,20 +113,20 @@ def test_a_correction_takes_no_answer_that_was_given_since(root: Path):
 
 
 def test_a_corrected_row_keeps_its_link_without_a_word_about_receipts(root: Path):
-    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+    hand_in(root, 7, RENT, answer=("关联", "收村口1号门面租金", "合同 2026-01"))
 
     table = hand_in(root, 7, RENT.replace("800", "880"))
 
     assert cells(table, "关联") == ["合同 2026-01"]
-    assert [one for one in table.findings if "receipt" in one.finding.code] == []
+    assert [finding for finding in table.findings if "receipt" in finding.finding.code] == []
 
 
 @pytest.mark.parametrize(("answer", "cell"), [("", "合同 2026-01"), ("无", "")])
 def test_an_empty_cell_takes_no_published_link_back_but_an_answer_does(root: Path, answer: str, cell: str):
-    hand_in(root, 7, RENT, said=("关联", "收村口1号门面租金", "合同 2026-01"))
+    hand_in(root, 7, RENT, answer=("关联", "收村口1号门面租金", "合同 2026-01"))
 
     table = hand_in(
-        root, 7, f"{RENT},", more=",关联", said=("关联", "收村口1号门面租金", answer) if answer else None
+        root, 7, f"{RENT},", more=",关联", answer=("关联", "收村口1号门面租金", answer) if answer else None
     )
 
     assert cells(table, "关联") == [cell]
@@ -157,7 +157,10 @@ def test_the_sheet_s_own_account_states_a_loan(root: Path):
 def test_a_dividend_that_is_received_is_a_return_on_investment(root: Path):
     table = hand_in(root, 7, "茶厂,900,,分红", "各户,,600,分红", more=",类别")
 
-    assert [one.meaning("类别") for one in table.draft.records if not one.is_opening] == ["投资收益", "分红"]
+    assert [record.meaning("类别") for record in table.draft.records if not record.is_opening] == [
+        "投资收益",
+        "分红",
+    ]
 
 
 @pytest.mark.parametrize(
@@ -225,10 +228,12 @@ def test_the_meeting_that_was_picked_with_a_project_holds_for_its_next_payment(r
     months = (
         hand_in(root, 7, "付三组道路硬化款,,20000", links=both),
         hand_in(root, 8, "付三组道路硬化款,,10000"),
-        hand_in(root, 9, "付工程尾款,,9000", said=("关联", "付工程尾款", "项目 2026-01")),
+        hand_in(root, 9, "付工程尾款,,9000", answer=("关联", "付工程尾款", "项目 2026-01")),
     )
 
-    assert [cells(one, "关联") + cells(one, "决议") for one in months] == [["项目 2026-01", "2026-06-26"]] * 3
+    assert [cells(month, "关联") + cells(month, "决议") for month in months] == [
+        ["项目 2026-01", "2026-06-26"]
+    ] * 3
 
 
 @pytest.mark.parametrize(
@@ -253,18 +258,18 @@ def test_a_link_leaves_a_published_category(root: Path):
     add_road_and_lease(root)
     hand_in(root, 7, "付修路尾款,,9000")
 
-    table = hand_in(root, 7, "付修路尾款,,9000", said=("关联", "付修路尾款", "项目 2026-01"))
+    table = hand_in(root, 7, "付修路尾款,,9000", answer=("关联", "付修路尾款", "项目 2026-01"))
 
     assert cells(table, "关联") + cells(table, "类别") == ["项目 2026-01", "维修养护"]
 
 
 def test_the_project_of_last_month_is_proposed_for_other_words_but_not_written(root: Path):
     add_road_and_lease(root)
-    hand_in(root, 7, "付首期款,,9000", said=("关联", "付首期款", "项目 2026-01"))
+    hand_in(root, 7, "付首期款,,9000", answer=("关联", "付首期款", "项目 2026-01"))
 
     table = hand_in(root, 8, "付尾款,,8000")
 
-    assert [one.name for one in table.links[0].choices if one.is_remembered] == ["项目 2026-01"]
+    assert [choice.name for choice in table.links[0].choices if choice.is_remembered] == ["项目 2026-01"]
     assert cells(table, "关联") == [""]
 
 

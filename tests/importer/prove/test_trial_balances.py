@@ -77,9 +77,11 @@ def test_a_quarters_trial_balance_shows_that_a_month_without_vouchers_was_idle()
 def test_a_closing_that_the_entries_do_not_reach_stops_the_ledger_at_its_cell():
     report = imported(HEADER + BANK.replace("130996.47", "130896.47"))
 
-    assert [(file, one.cell) for file, one in report.all_findings() if one.finding.is_error] == [
-        ("余额.csv", "G4")
-    ]
+    assert [
+        (file, cell_finding.cell)
+        for file, cell_finding in report.all_findings()
+        if cell_finding.finding.is_error
+    ] == [("余额.csv", "G4")]
     assert not report.placed[0].is_sound
 
 

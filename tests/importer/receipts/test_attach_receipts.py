@@ -87,8 +87,8 @@ def test_a_photograph_is_stored_and_named_in_its_row_alone(tmp_path: Path):
         f"{before[4]},电费发票 sha256:{receipt.sha256}",
         f"{before[5]},",
     ]
-    found = look_up(store_of(load_config(root).settings), receipt.sha256)
-    assert (found.is_sound, found.width, found.height) == (True, 300, 200)
+    stored = look_up(store_of(load_config(root).settings), receipt.sha256)
+    assert (stored.is_sound, stored.width, stored.height) == (True, 300, 200)
     assert verdict_on(root).lines == []
 
 
@@ -345,10 +345,12 @@ def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(tmp_path
 
 
 def test_every_word_about_attaching_is_shown_by_a_test():
-    own = Path(__file__).read_text("utf-8") + Path(__file__).with_name("test_invoices.py").read_text("utf-8")
-    own += (Path(__file__).parents[2] / "privacy/redact/test_flatten_pdf.py").read_text("utf-8")
+    sources = Path(__file__).read_text("utf-8") + Path(__file__).with_name("test_invoices.py").read_text(
+        "utf-8"
+    )
+    sources += (Path(__file__).parents[2] / "privacy/redact/test_flatten_pdf.py").read_text("utf-8")
 
-    assert [code for code in ATTACHING if f'"{code}"' not in own] == []
+    assert [code for code in ATTACHING if f'"{code}"' not in sources] == []
 
 
 def test_a_scanned_paper_is_taken_without_where_it_was_scanned(tmp_path: Path):
@@ -386,7 +388,7 @@ def test_lists_name_every_receipt_and_what_nobody_names_any_more(tmp_path: Path)
     assert store is not None
 
     named = list(named_receipts(config, county.villages))
-    assert [(one.item, one.stem, one.key, one.receipt) for one in named] == [
+    assert [(reference.item, reference.stem, reference.key, reference.receipt) for reference in named] == [
         ("finance", "2026-02", (ROW,), first),
         ("finance", "2026-02", (), second),
     ]

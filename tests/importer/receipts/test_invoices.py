@@ -53,7 +53,9 @@ def read(**files: bytes) -> tuple[list[Invoice], list[str]]:
     kept, findings = invoice_files(
         [UploadedFile(name.replace("_", "."), c, "发票") for name, c in files.items()]
     )
-    return [one for file in kept for one in file.invoices or ()], [finding.code for finding in findings]
+    return [invoice for file in kept for invoice in file.invoices or ()], [
+        finding.code for finding in findings
+    ]
 
 
 def attach(root: Path, *arguments: str | Path, village: str = "xi"):
@@ -211,7 +213,7 @@ def test_a_folder_is_proposed_and_attached_only_when_confirmed(root: Path, tmp_p
     assert (root / KEPT).read_text("utf-8").count(SELLER) == 2
     stored = [path.read_bytes() for path in (root / "receipts").rglob("*.*")]
     assert len(stored) == 2
-    assert not any(b"EInvoice" in one or b"5550123" in one for one in stored)
+    assert not any(b"EInvoice" in file or b"5550123" in file for file in stored)
     assert attach(root, folder).stdout.count("已经附在") == 2
     checked = cunwu("check", "--root", root)
     assert checked.returncode == 0
@@ -326,9 +328,9 @@ def test_one_invoice_attached_in_two_villages_is_flagged_in_both(root: Path, tmp
 
     flags = json.loads(cunwu("flags", "--root", root, "--format", "json").stdout)
 
-    found = [
-        (one["village"], one["line"], Decimal(str(one["amount"])))
-        for one in flags
-        if "invoice" in one["flag"]
+    invoice_flags = [
+        (flag["village"], flag["line"], Decimal(str(flag["amount"])))
+        for flag in flags
+        if "invoice" in flag["flag"]
     ]
-    assert found == [("bei", 5, TOTAL), ("xi", 5, TOTAL)]
+    assert invoice_flags == [("bei", 5, TOTAL), ("xi", 5, TOTAL)]

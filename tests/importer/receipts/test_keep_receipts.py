@@ -40,8 +40,8 @@ def imported(root: Path, rows: list[list[str | None]], **wishes: bool) -> tuple[
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [finding.finding.code for _file, finding in report.all_findings()]
-    return [code for code in found if code.startswith("sheet-receipts")]
+    codes = [finding.finding.code for _file, finding in report.all_findings()]
+    return [code for code in codes if code.startswith("sheet-receipts")]
 
 
 @pytest.fixture
@@ -97,7 +97,11 @@ def test_a_row_that_is_no_longer_the_same_payment_is_reported(root: Path):
     _imported, report = imported(root, rows)
 
     assert codes(report) == ["sheet-receipts-moved"]
-    (finding,) = [one for _file, one in report.all_findings() if one.finding.code == "sheet-receipts-moved"]
+    (finding,) = [
+        cell_finding
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.code == "sheet-receipts-moved"
+    ]
     assert "摘要" in finding.finding.message
     assert f"sha256:{'4d' * 32}" in (root / LEDGER).read_text(encoding="utf-8")
 

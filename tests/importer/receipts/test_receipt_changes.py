@@ -54,8 +54,8 @@ def cells_of(placed: ImportedTable) -> list[str]:
 
 
 def codes(report: ImportReport) -> list[str]:
-    found = [finding.finding.code for _file, finding in report.all_findings()]
-    return [code for code in found if code.startswith("sheet-receipts")]
+    codes = [finding.finding.code for _file, finding in report.all_findings()]
+    return [code for code in codes if code.startswith("sheet-receipts")]
 
 
 def test_without_changes_the_same_file_comes_out(root: Path):
@@ -112,7 +112,11 @@ def test_a_row_that_says_something_else_now_is_pointed_out(root: Path):
 
     _imported, report = imported(root, other)
 
-    (finding,) = [one for _f, one in report.all_findings() if one.finding.code == "sheet-receipts-moved"]
+    (finding,) = [
+        cell_finding
+        for _f, cell_finding in report.all_findings()
+        if cell_finding.finding.code == "sheet-receipts-moved"
+    ]
     assert not finding.finding.is_error
     assert was.key[0] in finding.finding.message
 

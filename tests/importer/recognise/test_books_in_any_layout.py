@@ -61,10 +61,12 @@ class Books:
         """Return the table of all books, or of ``only`` one without the columns that name it."""
         rows = [["主体", "账户", "日期", "摘要", "类别", "收入", "支出", "余额"]]
         for name in [only] if only else self.openings:
-            own = [entry for entry in self.entries if entry.book == name]
-            balance = self.openings[name] + sum(entry.flow for entry in own if entry.day.month < months[0])
+            entries = [entry for entry in self.entries if entry.book == name]
+            balance = self.openings[name] + sum(
+                entry.flow for entry in entries if entry.day.month < months[0]
+            )
             rows.append([*name, f"2026-{months[0]:02}-01", "上期结转", "", "", "", str(balance)])
-            for entry in (entry for entry in own if entry.day.month in months):
+            for entry in (entry for entry in entries if entry.day.month in months):
                 balance += entry.flow
                 sides = [str(entry.flow), ""] if entry.flow > 0 else ["", str(-entry.flow)]
                 rows.append([*name, str(entry.day), entry.description, entry.category, *sides, str(balance)])
@@ -141,5 +143,9 @@ def test_imported_books_have_their_figures(tmp_path: Path, layout: str, seed: in
 
     report = import_tables(list(books.files(layout).items()), load_config(tmp_path), options, TODAY)
 
-    assert [(file, one.finding.message) for file, one in report.all_findings() if one.finding.is_error] == []
+    assert [
+        (file, cell_finding.finding.message)
+        for file, cell_finding in report.all_findings()
+        if cell_finding.finding.is_error
+    ] == []
     assert published_figures(county) == books.figures()

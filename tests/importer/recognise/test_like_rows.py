@@ -42,7 +42,7 @@ def imported(root, rows, more):
 def put(root, *rows, more=""):
     report = imported(root, rows, more)
     assert report.placed[0].is_sound, report.all_findings()
-    return {found.finding.code for _file, found in report.all_findings()}
+    return {cell_finding.finding.code for _file, cell_finding in report.all_findings()}
 
 
 def stored(root):
@@ -155,7 +155,9 @@ def test_an_edited_record_keeps_its_numbers_and_names(root):
         [(f"{name}.csv", (root / f"content/{MONTH}.csv").read_bytes())], config, options, date(2026, 11, 8)
     )
 
-    assert report.placed[0].is_sound, [one.finding.message for _file, one in report.all_findings()]
+    assert report.placed[0].is_sound, [
+        cell_finding.finding.message for _file, cell_finding in report.all_findings()
+    ]
     assert stored(root) == ["002 600 周一", "003 600 吴二", "004 450 郑三"]
 
 

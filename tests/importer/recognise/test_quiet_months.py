@@ -34,14 +34,21 @@ def import_year(county: SmallCounty, rows: str, *more_sheets: str) -> set[str]:
     """Import a year's sheets, and return the error codes. The first opens with 1,000 in the bank."""
     title = [f"{county.book().village.name}2026年财务收支明细表"]
     sheets = enumerate((OPENING + rows, *more_sheets))
-    files = [(f"账{number}.xlsx", xlsx([title, *rows_of(HEAD + own)])) for number, own in sheets]
+    files = [(f"账{number}.xlsx", xlsx([title, *rows_of(HEAD + rows)])) for number, rows in sheets]
     options = ImportOptions(confirmed=ColumnMapping(constants={"主体": "村集体"}))
     report = import_tables(files, load_config(county.root), options, date(2026, 10, 20))
-    return {one.finding.code for _file, one in report.all_findings() if one.finding.is_error}
+    return {
+        cell_finding.finding.code
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.is_error
+    }
 
 
 def balances(county: SmallCounty) -> dict[int, object]:
-    return {one.resource.period.end.month: closing_of([one]) for one in county.book().summaries.values()}
+    return {
+        summary.resource.period.end.month: closing_of([summary])
+        for summary in county.book().summaries.values()
+    }
 
 
 @pytest.mark.parametrize("rows", [RUNNING, f"{BARE};,,期末余额,,,1400"])
@@ -53,7 +60,9 @@ def test_a_month_between_two_stated_balances_is_filed_without_entries(county, ro
 def test_the_balance_of_a_month_without_entries_is_not_called_stated(county):
     import_year(county, RUNNING)
 
-    january, february, _march = sorted(county.book().summaries.values(), key=lambda one: one.resource.period)
+    january, february, _march = sorted(
+        county.book().summaries.values(), key=lambda summary: summary.resource.period
+    )
 
     assert (january.is_closing_written, february.is_closing_written) == (True, None)
     assert unchecked_of(february.resource, february) == ""
@@ -127,7 +136,9 @@ def test_a_group_s_idle_first_month_is_filed_beside_the_village_s_stored_ledger(
 
     import_group(county, "第一季度", ",上季结余", slug="yizu")
 
-    january = [one for one in county.book().summaries.values() if one.resource.period.end.month == 1]
+    january = [
+        summary for summary in county.book().summaries.values() if summary.resource.period.end.month == 1
+    ]
     assert closing_of(january) == 12500
 
 
@@ -136,7 +147,11 @@ def import_board(county: SmallCounty, rows: str, today: date = date(2026, 10, 20
     table = rows_of(f"收入,,,支出,,;日期,项目,金额,日期,项目,金额;{rows}")
     sheet = xlsx([["柳河村东三组2026年第三季度收支公布表"], *table])
     report = import_tables([("账.xlsx", sheet)], load_config(county.root), ImportOptions(), today)
-    return {one.finding.code for _file, one in report.all_findings() if one.finding.is_error}
+    return {
+        cell_finding.finding.code
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.is_error
+    }
 
 
 @pytest.mark.parametrize("closing", ["本期结余,900", ","])
@@ -172,7 +187,7 @@ def test_a_group_s_sheet_gets_files_of_its_own_beside_the_village_s(county):
     for _attempt in range(2):
         assert import_board(county, JULY + "本期结余,900") == set()
 
-    stems = {one.resource.stem for one in county.book().summaries.values()}
+    stems = {summary.resource.stem for summary in county.book().summaries.values()}
     assert stems == {"2026-07", "2026-07--dongsanzu", "2026-08--dongsanzu", "2026-09--dongsanzu"}
 
 

@@ -179,7 +179,7 @@ def test_a_commitment_that_was_made_without_the_captions_groups_still_binds():
         texts = {field.name: ["", ""] for field in schema.fields}
         texts |= {"组": list(groups), "户主": ["田某甲", "李某乙"], "金额": ["1.00", "2.00"]}
         values: dict[str, list[object]] = {
-            name: [text or None for text in own] for name, own in texts.items()
+            name: [text or None for text in text] for name, text in texts.items()
         }
         values["金额"] = [Decimal("1.00"), Decimal("2.00")]
         return Table(schema, values=values, texts=texts, lines=[2, 3], inferred=frozenset(inferred))
@@ -246,7 +246,7 @@ def rated(*amounts: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("sheet", "found"),
+    ("sheet", "expected"),
     [
         (rated("237.98", "118.04", "190.38"), []),
         (rated("238.0", "118.0", "190.4"), []),
@@ -258,8 +258,8 @@ def rated(*amounts: str) -> str:
         (rated("238", "118", "190.38"), ["D3:product", "D4:product"]),
     ],
 )
-def test_amounts_may_be_rounded_if_the_whole_list_rounds_alike(sheet: str, found: list[str]):
-    assert stops(imported(LAND, sheet)) == found
+def test_amounts_may_be_rounded_if_the_whole_list_rounds_alike(sheet: str, expected: list[str]):
+    assert stops(imported(LAND, sheet)) == expected
 
 
 def test_rounded_amounts_prove_a_rate_for_two_numbers():
@@ -288,7 +288,9 @@ def test_a_township_column_gets_no_warning():
 def test_a_list_of_people_is_not_proposed_as_a_ledger(sheet: str):
     report = imported("石桥村2026年10月", sheet)
 
-    errors = [one.finding for _file, one in report.all_findings() if one.finding.is_error]
+    errors = [
+        cell_finding.finding for _file, cell_finding in report.all_findings() if cell_finding.finding.is_error
+    ]
     assert [finding.code for finding in errors] == ["sheet-item-unknown"]
     assert "--item subsidy" in errors[0].hint
     assert "--" not in errors[0].desk_hint + errors[0].sheet_hint
@@ -323,7 +325,7 @@ def test_namesakes_on_the_sheets_of_two_groups_are_two_people():
 def test_the_english_title_of_a_built_in_scheme_names_it(title: str, sheet: str):
     report = put(("list.xlsx", xlsx([[title], *rows_of(sheet)])), asked=GivenIdentity("subsidy"))
 
-    assert [one.draft.slug for one in report.placed] == ["elderly"]
+    assert [placed.draft.slug for placed in report.placed] == ["elderly"]
 
 
 def test_a_longer_english_name_is_another_scheme():

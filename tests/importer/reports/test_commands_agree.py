@@ -59,8 +59,8 @@ def test_the_record_keeps_an_answer_without_stating_a_balance(root, rows, line):
     imported(root, rows, rows=answer)
 
     stored = ledgers(root)
-    assert sum(len(one.table) for one in stored) == len(rows)
-    assert {(one.findings, one.table.states_closing) for one in stored} == {((), False)}
+    assert sum(len(resource.table) for resource in stored) == len(rows)
+    assert {(resource.findings, resource.table.states_closing) for resource in stored} == {((), False)}
     assert {table.state for table in imported(root, rows, rows=answer).placed} == {"same"}
 
 
@@ -76,7 +76,7 @@ def test_gifts_of_different_donors_are_not_duplicates(root):
 
     imported(root, rows, f"{HEADER},donor", confirmed=ColumnMapping({"donor": ""}))
 
-    assert [one.findings for one in ledgers(root)] == [()]
+    assert [ledger.findings for ledger in ledgers(root)] == [()]
 
 
 def test_a_refused_sheet_writes_none_of_its_months(root):
@@ -97,8 +97,8 @@ def test_only_the_options_that_match_nothing_get_a_warning(root):
 
     unused.note(imported(root, [f"{OPENING},", "01-03,买纸,,10,"], f"{HEADER},x", confirmed=mapping))
 
-    assert {one.finding.code for _file, one in unused.findings()} == {"sheet-option-unused"}
-    assert [one.finding.facts["option"] for _file, one in unused.findings()] == [
+    assert {cell_finding.finding.code for _file, cell_finding in unused.findings()} == {"sheet-option-unused"}
+    assert [cell_finding.finding.facts["option"] for _file, cell_finding in unused.findings()] == [
         "--map Purpose=description",
         "--map x=nothing",
         "--map 类别:修桥",

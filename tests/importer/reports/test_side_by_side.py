@@ -61,12 +61,20 @@ def test_a_committed_sheet_with_such_balances_gets_those_of_its_dates():
 def test_a_finding_cites_its_own_side_of_a_shared_row():
     report = put(("村.csv", (TITLE + SIDES.replace("10.6,", "2026-09-06,")).encode()))
 
-    assert [one.cell for _file, one in report.all_findings() if one.finding.code == "date-outside"] == ["D4"]
+    assert [
+        cell_finding.cell
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.code == "date-outside"
+    ] == ["D4"]
 
 
 def test_a_message_about_joined_sheets_cites_the_rows_of_the_clerks_sheet():
     sheet = "日期,摘要,收入,支出,结余\n\n\n\n\n10.1,上月结转,,,130396.47\n10.6,电费,,250,130000\n"
-    (error,) = (one.finding for _file, one in with_group(sheet).all_findings() if one.finding.is_error)
+    (error,) = (
+        cell_finding.finding
+        for _file, cell_finding in with_group(sheet).all_findings()
+        if cell_finding.finding.is_error
+    )
 
     assert (error.place.line, error.facts["line"]) == (8, 7)
 

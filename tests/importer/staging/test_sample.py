@@ -20,12 +20,12 @@ from tests.support.importer.reading import ROOT, asked_for, county, read
 def tables() -> list[tuple[str, str]]:
     """Return the village and path of every table of the sample, one of each item and village."""
     config, walked = county()
-    found = {}
+    by_key = {}
     for village in walked.villages:
         for file in list_files(village, config).files:
             if file.suffix == "csv" and config.catalogue.versions[file.item][-1].period_kind != "day":
-                found.setdefault((village.slug, file.item), (village.slug, file.path))
-    return sorted(found.values())
+                by_key.setdefault((village.slug, file.item), (village.slug, file.path))
+    return sorted(by_key.values())
 
 
 TABLES = tables()
@@ -47,7 +47,7 @@ def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
     village = walked.village_named(slug)
     assert village is not None
     place = Path(path)
-    period, own = read_stem(place.stem)
+    period, own_slug = read_stem(place.stem)
     item = config.catalogue.governing(place.parent.name, period)
     assert item is not None
     with place.open(encoding="utf-8-sig", newline="") as lines:
@@ -56,11 +56,11 @@ def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
     rows = [[typed(record[field.name], field.type) for field in fields] for record in records]
     content = xlsx([[f"{village.name}{period.title}"], [field.name for field in fields], *rows])
 
-    found = read(content, asked=asked_for(item=item.name, village=slug, period=period.text, slug=own))
+    reading = read(content, asked=asked_for(item=item.name, village=slug, period=period.text, slug=own_slug))
 
     usual = (":sheet-personal-column", ":sheet-remarks-unread")
-    assert [remark for remark in found.findings if not remark.endswith(usual)] == []
-    (draft,) = found.understanding.drafts
+    assert [remark for remark in reading.findings if not remark.endswith(usual)] == []
+    (draft,) = reading.understanding.drafts
     before = parse_table_rows(place.read_bytes(), item.schema)
     assert before is not None
     assert not difference(item.schema, before, draft.rows)
@@ -72,10 +72,10 @@ def test_a_table_of_the_sample_comes_back_from_its_download_to_the_byte(slug: st
     name = f"{place.parent.name}-{place.stem}".lower().replace("--", "-").replace("_", "-")
     content = place.read_bytes()
 
-    found = read(content, f"{name}.csv", asked_for(village=slug))
+    reading = read(content, f"{name}.csv", asked_for(village=slug))
 
-    assert found.findings == []
-    (draft,) = found.understanding.drafts
+    assert reading.findings == []
+    (draft,) = reading.understanding.drafts
     assert draft.stem == place.stem
     assert draft.item.name == place.parent.name
     assert csv_content(draft.item.schema, draft.rows) == canonical(content)

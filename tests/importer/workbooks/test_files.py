@@ -22,10 +22,10 @@ from tests.support.soak import with_soak
 def test_a_file_that_cannot_be_read_is_refused_in_one_remark(name: str):
     file, make, remark = FILES[name]
 
-    found = read(make(), file)
+    reading = read(make(), file)
 
-    assert found.findings == [remark]
-    assert not found.understanding.drafts
+    assert reading.findings == [remark]
+    assert not reading.understanding.drafts
 
 
 def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
@@ -38,10 +38,10 @@ def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
 def test_macros_are_reported_and_not_looked_at():
     content = repacked(xlsx(PLAIN), lambda _name, part: part, {"xl/vbaProject.bin": b"Sub Auto_Open()"})
 
-    found = read(content, "表.xlsm")
+    reading = read(content, "表.xlsm")
 
-    assert found.findings == [":sheet-macro"]
-    assert list(found.tables) == ["qingshi/finance/2026-03"]
+    assert reading.findings == [":sheet-macro"]
+    assert list(reading.tables) == ["qingshi/finance/2026-03"]
 
 
 @pytest.mark.parametrize("length", range(0, 6000, 97))

@@ -92,10 +92,10 @@ FORMS: dict[str, tuple[str, Callable[[], bytes]]] = {
 def test_the_ledger_is_read_whatever_the_form_of_its_file(name: str):
     file, make = FORMS[name]
 
-    found = read(make(), file)
+    reading = read(make(), file)
 
-    assert found.tables == {PLACE: list(LEDGER)}
-    assert found.findings == []
+    assert reading.tables == {PLACE: list(LEDGER)}
+    assert reading.findings == []
 
 
 def test_chinese_that_was_kept_as_western_letters_is_put_right_and_reported():
@@ -104,10 +104,10 @@ def test_chinese_that_was_kept_as_western_letters_is_put_right_and_reported():
         for row in TABLE
     ]
 
-    found = read(xls(scrambled), "账.xls")
+    reading = read(xls(scrambled), "账.xls")
 
-    assert found.tables == {PLACE: list(LEDGER)}
-    assert found.findings == [":sheet-unscrambled"]
+    assert reading.tables == {PLACE: list(LEDGER)}
+    assert reading.findings == [":sheet-unscrambled"]
 
 
 NAMED: dict[str, tuple[str, bytes, str]] = {

@@ -53,8 +53,10 @@ def closings(report: ImportReport) -> dict[str, int]:
 def august(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a county whose one village closed August with 5000 in the bank."""
     county = tmp_path_factory.mktemp("books") / "county"
-    made = cunwu("init", county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
-    assert made.returncode == 0
+    result = cunwu(
+        "init", county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000"
+    )
+    assert result.returncode == 0
     assert cunwu("new-village", "liuhe", "xi", "溪口村", "999901201000", "--root", county).returncode == 0
     assert not stops(put(county, book("银行存款日记账", f"{HEAD},余额;8月1日,期初余额,,,5000", 8)))
     return county
@@ -248,8 +250,8 @@ def test_a_list_that_loses_several_persons_replaces_the_whole_only_on_request(
 
     imported("甲乙丙丁戊")
     answer = f"原有的行:xi/subsidy/2026Q3--elderly/{len(set('甲乙丙丁戊') - set(names))}=不要了"
-    said = imported(names, "--replace")
-    assert (answer in said) == (SHEETS["sheet-rows-lost"].message.rpartition("}")[2] in said) == is_asked
+    output = imported(names, "--replace")
+    assert (answer in output) == (SHEETS["sheet-rows-lost"].message.rpartition("}")[2] in output) == is_asked
 
     imported(names, "--replace", "--map", answer)
     (stored,) = root.parent.rglob("2026Q3--elderly.csv")
@@ -261,9 +263,9 @@ def test_the_clerk_of_one_of_two_namesakes_is_not_asked_which(root: Path):
     namesake = root / "content/liuhe/xi2/village.yaml"
     namesake.parent.mkdir()
     namesake.write_text('slug: xi2\nname: 溪口村\ncode: "999901202000"\nkind: village\n', "utf-8")
-    own = next(village for village in walk_county(load_config(root)).villages if village.slug == "xi")
+    village = next(village for village in walk_county(load_config(root)).villages if village.slug == "xi")
 
-    assert not stops(put(root, PASSBOOK, asked=GivenIdentity(usual_village=own)))
+    assert not stops(put(root, PASSBOOK, asked=GivenIdentity(usual_village=village)))
     assert (root / SEPTEMBER).exists()
 
 

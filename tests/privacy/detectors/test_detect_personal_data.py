@@ -171,10 +171,10 @@ def test_a_table_that_passes_the_gate_holds_nothing_in_any_row(cells: list[tuple
 
 def test_the_gate_knows_every_mark_that_plain_text_knows():
     with open_gate():
-        found = {code: [text for text in texts_with(code) if detect(text, "备注")] for code in _TABLE}
-    missed = {code: ascii(text) for code, texts in found.items() for text in texts if not may_block(text)}
+        hits = {code: [text for text in texts_with(code) if detect(text, "备注")] for code in _TABLE}
+    missed = {code: ascii(text) for code, texts in hits.items() for text in texts if not may_block(text)}
 
-    assert sum(map(len, found.values())) > len(_TABLE)
+    assert sum(map(len, hits.values())) > len(_TABLE)
     assert missed == {}
 
 
@@ -255,8 +255,8 @@ def test_the_gate_knows_every_column(heading: str):
         for _ in range(5):
             text = fill(template, rng)
             with open_gate():
-                found = detect(text, heading) or detect_row([("姓名", "张三"), (heading, text)])
-            assert not found or is_suspicious(f"姓名,{heading}\n张三,{text}\n"), template
+                hits = detect(text, heading) or detect_row([("姓名", "张三"), (heading, text)])
+            assert not hits or is_suspicious(f"姓名,{heading}\n张三,{text}\n"), template
 
 
 def test_no_hit_carries_its_value():

@@ -75,9 +75,9 @@ def cells_of(row: str, rng: random.Random) -> list[tuple[str, str]]:
 def test_no_row_is_missed_and_none_is_false(capsys: pytest.CaptureFixture[str]):
     rng = random.Random(4)
     missed, false = [], []
-    found, quiet = FOUND.strip().split("\n"), QUIET.strip().split("\n")
+    personal, quiet = FOUND.strip().split("\n"), QUIET.strip().split("\n")
     for _ in range(FILLINGS):
-        for line in found:
+        for line in personal:
             kind, row = line.split(": ", 1)
             cells = cells_of(row, rng)
             hits = detect_row(cells)
@@ -90,7 +90,7 @@ def test_no_row_is_missed_and_none_is_false(capsys: pytest.CaptureFixture[str]):
         false.extend(row for row in quiet for _ in detect_row(cells_of(row, rng)))
     with capsys.disabled():
         print(
-            f"\nrows: recall {1 - len(missed) / FILLINGS / len(found):.4%} of {FILLINGS * len(found)}, "
+            f"\nrows: recall {1 - len(missed) / FILLINGS / len(personal):.4%} of {FILLINGS * len(personal)}, "
             f"false alarms {len(false) / FILLINGS / len(quiet):.4%} of {FILLINGS * len(quiet)}"
         )
 

@@ -664,9 +664,9 @@ NUMBERS = {
 }
 
 
-def is_of(kind: str, found: str) -> bool:
+def is_of(kind: str, actual: str) -> bool:
     """Return whether what was found is what a row of the table asks for."""
-    return found.startswith("masked") if kind == "masked" else found == kind or {kind, found} <= NUMBERS
+    return actual.startswith("masked") if kind == "masked" else actual == kind or {kind, actual} <= NUMBERS
 
 
 def test_the_tables_are_long_enough():

@@ -29,7 +29,7 @@ pytestmark = pytest.mark.slow
 
 SEED = 7
 TEXTS = judged_texts()
-EXPECTED = {one.text: one.verdict for one in TEXTS}
+EXPECTED = {case.text: case.verdict for case in TEXTS}
 FURTHER_CARRIERS = (
     "json",
     "yaml",
@@ -71,39 +71,39 @@ def carried(carrier: str, number: int, text: str) -> tuple[str, bytes]:
 
 def test_each_text_gets_its_verdict():
     verdicts = {}
-    for one in TEXTS:
-        hits = detect(one.text)
+    for case in TEXTS:
+        hits = detect(case.text)
         is_refused = any(hit.is_error or hit.mask for hit in hits)
-        verdicts[one.text] = REFUSED if is_refused else WARNED if hits else PASSED
+        verdicts[case.text] = REFUSED if is_refused else WARNED if hits else PASSED
 
     assert verdicts == EXPECTED
 
 
 def test_a_masked_text_has_none_of_its_personal_values_and_passes():
-    for one in (one for one in TEXTS if one.verdict == REFUSED):
-        masked = masked_text(one.text)
+    for case in (case for case in TEXTS if case.verdict == REFUSED):
+        masked = masked_text(case.text)
 
-        assert [value for value in one.values if value in masked] == []
+        assert [value for value in case.values if value in masked] == []
         assert detect(masked) == [], masked
 
 
 @pytest.mark.parametrize("carrier", with_soak(CARRIERS, *FURTHER_CARRIERS))
 def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, carrier: str):
-    texts = [one for one in TEXTS if "/" not in one.text or "name" not in carrier]
+    texts = [case for case in TEXTS if "/" not in case.text or "name" not in carrier]
     Random(SEED).shuffle(texts)
-    files = dict(carried(carrier, number, one.text) for number, one in enumerate(texts))
+    files = dict(carried(carrier, number, case.text) for number, case in enumerate(texts))
 
     def verdicts(leaks: list[Leak]) -> dict[str, str]:
         printed = without_personal_paths("\n".join(report_lines(leaks)))
-        refused = [one for one in texts if one.verdict == REFUSED]
-        others = " ".join(one.text for one in texts if one.verdict != REFUSED)
-        assert [v for one in refused for v in one.values if v in printed and v not in others] == []
+        refused = [case for case in texts if case.verdict == REFUSED]
+        others = " ".join(case.text for case in texts if case.verdict != REFUSED)
+        assert [v for case in refused for v in case.values if v in printed and v not in others] == []
         by_number: dict[str, list[Leak]] = {}
         for leak in leaks:
             by_number.setdefault(leak.file.split("/")[1], []).append(leak)
-        return {one.text: verdict_of(by_number.get(str(n), ())) for n, one in enumerate(texts)}
+        return {case.text: verdict_of(by_number.get(str(n), ())) for n, case in enumerate(texts)}
 
-    expected = {one.text: one.verdict for one in texts}
+    expected = {case.text: case.verdict for case in texts}
     assert verdicts(submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)) == expected
     for path, content in files.items():
         repo.write(path, content)
@@ -122,13 +122,13 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(
     draft = tmp_path / "message"
     roots = RecordRoots(repo.root)
     commits = {}
-    for one in TEXTS:
-        message = form.format(one.text)
+    for case in TEXTS:
+        message = form.format(case.text)
         draft.write_text(message, encoding="utf-8")
-        assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == one.verdict, one.text
-        assert verdict_of(find_leaks(repo.root, AS_OF, message=draft)[0]) == one.verdict, one.text
+        assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == case.verdict, case.text
+        assert verdict_of(find_leaks(repo.root, AS_OF, message=draft)[0]) == case.verdict, case.text
         repo.git("commit", "--quiet", "--allow-empty", "--file", draft)
-        commits[one.text] = repo.git("rev-parse", "HEAD")
+        commits[case.text] = repo.git("rev-parse", "HEAD")
 
     leaks, _tally = find_leaks(repo.root, AS_OF, pushed=f"origin/main..{repo.git('rev-parse', 'HEAD')}")
 
@@ -165,18 +165,18 @@ def request(repo: Repo) -> bool:
 
 def drawn(verdict: str, guard: str) -> tuple[str, Judged]:
     random = Random(f"{SEED} {verdict} {guard}")
-    texts = [one for one in TEXTS if one.verdict == verdict and "/" not in one.text]
+    texts = [case for case in TEXTS if case.verdict == verdict and "/" not in case.text]
     return random.choice(list(CARRIERS)), random.choice(texts)
 
 
 @pytest.mark.parametrize("guard", [commit_hook, push_hook, sync, server, request])
 @pytest.mark.parametrize("verdict", [REFUSED, PASSED])
 def test_each_guard_acts_on_the_verdict(repo: Repo, guard: Callable[[Repo], bool], verdict: str):
-    carrier, one = drawn(verdict, guard.__name__)
-    repo.write(*carried(carrier, 0, one.text))
+    carrier, case = drawn(verdict, guard.__name__)
+    repo.write(*carried(carrier, 0, case.text))
     repo.commit("Records")
 
-    assert guard(repo) == (verdict == PASSED), (carrier, one.text)
+    assert guard(repo) == (verdict == PASSED), (carrier, case.text)
 
 
 def test_the_desk_refuses_a_ledger_that_is_a_list_of_people(repo: Repo):

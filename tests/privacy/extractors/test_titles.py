@@ -57,9 +57,9 @@ def test_a_name_in_the_file_name_of_medical_rows_is_refused_once():
 
 @pytest.mark.parametrize(("old_name", "is_error"), [("2026-10.csv", True), (DISABILITY_FUND, False)])
 def test_a_stored_payee_is_new_only_if_the_file_name_newly_ties_them_to_a_fact(old_name: str, is_error: bool):
-    found = places(DISABILITY_FUND, PAYMENT, ((old_name, PAYMENT.encode()),))
+    leak_places = places(DISABILITY_FUND, PAYMENT, ((old_name, PAYMENT.encode()),))
 
-    assert found == [(DISABILITY_FUND, 2, "摘要", is_error)]
+    assert leak_places == [(DISABILITY_FUND, 2, "摘要", is_error)]
 
 
 def test_masking_a_file_follows_its_name():

@@ -50,10 +50,10 @@ def look_over(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLING
 
 def clean(repository: Repo, *paths: str, spellings: ValuePatterns = SPELLINGS) -> PurgeResult:
     require_rewritable(repository.root, spellings)
-    found = look_over(repository, *paths, spellings=spellings)
-    require_reachable(found)
+    survey = look_over(repository, *paths, spellings=spellings)
+    require_reachable(survey)
     request = PurgeRequest(spellings, paths, "mobile", "县管理员", "误传", date(2026, 11, 22))
-    return purge_history(repository.root, request, found, embedded_texts, None)
+    return purge_history(repository.root, request, survey, embedded_texts, None)
 
 
 def digest(object_id: str) -> str:
@@ -140,12 +140,12 @@ def test_the_survey_tells_paths_and_commits_and_never_the_value(repository: Repo
     repository.commit(content__c="没有")
     repository.commit(**{f"content__照片{PHONE}": "没有"})
 
-    found = look_over(repository)
+    survey = look_over(repository)
 
-    assert found.texts == {"content/a.csv": (short(first),)}
-    assert found.messages == (short(second),)
-    assert found.names == (f"content/照片{REMOVED}.csv",)
-    assert PHONE not in repr(found)
+    assert survey.texts == {"content/a.csv": (short(first),)}
+    assert survey.messages == (short(second),)
+    assert survey.names == (f"content/照片{REMOVED}.csv",)
+    assert PHONE not in repr(survey)
 
 
 def test_the_survey_changes_nothing(repository: Repo):
@@ -449,7 +449,7 @@ def unfinished(repository: Repo) -> None:
 
 
 @pytest.mark.parametrize(
-    ("spoil", "said"),
+    ("spoil", "message"),
     [
         (dirty, "没提交的改动"),
         (untracked, "没纳入版本的文件"),
@@ -463,13 +463,13 @@ def unfinished(repository: Repo) -> None:
     ],
 )
 def test_a_repository_in_no_fit_state_is_refused_and_left_alone(
-    repository: Repo, spoil: Callable[[Repo], None], said: str
+    repository: Repo, spoil: Callable[[Repo], None], message: str
 ):
     repository.commit(a=PHONE)
     spoil(repository)
     before = repository.git("for-each-ref")
 
-    with pytest.raises(PurgeRefusedError, match=said) as refused:
+    with pytest.raises(PurgeRefusedError, match=message) as refused:
         clean(repository)
 
     assert PHONE not in str(refused.value)

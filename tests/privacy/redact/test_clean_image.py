@@ -26,16 +26,16 @@ def opened(content: bytes) -> Image.Image:
 
 def is_near(pixel: object, colour: tuple[int, int, int]) -> bool:
     assert isinstance(pixel, tuple)
-    return all(abs(own - other) < 40 for own, other in zip(pixel, colour, strict=True))
+    return all(abs(channel - other) < 40 for channel, other in zip(pixel, colour, strict=True))
 
 
 def segments(content: bytes) -> list[int]:
     """Return the markers of a JPEG up to its pixels."""
-    found, position = [], 2
+    segments, position = [], 2
     while content[position + 1] != 0xDA:
-        found.append(content[position + 1])
+        segments.append(content[position + 1])
         position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")
-    return found
+    return segments
 
 
 def test_nothing_of_what_the_telephone_wrote_is_left():
@@ -118,10 +118,10 @@ def test_pngs_of_every_kind_become_pictures_on_white(mode: str):
     else:
         image = drawn.convert(mode)
 
-    found = opened(clean_image(saved(image, "PNG")))
+    cleaned = opened(clean_image(saved(image, "PNG")))
 
-    assert is_near(found.getpixel((5, 20)), (0, 0, 0))
-    assert is_near(found.getpixel((55, 20)), WHITE)
+    assert is_near(cleaned.getpixel((5, 20)), (0, 0, 0))
+    assert is_near(cleaned.getpixel((55, 20)), WHITE)
 
 
 def test_a_grey_of_sixteen_bits_stays_that_grey():

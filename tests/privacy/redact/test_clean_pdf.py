@@ -59,8 +59,8 @@ def test_a_scan_loses_what_the_camera_wrote_and_no_pixel():
     for secret in (b"PhoneMaker", b"home", b"remark", b"Exif", b"xmpmeta"):
         assert secret not in after
     held = PdfReader(io.BytesIO(after)).pages[0]["/Resources"]["/XObject"]["/Im0"].get_object()
-    with Image.open(io.BytesIO(held._data)) as found, Image.open(io.BytesIO(shot)) as image:
-        assert found.tobytes() == image.tobytes()
+    with Image.open(io.BytesIO(held._data)) as picture, Image.open(io.BytesIO(shot)) as image:
+        assert picture.tobytes() == image.tobytes()
 
 
 def test_pages_that_inherit_their_size_keep_it():

@@ -80,8 +80,10 @@ def words(content: bytes) -> list[str]:
 
 def colours(content: bytes) -> set[tuple[int, ...]]:
     """Return the colours of every picture in the file, with each channel as 0 or 1."""
-    pictures = [found.image for found in PdfReader(io.BytesIO(content)).pages[0].images]
-    return {colour for one in pictures for _count, colour in one.point(lambda v: v // 128).getcolors()}
+    pictures = [embedded.image for embedded in PdfReader(io.BytesIO(content)).pages[0].images]
+    return {
+        colour for picture in pictures for _count, colour in picture.point(lambda v: v // 128).getcolors()
+    }
 
 
 RED, GREEN = (1, 0, 0), (0, 1, 0)
@@ -188,6 +190,6 @@ except ReceiptRejectedError as problem:
 
 @pytest.mark.parametrize(("mark", "outcome"), [(SEAL, b"attach-font"), ("", b"%PDF")])
 def test_a_machine_without_fonts_publishes_no_page_without_its_words(mark: str, outcome: bytes):
-    said = subprocess.check_output([sys.executable, "-c", WITHOUT_FONTS], input=pdf(CHINESE, mark))
+    output = subprocess.check_output([sys.executable, "-c", WITHOUT_FONTS], input=pdf(CHINESE, mark))
 
-    assert said.strip() == outcome
+    assert output.strip() == outcome

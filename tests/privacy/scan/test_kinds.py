@@ -111,10 +111,10 @@ def test_a_kind_is_reported_alone_with_what_to_do(kind: str, tmp_path: Path):
     # Masks that tell more together differ from each other as well.
     with_it = {"masked-mixed"} if kind == "masked-recombined" else set()
     assert {leak.kind for leak in leaks} == {kind} | with_it
-    found = finding_of(leaks[0])
-    assert found.message
-    assert found.hint
-    assert "{" not in found.message + found.hint
+    finding = finding_of(leaks[0])
+    assert finding.message
+    assert finding.hint
+    assert "{" not in finding.message + finding.hint
 
 
 def test_a_listed_name_in_a_reason_stops_a_commit_and_is_masked_once_it_is_stored(tmp_path: Path):
@@ -133,7 +133,7 @@ def test_a_listed_name_in_a_reason_stops_a_commit_and_is_masked_once_it_is_store
     repo.git("add", "-A")
     assert not any(leak.is_error for leak in scan_staged(root))
     shown = village_data(verdict_on(root).checked_villages["xi"], load_config(root), NO_VERSIONS)
-    assert [one.reason for one in shown.corrections.entries] == ["某某少算一个月"]
+    assert [correction.reason for correction in shown.corrections.entries] == ["某某少算一个月"]
 
 
 def test_an_allowance_that_nothing_needs_is_reported(tmp_path: Path):

@@ -69,13 +69,13 @@ def test_no_leak_holds_the_value_wherever_it_stands(tmp_path: Path):
     folder.mkdir()
     (folder / f"{PHONE}.xlsx").write_bytes(files.workbook([["户主", f"电话{PHONE}"], ["甲", PHONE]]))
 
-    found = list(scan_path(tmp_path))
+    leaks = list(scan_path(tmp_path))
 
-    assert found
-    told = str([leak.facts() for leak in found])
-    assert PHONE not in told
-    assert PERSON not in told
-    assert PERSON[:12] not in told
+    assert leaks
+    facts = str([leak.facts() for leak in leaks])
+    assert PHONE not in facts
+    assert PERSON not in facts
+    assert PERSON[:12] not in facts
 
 
 def test_names_of_files_and_folders_are_read(tmp_path: Path):
@@ -139,9 +139,9 @@ def test_an_uncheckable_file_is_an_error_among_records_and_a_warning_elsewhere(t
     )
     tally = Tally()
 
-    found = {(leak.file, leak.severity) for leak in scan_path(county, tally=tally)}
+    leaks = {(leak.file, leak.severity) for leak in scan_path(county, tally=tally)}
 
-    assert found == {
+    assert leaks == {
         ("content/baiyun/hexin/a.pdf", "error"),
         ("content_private/b.pdf", "error"),
         ("docs/c.pdf", "warning"),
@@ -185,9 +185,9 @@ def test_an_output_is_scanned_page_by_page(tmp_path: Path):
         office_dot_html=f"<p>电话 {OFFICE}</p>",
     )
 
-    found = scan_output(tmp_path, offices=frozenset((OFFICE.replace("-", ""),)))
+    leaks = scan_output(tmp_path, offices=frozenset((OFFICE.replace("-", ""),)))
 
-    assert [(leak.file, leak.kind) for leak in found] == [
+    assert [(leak.file, leak.kind) for leak in leaks] == [
         ("data/a.csv", "citizen-id"),
         ("feed.xml", "mobile"),
         ("index.html", "mobile"),
@@ -211,13 +211,13 @@ def test_new_text_on_a_page_is_found_among_the_text_that_all_pages_share(tmp_pat
         (tmp_path / name).write_text(text, encoding="utf-8")
     before = page_frame.count("\n")
 
-    found = scan_output(tmp_path, offices=frozenset((OFFICE.replace("-", ""),)))
+    leaks = scan_output(tmp_path, offices=frozenset((OFFICE.replace("-", ""),)))
 
-    assert [(leak.file, leak.line, leak.kind) for leak in found][:2] == [
+    assert [(leak.file, leak.line, leak.kind) for leak in leaks][:2] == [
         ("b.html", before + 2, "mobile"),
         ("c.html", before + 3, "mobile"),
     ]
-    assert ("d.html", "minor") in {(leak.file, leak.kind) for leak in found}
+    assert ("d.html", "minor") in {(leak.file, leak.kind) for leak in leaks}
 
 
 def test_a_number_broken_over_lines_of_a_page_is_found(tmp_path: Path):
@@ -232,9 +232,9 @@ def test_a_clean_text_is_checked_again_under_another_heading(tmp_path: Path):
     (tmp_path / "a.json").write_text('{"说明": "9", "电话": "无"}', encoding="utf-8")
     (tmp_path / "b.json").write_text('{"说明": "9", "户主年龄": "9", "电话": "无"}', encoding="utf-8")
 
-    found = scan_path(tmp_path)
+    leaks = scan_path(tmp_path)
 
-    assert [(leak.file, leak.column, leak.kind) for leak in found] == [("b.json", "户主年龄", "minor")]
+    assert [(leak.file, leak.column, leak.kind) for leak in leaks] == [("b.json", "户主年龄", "minor")]
 
 
 def test_a_duplicate_zip_member_is_scanned_once(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
@@ -252,9 +252,9 @@ def test_a_duplicate_zip_member_is_scanned_once(tmp_path: Path, monkeypatch: pyt
             packed.writestr("1.json", text)
     write(tmp_path, c_dot_csv=texts["a"])
 
-    found = scan_output(tmp_path)
+    leaks = scan_output(tmp_path)
 
-    assert {leak.file for leak in found} == {"b/1.json", "b/2.zip"}
+    assert {leak.file for leak in leaks} == {"b/1.json", "b/2.zip"}
     # Read as a table the same text may say something else.
     assert read == ["1.json", "1.json", "1.json", "c.csv"]
 
@@ -276,9 +276,9 @@ def test_only_new_files_of_an_output_may_be_asked_for(tmp_path: Path):
 def test_records_are_named_as_the_county_names_them(tmp_path: Path):
     write(tmp_path, x__a_dot_txt=PHONE, b_dot_pdf=files.pdf(has_text=False))
 
-    found = scan_entries([(tmp_path / "x", "content/t/x"), (tmp_path / "b.pdf", "content/b.pdf")])
+    leaks = scan_entries([(tmp_path / "x", "content/t/x"), (tmp_path / "b.pdf", "content/b.pdf")])
 
-    assert [(leak.file, leak.kind, leak.severity) for leak in found] == [
+    assert [(leak.file, leak.kind, leak.severity) for leak in leaks] == [
         ("content/t/x/a.txt", "mobile", "error"),
         ("content/b.pdf", "unreadable", "error"),
         ("content/b.pdf", "unreadable", "error"),
@@ -301,9 +301,9 @@ def test_scanning_texts_imports_no_library_for_other_files():
 
 def test_only_an_unchanged_clean_schema_skips_the_scan(tmp_path: Path):
     (tmp_path / "schemas").mkdir()
-    found = []
+    results = []
     for words in ("补贴", *["电话 1391234" + "5670"] * 2):
         (tmp_path / "schemas/own.yaml").write_text(f"title: {words}\n", "utf-8")
-        found.append([(leak.file, leak.kind) for leak in scan_path(tmp_path)])
+        results.append([(leak.file, leak.kind) for leak in scan_path(tmp_path)])
 
-    assert found == [[], [("schemas/own.yaml", "mobile")], [("schemas/own.yaml", "mobile")]]
+    assert results == [[], [("schemas/own.yaml", "mobile")], [("schemas/own.yaml", "mobile")]]

@@ -36,9 +36,9 @@ def test_a_leak_that_was_removed_long_ago_is_found_at_its_first_commit(repositor
     repository.commit("2026-01-04")
     tally = Tally()
 
-    found = places(scan_history(repository.root, tally=tally))
+    leak_places = places(scan_history(repository.root, tally=tally))
 
-    assert found == [("表/b.csv", 2, "说明", f"commit:{first}", "mobile")]
+    assert leak_places == [("表/b.csv", 2, "说明", f"commit:{first}", "mobile")]
     assert tally.files == 2
 
 
@@ -57,14 +57,14 @@ def test_every_name_that_a_file_ever_had_is_read(repository: Repository):
 def test_messages_tags_and_names_of_branches_are_read(repository: Repository):
     commit = repository.commit("2026-01-01", a="公告")
     repository.git("commit", "-q", "--allow-empty", "-m", f"更正\n\n甲 {PERSON}")
-    said = repository.git("rev-parse", "--short=7", "HEAD")
+    output = repository.git("rev-parse", "--short=7", "HEAD")
     repository.git("tag", "-a", "v1", "-m", f"打{PHONE}", commit)
     repository.git("branch", f"甲{PHONE}")
 
-    found = [(leak.file, leak.where.partition(":")[0], leak.kind) for leak in scan_history(repository.root)]
+    leaks = [(leak.file, leak.where.partition(":")[0], leak.kind) for leak in scan_history(repository.root)]
 
-    assert found == [("", "commit", "citizen-id"), ("", "ref", "mobile"), ("", "ref", "mobile")]
-    assert (None, f"commit:{said};commit-message") in [
+    assert leaks == [("", "commit", "citizen-id"), ("", "ref", "mobile"), ("", "ref", "mobile")]
+    assert (None, f"commit:{output};commit-message") in [
         (leak.facts()["file"], leak.where) for leak in scan_history(repository.root)
     ]
 
@@ -98,9 +98,9 @@ def test_a_push_is_scanned_with_all_its_commits_and_nothing_before_them(reposito
     tip = repository.git("rev-parse", "HEAD")
     tally = Tally()
 
-    found = places(scan_range(repository.root, f"{base}..{tip}", tally=tally))
+    leak_places = places(scan_range(repository.root, f"{base}..{tip}", tally=tally))
 
-    assert found == [("a.csv", 2, "说明", f"commit:{added}", "citizen-id")]
+    assert leak_places == [("a.csv", 2, "说明", f"commit:{added}", "citizen-id")]
     assert tally.files == 2
 
 

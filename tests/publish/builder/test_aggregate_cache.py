@@ -19,29 +19,31 @@ def village(slug: str, **fields: Any) -> VillageSummary:
 
 def noted(path: Path, *asked: tuple[str, Sequence[VillageSummary]], is_all: bool = True) -> list[str]:
     """Return of which notes the villages had to be gone through, in a build that asks for some."""
-    made: list[str] = []
+    computed: list[str] = []
 
     def summed(name: str, villages: Sequence[Any]) -> list[str]:
-        made.append(name)
-        return [one.slug for one in villages]
+        computed.append(name)
+        return [summary.slug for summary in villages]
 
     with open_database(path) as cache:
         notes = AggregateCache(cache, partial(digest_of_villages, "setup"))
         for name, villages in asked:
-            assert notes.remember(name, villages, partial(summed, name)) == [one.slug for one in villages]
+            assert notes.remember(name, villages, partial(summed, name)) == [
+                summary.slug for summary in villages
+            ]
         notes.save(is_all=is_all)
-    return made
+    return computed
 
 
 def test_a_note_is_made_anew_when_other_facts_of_its_villages_change(tmp_path: Path):
-    path, one, other = tmp_path / "notes", [village("a"), village("b")], [village("c")]
+    path, first, other = tmp_path / "notes", [village("a"), village("b")], [village("c")]
 
-    assert noted(path, ("sums dong", one), ("sums bei", other)) == ["sums dong", "sums bei"]
-    assert noted(path, ("sums dong", one), ("sums bei", other)) == []
+    assert noted(path, ("sums dong", first), ("sums bei", other)) == ["sums dong", "sums bei"]
+    assert noted(path, ("sums dong", first), ("sums bei", other)) == []
     assert noted(path, ("sums dong", [village("a", held=1), village("b")]), ("sums bei", other)) == [
         "sums dong"
     ]
-    assert noted(path, ("sums dong", one[::-1]), ("sums bei", one)) == ["sums dong", "sums bei"]
+    assert noted(path, ("sums dong", first[::-1]), ("sums bei", first)) == ["sums dong", "sums bei"]
 
 
 def test_notes_that_were_not_asked_for_stay_while_not_all_of_them_are(tmp_path: Path):

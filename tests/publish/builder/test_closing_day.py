@@ -17,7 +17,7 @@ def test_pages_call_a_village_dissolved_once_its_last_day_is_over(tmp_path: Path
     root = lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/_township"))
     changed(root, "content/qingxi/qingshi/village.yaml", ("kind:", 'valid_to: "2026-10-22"\nkind:'))
 
-    office = next(slug for slug, one in open_county(root).villages.items() if one.kind == "township")
+    office = next(slug for slug, village in open_county(root).villages.items() if village.kind == "township")
 
     def telling(day: date) -> set[str]:
         open_county(root).build(day)

@@ -23,12 +23,12 @@ NOTE = ("买办公用纸", "买办公用纸和笔")
 def records(tmp_path: Path) -> Records:
     """Return a county whose one ledger was corrected after it was posted."""
     root = furnished(tmp_path / "county")
-    found = Records(root)
-    found.git("add", "content", "site_config", "schemas")
-    found.git("commit", "--quiet", "--message", "记录", day="2026-01-31")
+    repository = Records(root)
+    repository.git("add", "content", "site_config", "schemas")
+    repository.git("commit", "--quiet", "--message", "记录", day="2026-01-31")
     changed(root, LEDGER, NOTE)
-    found.git("commit", "--quiet", "--all", "--message", "改\n\n更正原因: 漏写\n", day="2026-03-01")
-    return found
+    repository.git("commit", "--quiet", "--all", "--message", "改\n\n更正原因: 漏写\n", day="2026-03-01")
+    return repository
 
 
 def build(records: Records) -> BuildReport:
@@ -38,8 +38,8 @@ def build(records: Records) -> BuildReport:
 
 
 def page(records: Records, pattern: str) -> str:
-    (found,) = (records.root / "site").rglob(pattern)
-    return found.read_text(encoding="utf-8")
+    (path,) = (records.root / "site").rglob(pattern)
+    return path.read_text(encoding="utf-8")
 
 
 def test_a_correction_stands_on_the_page_and_on_the_village_s_list(records: Records):

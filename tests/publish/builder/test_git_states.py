@@ -27,11 +27,11 @@ pytestmark = pytest.mark.slow
 def records(copied: Path, monkeypatch: pytest.MonkeyPatch) -> Records:
     """Return a county whose records were committed, and that was built."""
     monkeypatch.setattr(file_stats, "RACY_NS", 0)
-    found = Records(copied)
-    found.git("add", "content", "site_config", "schemas")
-    found.git("commit", "--quiet", "--message", "记录", day="2026-01-31")
-    build(found.root)
-    return found
+    repository = Records(copied)
+    repository.git("add", "content", "site_config", "schemas")
+    repository.git("commit", "--quiet", "--message", "记录", day="2026-01-31")
+    build(repository.root)
+    return repository
 
 
 def test_a_commit_that_changes_no_record_changes_the_manifest_alone(records):
@@ -56,7 +56,7 @@ def cut_off(records: Records, folder: Path) -> None:
 def actions(records: Records, tmp_path: Path) -> dict[str, Callable[[], object]]:
     """Return by name what people do to a working copy."""
     root = records.root
-    said = "改\n\n更正原因: 漏写\n"
+    message = "改\n\n更正原因: 漏写\n"
 
     def ignored() -> None:
         records.write(".gitignore", "2026-02.csv\n")
@@ -79,8 +79,8 @@ def actions(records: Records, tmp_path: Path) -> dict[str, Callable[[], object]]
     return {
         "edit": lambda: changed(root, LEDGER, NOTE),
         "add": lambda: records.git("add", "content"),
-        "commit": lambda: records.git("commit", "-qam", said, "--allow-empty", day="2026-03-01"),
-        "amend": lambda: records.git("commit", "-q", "--amend", "-m", f"{said}另写\n", day="2026-03-02"),
+        "commit": lambda: records.git("commit", "-qam", message, "--allow-empty", day="2026-03-01"),
+        "amend": lambda: records.git("commit", "-q", "--amend", "-m", f"{message}另写\n", day="2026-03-02"),
         "undo": lambda: records.git("reset", "-q", "--hard", "HEAD~1"),
         "reset": lambda: records.git("checkout", "-q", "--", "content"),
         "stop_rebase": lambda: records.git(

@@ -123,8 +123,10 @@ def test_after_any_edits_an_incremental_build_equals_a_clean_one(small, tmp_path
         report = build(small)
 
         assert not report.withheld  # such a village keeps its former pages, which a clean build has not
-        made, clean = everything(small), clean_build_of(small, tmp_path / "clean")
-        assert {name for name in {*made, *clean} if made.get(name) != clean.get(name)} == set(), (step, done)
+        incremental, clean = everything(small), clean_build_of(small, tmp_path / "clean")
+        assert {
+            name for name in {*incremental, *clean} if incremental.get(name) != clean.get(name)
+        } == set(), (step, done)
 
 
 def test_a_village_whose_stamps_are_the_same_is_not_read(small, monkeypatch):

@@ -49,19 +49,21 @@ def city_once(paged: None, tmp_path_factory: pytest.TempPathFactory) -> Path:
     register.write_text("".join(kept), "utf-8")
     shutil.rmtree(root / "content_private")
     (root / "content_private").mkdir()
-    for number, (township, own) in enumerate(VILLAGES.items(), start=1):
+    for number, (township, villages) in enumerate(VILLAGES.items(), start=1):
         folder = root / "content" / township
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir()
         code = f"99990{number}"
         (folder / "township.yaml").write_text(
-            f'name: {own[next(iter(own))][0]}镇\ncode: "{code}000000"\n', "utf-8"
+            f'name: {villages[next(iter(villages))][0]}镇\ncode: "{code}000000"\n', "utf-8"
         )
-        for serial, (slug, name) in enumerate(own.items(), start=200 + number):
+        for serial, (slug, name) in enumerate(villages.items(), start=200 + number):
             village = shutil.copytree(base, folder / slug)
             kind = "community" if name.endswith("社区") else "village"
-            told = f'slug: {slug}\nname: {name}\ncode: "{code}101{serial}"\nkind: {kind}\nhouseholds: 312\n'
-            (village / "village.yaml").write_text(f'{told}valid_from: "2001-01-01"\n', "utf-8")
+            settings = (
+                f'slug: {slug}\nname: {name}\ncode: "{code}101{serial}"\nkind: {kind}\nhouseholds: 312\n'
+            )
+            (village / "village.yaml").write_text(f'{settings}valid_from: "2001-01-01"\n', "utf-8")
     speak(root, "zh-Hans", "en")
     furnished.build(root)
     return root
@@ -86,16 +88,16 @@ def _villages(city: Path) -> list[Path]:
 
 def _edited(path: Path, old: str, new: str) -> None:
     text = path.read_text("utf-8")
-    found = re.sub(old, new, text, count=1)
-    assert found != text, (path, old)
-    path.write_text(found, "utf-8")
+    edited = re.sub(old, new, text, count=1)
+    assert edited != text, (path, old)
+    path.write_text(edited, "utf-8")
 
 
 def two_villages_swap_their_books(city: Path, draw: random.Random) -> None:
-    one, other = draw.sample(_villages(city), 2)
+    first, other = draw.sample(_villages(city), 2)
     for name in ("finance", "notice", "publications.csv"):
-        (one / name).rename(city / "kept")
-        (other / name).rename(one / name)
+        (first / name).rename(city / "kept")
+        (other / name).rename(first / name)
         (city / "kept").rename(other / name)
 
 
@@ -182,8 +184,10 @@ def test_after_it_the_portal_and_the_boards_are_those_of_a_clean_build(event, ci
     event(city, random.Random(1))
     furnished.build(city)
 
-    made, expected = furnished.pages(city), clean(city, tmp_path / "clean")
-    assert {name for name in {*made, *expected} if made.get(name) != expected.get(name)} == set()
+    incremental, expected = furnished.pages(city), clean(city, tmp_path / "clean")
+    assert {
+        name for name in {*incremental, *expected} if incremental.get(name) != expected.get(name)
+    } == set()
 
 
 @pytest.mark.soak
@@ -198,8 +202,10 @@ def test_after_one_thing_and_another_they_are_those_of_a_clean_build(seed, city,
             continue  # what it would change is gone already
         done.append(event.__name__)
         furnished.build(city)
-        made, expected = furnished.pages(city), clean(city, tmp_path / "clean")
-        assert {name for name in {*made, *expected} if made.get(name) != expected.get(name)} == set(), done
+        incremental, expected = furnished.pages(city), clean(city, tmp_path / "clean")
+        assert {
+            name for name in {*incremental, *expected} if incremental.get(name) != expected.get(name)
+        } == set(), done
 
 
 def test_a_changed_sum_draws_the_boards_of_its_township_and_none_of_another(city, monkeypatch):
@@ -207,9 +213,9 @@ def test_a_changed_sum_draws_the_boards_of_its_township_and_none_of_another(city
 
     def watched(drawings, digests, last):
         drawn.extend(path for path, _make in drawings)
-        return made(drawings, digests, last)
+        return render(drawings, digests, last)
 
-    made = page_groups._render
+    render = page_groups._render
     monkeypatch.setattr(page_groups, "_render", watched)
     a_month_is_not_published(city, random.Random(1))
     furnished.build(city)

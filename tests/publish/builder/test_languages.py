@@ -94,14 +94,14 @@ def test_search_and_returning_readers_get_titles_in_the_language_of_the_page(
 
 
 def test_county_search_has_titles_in_both_languages(files: dict[str, bytes]):
-    own = json.loads(files["en/search/villages.json"])
-    told = {slug: pages for slug, _name, pages, _latin in json.loads(files["en/search/in-qingxi.json"])}
+    index = json.loads(files["en/search/villages.json"])
+    english = {slug: pages for slug, _name, pages, _latin in json.loads(files["en/search/in-qingxi.json"])}
     assert b',"Qingshi"]' in files["en/search/in-qingxi.json"]
     main = {slug: pages for slug, _name, pages in json.loads(files["search/in-qingxi.json"])}
 
-    assert [shard[:2] for shard in own["shards"]] == [["qingxi", "in-qingxi.json"]]
-    assert [page[0] for page in told["qingshi"]] == [page[0] for page in main["qingshi"]]
-    [page] = [page for page in told["qingshi"] if page[0] == "finance/2026-09/"]
+    assert [shard[:2] for shard in index["shards"]] == [["qingxi", "in-qingxi.json"]]
+    assert [page[0] for page in english["qingshi"]] == [page[0] for page in main["qingshi"]]
+    [page] = [page for page in english["qingshi"] if page[0] == "finance/2026-09/"]
     assert not re.search("[一-鿿]", page[1])
     assert page[2] == "2026年9月 财务收支"
 

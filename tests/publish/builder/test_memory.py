@@ -71,12 +71,14 @@ def add_villages(root: Path, numbers: range) -> None:
     """Give the county such villages with nothing in them yet, in townships without an office of their own."""
     for number in numbers:
         township = root / "content" / f"t{number // 17:03}"
-        own = township / f"v{number:04}"
-        own.mkdir(parents=True)
+        folder = township / f"v{number:04}"
+        folder.mkdir(parents=True)
         code = f"9999{number // 17:05}"
         (township / "township.yaml").write_text(f'name: 第{number // 17}镇\ncode: "{code}000"\n', "utf-8")
-        told = f'slug: v{number:04}\nname: 第{number}村\ncode: "{code}{number % 17 + 200}"\nkind: village\n'
-        (own / "village.yaml").write_text(told, "utf-8")
+        settings = (
+            f'slug: v{number:04}\nname: 第{number}村\ncode: "{code}{number % 17 + 200}"\nkind: village\n'
+        )
+        (folder / "village.yaml").write_text(settings, "utf-8")
 
 
 def kept_by_build(root: Path) -> int:
@@ -111,8 +113,8 @@ def test_a_village_that_is_built_costs_the_first_process_a_few_kilobytes(
 
 
 def test_a_summary_stays_packed_while_the_portal_asks_one_village_after_the_other():
-    told = [json.dumps(made_up_fields(number, f"第{number}村", "t001")) for number in range(300)]
-    contents = [pack_text(text) for text in told]
+    summary_texts = [json.dumps(made_up_fields(number, f"第{number}村", "t001")) for number in range(300)]
+    contents = [pack_text(text) for text in summary_texts]
     tracemalloc.start()
     reader = SummaryCache()
     # The summaries that stay unpacked are as many in a county as in a province.
@@ -126,10 +128,10 @@ def test_a_summary_stays_packed_while_the_portal_asks_one_village_after_the_othe
 
     assert asked == {("2026年9月", "on-time")}
     assert [[entry._asdict() for entry in summary.details.late] for summary in summaries] == [
-        json.loads(text)["late"] for text in told
+        json.loads(text)["late"] for text in summary_texts
     ]
-    assert kept / len(told) < MOST_SUMMED
-    assert reader.details.cache_info().currsize < len(told) / 4
+    assert kept / len(summary_texts) < MOST_SUMMED
+    assert reader.details.cache_info().currsize < len(summary_texts) / 4
 
 
 class Counted(Executor):
@@ -168,7 +170,7 @@ def test_processes_that_are_begun_afresh_do_what_one_process_does(
     monkeypatch.setattr(parallel_map, "_FEW", 0)
     before = furnished.pages(copied)
     looked = [check_county(copied, as_of=counties.AS_OF, workers=n) for n in (1, 2)]
-    alone, together = ((list(found.findings), found.villages, found.rows) for found in looked)
+    alone, together = ((list(result.findings), result.villages, result.rows) for result in looked)
     shutil.rmtree(copied / "site")
     shutil.rmtree(copied / "build")
     with_compiled_templates(copied)

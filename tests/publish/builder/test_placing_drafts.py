@@ -138,9 +138,9 @@ def test_a_register_gets_a_line_more_and_nothing_else_of_it_changes(
     config: CountyConfig, before: str | None, after: str | None
 ):
     schema = config.catalogue.register.schema
-    found = with_line(None if before is None else before.encode(), LINE, schema)
+    updated = with_line(None if before is None else before.encode(), LINE, schema)
 
-    assert found == (None if after is None else after.encode())
+    assert updated == (None if after is None else after.encode())
     assert with_line(f"{HEADER}\n".encode("gb18030"), LINE, schema) is None
 
 

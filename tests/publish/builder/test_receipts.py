@@ -46,8 +46,8 @@ def published(county: Path) -> list[str]:
 
 
 def warnings(county: Path) -> list[str]:
-    found = check_county(county, as_of=AS_OF, workers=1, below=["content/baiyun/shiqiao"]).findings
-    return [finding.code for finding in found if finding.code.startswith("receipt")]
+    findings = check_county(county, as_of=AS_OF, workers=1, below=["content/baiyun/shiqiao"]).findings
+    return [finding.code for finding in findings if finding.code.startswith("receipt")]
 
 
 @pytest.fixture

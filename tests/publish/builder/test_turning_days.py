@@ -40,7 +40,9 @@ def test_a_citing_row_s_day_and_a_coming_deadline_each_turn_the_page(tmp_path: P
     before, paid, reminded = pages(21), pages(22), pages(23)
 
     assert paid[0] != before[0]
-    assert ["11月6日".encode() in one[1].replace("\xa0".encode(), b" ") for one in (paid, reminded)] == [
+    assert [
+        "11月6日".encode() in finding[1].replace("\xa0".encode(), b" ") for finding in (paid, reminded)
+    ] == [
         False,
         True,
     ]

@@ -79,9 +79,9 @@ def _make(folder: Path) -> None:
 
 @pytest.fixture
 def county(tmp_path_factory: pytest.TempPathFactory) -> Deployed:
-    made = Deployed(as_first_made(tmp_path_factory, _make))
-    with_compiled_templates(made.root)
-    return made
+    deployed = Deployed(as_first_made(tmp_path_factory, _make))
+    with_compiled_templates(deployed.root)
+    return deployed
 
 
 def test_a_correction_is_served_and_logged_once(county):
@@ -390,11 +390,11 @@ def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path,
     outcome, words = (Outcome.UNLOGGED, NEW) if place in _AFTER else (Outcome.NOT_PUBLISHED, OLD)
 
     process = county.start_script(str(tmp_path / "killed.py"))
-    said = process.communicate()[0]
+    output = process.communicate()[0]
 
-    assert (read_outcome(said.splitlines()), process.returncode) == (outcome, 1)
+    assert (read_outcome(output.splitlines()), process.returncode) == (outcome, 1)
     assert words in county.page(MONTH)
-    assert ("没有发布" in said) == (words == OLD)
+    assert ("没有发布" in output) == (words == OLD)
     county.git("reset", "--quiet", "--hard")  # as the hook does
     county.verify()
     county.must_catch_up()

@@ -54,11 +54,11 @@ class Host(HookedServer):
             clock.now.return_value = datetime(2026, 10, day, tzinfo=UTC)
             with patch.dict(os.environ, variables):
                 done = self.on_server("deploy", self.www)
-            told = done.stdout + done.stderr
-            assert done.returncode == code, told
-            if code == 0 or "只撤下了" in told:
+            output = done.stdout + done.stderr
+            assert done.returncode == code, output
+            if code == 0 or "只撤下了" in output:
                 self.verify()
-        return told
+        return output
 
     def verify(self) -> None:
         # Under the first settings, since the newest may be unreadable.

@@ -230,7 +230,7 @@ def test_a_spoiled_cache_changes_nothing_that_is_published(road, spoil: Callable
 
 def pack_in(cache: Path, work: Path) -> Pack:
     """Return the pack of the village that has the list, with all the files of its manifest."""
-    (village,) = (one for one in walk_county(load_config(work)).villages if one.slug == "qingshi")
+    (village,) = (village for village in walk_county(load_config(work)).villages if village.slug == "qingshi")
     manifest = read_manifest((cache / "site" / PART).read_bytes())
     return Pack(village, cache / "build/state/packs" / manifest.root, manifest.files)
 

@@ -226,10 +226,10 @@ def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publish
 
     county.deploy("staged")
 
-    said = capsys.readouterr().out
-    assert "备好（日志第 2 条）" in said
-    assert "校验值" not in said
-    assert [words for words in ("新增", "有变动的网站", "根目录") if words in said] == []
+    output = capsys.readouterr().out
+    assert "备好（日志第 2 条）" in output
+    assert "校验值" not in output
+    assert [words for words in ("新增", "有变动的网站", "根目录") if words in output] == []
 
 
 @pytest.mark.soak

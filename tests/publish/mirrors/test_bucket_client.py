@@ -139,9 +139,9 @@ def test_a_service_that_fails_now_and_then_is_asked_again(release: Path, store: 
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
 
 
-@pytest.mark.parametrize(("status", "said"), [(500, "接着传"), (403, "权限")])
+@pytest.mark.parametrize(("status", "message"), [(500, "接着传"), (403, "权限")])
 def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
-    release: Path, store: Store, failing: Any, status: int, said: str
+    release: Path, store: Store, failing: Any, status: int, message: str
 ):
     put(release, store)
     before = store.contents()
@@ -151,7 +151,7 @@ def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
     (release / "qingshi/new.csv").write_text("新\n", encoding="utf-8")
     front = failing(lambda command, path, number: status if command == "PUT" and is_page(path) else 0)
 
-    with pytest.raises(SetupError, match=said) as caught:
+    with pytest.raises(SetupError, match=message) as caught:
         put(release, store, endpoint=front.address, attempts=2)
 
     assert caught.value.file == f"s3://{store.name}"

@@ -68,17 +68,17 @@ def read(folder: Path) -> dict[str, bytes]:
     return {path: (folder / path).read_bytes() for path in files_below(folder)}
 
 
-def count(told: str) -> int:
-    found = re.search(r"传了 (\d+) 个文件", told)
-    assert found is not None, told
-    return int(found[1])
+def count(output: str) -> int:
+    match = re.search(r"传了 (\d+) 个文件", output)
+    assert match is not None, output
+    return int(match[1])
 
 
 def test_an_uploaded_site_is_served_there_and_holds(work: Path, server: tuple[str, str]):
-    told = sent(work, server)
+    output = sent(work, server)
 
     assert read(work / "far/current") == read(work / "www/current")
-    assert count(told) == len(files_below(work / "www/current"))
+    assert count(output) == len(files_below(work / "www/current"))
     verified = cunwu("verify", work / "far/current", "--root", work / "county")
     assert verified.returncode == 0, verified.stdout
     assert not any(path.is_symlink() for path in (work / "far/current/").resolve().rglob("*"))
@@ -92,11 +92,11 @@ def test_a_change_in_one_village_sends_the_files_that_changed_and_no_others(
     before = read(work / "far/current")
     change(work)
 
-    told = sent(work, server)
+    output = sent(work, server)
 
     after = read(work / "far/current")
     different = {path for path in after if before.get(path) != after[path]}
-    assert count(told) == len(different)
+    assert count(output) == len(different)
     assert sum(not path.endswith((".br", ".gz")) for path in different) < 25
     assert {path.partition("/")[0].partition(".")[0] for path in different} == {
         "xi",

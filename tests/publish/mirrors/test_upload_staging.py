@@ -60,12 +60,12 @@ def published(county: Path, store: Store, below: str) -> str:
 
 def held(store: Store, below: str) -> dict[str, tuple[bytes, str, str, str]]:
     """Return what stands below a folder of the bucket: bytes as they are put, and their headers."""
-    found = {}
+    files = {}
     for key, answer in store.objects().items():
         if key.startswith(f"{below}/"):
             heads = (answer["ContentType"], answer["CacheControl"], answer.get("ContentEncoding", ""))
-            found[key.removeprefix(f"{below}/")] = (answer["Body"].read(), *heads)
-    return found
+            files[key.removeprefix(f"{below}/")] = (answer["Body"].read(), *heads)
+    return files
 
 
 @pytest.mark.soak
@@ -89,9 +89,9 @@ def test_workers_of_which_one_is_lost_fill_a_bucket_as_one_machine_does(
     assert all(key.startswith(STAGED) for key in waiting)
     assert [key for key, (_body, _kind, caching, _packed) in waiting.items() if caching == "no-store"] == []
 
-    told = published(there, store, "there")
+    output = published(there, store, "there")
 
-    assert f"其中 {report.staged} 个工作机早已传好" in told
+    assert f"其中 {report.staged} 个工作机早已传好" in output
     expected, came = held(store, "here"), held(store, "there")
     assert expected.pop(LOG)
     assert came.pop(LOG)

@@ -32,14 +32,14 @@ REGISTER = f"{OURS.partition('/finance/')[0]}/publications.csv"
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    found = Repo(tmp_path / "county")
-    found.write("site_config/county.yaml", COUNTY)
-    found.write("site_config/people.yaml", PEOPLE)
+    repository = Repo(tmp_path / "county")
+    repository.write("site_config/county.yaml", COUNTY)
+    repository.write("site_config/people.yaml", PEOPLE)
     for path in (OURS, THEIRS):
-        found.write(path, "日期,金额\n2026-01-01,1\n")
-    found.write("schemas/finance.yaml", "name: finance\n")
-    found.commit("起点")
-    return found
+        repository.write(path, "日期,金额\n2026-01-01,1\n")
+    repository.write("schemas/finance.yaml", "name: finance\n")
+    repository.commit("起点")
+    return repository
 
 
 def change(repo: Repo, path: str, text: str = "日期,金额\n2026-01-01,2\n", message: str = "改") -> str:
@@ -481,9 +481,11 @@ def test_a_county_in_a_folder_of_its_repository_has_the_same_rules(tmp_path: Pat
     change(repo, f"county/{OURS}")
     change(repo, f"county/{THEIRS}")
 
-    found = check_push(repo.root, start, "HEAD", "qingshi", prefix="county/")
+    findings = check_push(repo.root, start, "HEAD", "qingshi", prefix="county/")
 
-    assert [(one.code, one.place.file) for one in found] == [("change-outside", f"county/{THEIRS}")]
+    assert [(finding.code, finding.place.file) for finding in findings] == [
+        ("change-outside", f"county/{THEIRS}")
+    ]
 
 
 VILLAGE, NEW_REGISTER = "content/baiyun/xincun/village.yaml", "content/baiyun/xincun/publications.csv"
@@ -533,6 +535,6 @@ def test_a_keeper_neither_fills_nor_empties_a_register_nor_deletes_a_village(str
 def test_an_editor_adds_a_village_unreviewed_only_where_there_is_no_keeper(strict: Repo, people, passes):
     change(strict, "site_config/people.yaml", people)
 
-    found = {code for code, _file in codes(strict, "zhou", add_village(strict))}
+    finding_codes = {code for code, _file in codes(strict, "zhou", add_village(strict))}
 
-    assert found == (set() if passes else {"sign-off-missing"})
+    assert finding_codes == (set() if passes else {"sign-off-missing"})

@@ -202,8 +202,8 @@ def flip(path: Path) -> None:
 
 
 def first_of(work: Path) -> tuple[int, tuple[str, str]]:
-    code, found = verified(work)
-    return code, found[0]
+    code, findings = verified(work)
+    return code, findings[0]
 
 
 OF_A_LINE = ("number", "before", "kind", "moment", "as_of", "engine", "site", "changes")
@@ -219,10 +219,10 @@ def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(
     lines[line - 1] = spoilt(lines[line - 1], field)
     log.write_text("".join(lines), encoding="utf-8")
 
-    code, found = verified_lines(copy)
+    code, findings = verified_lines(copy)
 
     assert code == 1
-    assert (LOG, line, "log-not-grown") in found
+    assert (LOG, line, "log-not-grown") in findings
 
 
 @pytest.mark.parametrize("field", [field for field in OF_A_LINE if field != "moment"])
@@ -254,8 +254,8 @@ def spoilt(line: str, field: str) -> str:
 
 def verified_lines(work: Path) -> tuple[int, list[tuple[str, int | None, str]]]:
     done = run("verify", work / "www" / "current", "--root", work / "county", "--format", "json")
-    found = json.loads(done.stdout)["findings"]
-    return done.exit_code, [(one["file"], one["line"], one["code"]) for one in found]
+    findings = json.loads(done.stdout)["findings"]
+    return done.exit_code, [(finding["file"], finding["line"], finding["code"]) for finding in findings]
 
 
 def test_a_clone_that_has_not_pulled_is_told_so_once_and_accused_of_nothing(copy: Path):
@@ -283,11 +283,11 @@ def test_a_rewritten_history_is_seen(copy: Path):
     first = git(root, "rev-list", "--max-parents=0", "HEAD").strip()
     git(root, "update-ref", "HEAD", git(root, "commit-tree", "HEAD^{tree}", "-m", "一直如此").strip())
 
-    code, found = verified(copy)
+    code, findings = verified(copy)
 
     path = record(root).relative_to(root).as_posix()
     assert first not in git(root, "rev-list", "HEAD")
-    assert (code, found) == (1, [(path, "history-rewritten")])
+    assert (code, findings) == (1, [(path, "history-rewritten")])
 
 
 def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Path):
@@ -391,11 +391,11 @@ main()"""
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
-    ("told", "held_bytes"),
+    ("tampering", "held_bytes"),
     [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)],
 )
 def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
-    copy: Path, monkeypatch: pytest.MonkeyPatch, told: str, held_bytes: int
+    copy: Path, monkeypatch: pytest.MonkeyPatch, tampering: str, held_bytes: int
 ):
     monkeypatch.setattr(stage_release, "_MOST_HELD", held_bytes)
     monkeypatch.setattr(parallel_map, "_FEW", 0)
@@ -404,7 +404,7 @@ def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
     site, served = root / "site", (copy / "www/current").resolve()
     number = "138" + "00138000"
     (site / "xi/index.html").write_bytes((site / "xi/index.html").read_bytes() + number.encode())
-    if told == "手机号":
+    if tampering == "手机号":
         # Whoever made the page made its manifests as well.
         part = read_manifest((site / "xi/manifest.json").read_bytes())
         digest = hashlib.sha256((site / "xi/index.html").read_bytes()).hexdigest()
@@ -418,7 +418,7 @@ def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
 
     assert done.exit_code == 1, done.output
     line = next(line for line in done.output.splitlines() if "xi/index.html" in line)
-    assert told in line
+    assert tampering in line
     assert number not in done.output
     assert (copy / "www/current").resolve() == served
     assert not [path for path in (copy / "www/villages").iterdir() if path.name.startswith(".")]
@@ -539,13 +539,13 @@ def test_a_signed_and_stamped_line_is_published_beside_the_log_and_verified(copy
     assert "已签名：县农经科" in done.output
     assert "已盖时间戳" in done.output
     assert verified(copy, "--tsa-ca", authority.ca) == (0, [])
-    told = run("verify", copy / "www" / "current", "--root", root, "--tsa-ca", authority.ca).output
-    assert "第 3 条：签名成立（县农经科）" in told
-    assert "第 3 条：时间戳成立" in told
+    output = run("verify", copy / "www" / "current", "--root", root, "--tsa-ca", authority.ca).output
+    assert "第 3 条：签名成立（县农经科）" in output
+    assert "第 3 条：时间戳成立" in output
     with served(copy / "www" / "current") as address:
-        told = run("verify", address, "--root", root, "--tsa-ca", authority.ca).output
-        assert "第 3 条：签名成立（县农经科）" in told
-        assert "第 3 条：时间戳成立" in told
+        output = run("verify", address, "--root", root, "--tsa-ca", authority.ca).output
+        assert "第 3 条：签名成立（县农经科）" in output
+        assert "第 3 条：时间戳成立" in output
 
 
 def test_proofs_of_older_lines_stay_beside_the_newer_ones(copy: Path):

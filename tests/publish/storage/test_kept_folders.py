@@ -91,20 +91,20 @@ def test_the_last_tree_of_a_village_is_taken_and_a_damaged_one_is_none(target: P
         place_tree(tree.update_metadata(rules_digest="", lists=(), register=""))
 
     trees = list_trees(target)
-    found = trees.find(PART, HASH)
-    assert found is not None
-    assert (found.name.rpartition(".")[2], found.metadata.tops) == ("10", ("en/xi", "xi"))
+    kept_tree = trees.find(PART, HASH)
+    assert kept_tree is not None
+    assert (kept_tree.name.rpartition(".")[2], kept_tree.metadata.tops) == ("10", ("en/xi", "xi"))
     assert (trees.next_turn(PART, HASH), trees.next_turn(PART, "a" * 64)) == (11, 0)
     assert trees.find(PART, "a" * 64) is None
 
     (release, *_others) = kept_releases(target)
-    link_tree(release, found)
+    link_tree(release, kept_tree)
     assert list(trees_of(release)) == [PART]
     garbage_collect(target)
-    assert [folder.name for folder in (target / TREES).iterdir()] == [found.name]
+    assert [folder.name for folder in (target / TREES).iterdir()] == [kept_tree.name]
 
-    (found.files / PART).unlink()
-    assert read_tree(found.folder) is None
+    (kept_tree.files / PART).unlink()
+    assert read_tree(kept_tree.folder) is None
     assert trees_of(release) == {}
 
 

@@ -44,13 +44,13 @@ def said(folder: Path) -> list[tuple[str, str]]:
 
 
 def test_assets_alone_get_copies_that_open_to_them(site: Path, tmp_path: Path):
-    made = put_out(site, tmp_path / "www", 1)
+    release = put_out(site, tmp_path / "www", 1)
 
     current = tmp_path / "www/current"
     texts = ["assets/a.0123abcd.js"]
     copies = sorted(path for path in files_below(current) if path.endswith((".gz", ".br")))
     assert copies == sorted(f"{path}{ending}" for path in texts for ending in (".br", ".gz"))
-    assert made == len(copies)
+    assert release == len(copies)
     for path in texts:
         assert gzip.decompress((current / f"{path}.gz").read_bytes()) == FILES[path]
         assert brotli.decompress((current / f"{path}.br").read_bytes()) == FILES[path]
@@ -72,9 +72,9 @@ def test_only_what_changed_is_packed_anew_and_the_rest_is_stored_once(site: Path
     kept = (target / "current/assets/a.0123abcd.js.gz").stat().st_ino
     (site / "assets/b.js").write_bytes(LONG + b"changed")
 
-    made = put_out(site, target, 2)
+    release = put_out(site, target, 2)
 
-    assert made == 2
+    assert release == 2
     assert (target / "current/assets/a.0123abcd.js.gz").stat().st_ino == kept
     assert gzip.decompress((target / "current/assets/b.js.gz").read_bytes()) == LONG + b"changed"
 

@@ -34,9 +34,9 @@ SEAL = "xi/data/subsidy-2025q4-elderly.sealed.yaml"
 
 def article_of(page: str) -> str:
     """Return what a page says, less its marks."""
-    found = re.search(r"<article.*</article>", page, re.DOTALL)
-    assert found is not None
-    return found[0].replace('<span class="whole">', "").replace("</span>", "")
+    match = re.search(r"<article.*</article>", page, re.DOTALL)
+    assert match is not None
+    return match[0].replace('<span class="whole">', "").replace("</span>", "")
 
 
 def test_a_list_that_is_still_displayed_comes_back_with_it(published: Path):
@@ -51,9 +51,9 @@ def test_a_list_whose_display_is_over_does_not_come_back_in_any_file(
 ):
     today_is(published, "2026-03-21")
 
-    told = put_back(published, *options)
+    output = put_back(published, *options)
 
-    assert "公示期已满的名单 1 份没有照原样放回去，换成了期满以后的样子：xi" in told
+    assert "公示期已满的名单 1 份没有照原样放回去，换成了期满以后的样子：xi" in output
     assert shown_in(published / "www/current") == []
     assert "金额,全部,550.00" in served(published, DATA)
     assert "全部相符" in verified(published)
@@ -219,7 +219,7 @@ def test_rollback_skips_identical_publications(published: Path):
     for _time in range(6):
         put_out(published)
 
-    said = put_back(published)
+    output = put_back(published)
 
-    assert "已退回到第 1 次公开的网站（日志第 9 条）" in said
+    assert "已退回到第 1 次公开的网站（日志第 9 条）" in output
     assert "修三组路灯和水管" not in served(published, "xi/finance/2026-02/index.html")

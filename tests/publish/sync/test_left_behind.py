@@ -17,13 +17,13 @@ from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
 
 @pytest.fixture
 def clone(tmp_path: Path) -> Repo:
-    made = Repo(tmp_path / "county")
-    append(made.root / "site_config/county.yaml", SETTINGS)
-    append(made.root / ".gitignore", "/content_private/\n*-09.csv\n~$*\n")
-    append(made.root / AUGUST, "账")
-    made.git("config", "status.showUntrackedFiles", "no")
-    made.commit()
-    return made
+    repo = Repo(tmp_path / "county")
+    append(repo.root / "site_config/county.yaml", SETTINGS)
+    append(repo.root / ".gitignore", "/content_private/\n*-09.csv\n~$*\n")
+    append(repo.root / AUGUST, "账")
+    repo.git("config", "status.showUntrackedFiles", "no")
+    repo.commit()
+    return repo
 
 
 def told(clone: Repo) -> str:
@@ -96,10 +96,10 @@ def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_
     server.destroy()
     assert server.restore("--log", server.kept).returncode == 0
 
-    said = cunwu("doctor", server.store).stdout
+    output = cunwu("doctor", server.store).stdout
 
-    assert "最近一次备份：" in said
-    assert "还没有备份过" not in said
+    assert "最近一次备份：" in output
+    assert "还没有备份过" not in output
 
 
 @pytest.mark.soak

@@ -62,10 +62,10 @@ def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole(turns: int):
     line, draw = first_line(5, 3).line(), random.Random(1)
     items = line.split(b",")
     for _turn in range(turns):
-        one, other = draw.randrange(len(items)), draw.randrange(len(items))
+        first, other = draw.randrange(len(items)), draw.randrange(len(items))
         place = draw.randrange(len(line))
         for damaged in (
-            b",".join([*items[:one], items[other], *items[one:]]),
+            b",".join([*items[:first], items[other], *items[first:]]),
             line[:place] + draw.choice([b"", b" ", b'"', b",", b"}", b"a"]) + line[place + 1 :],
         ):
             whole = read_line(damaged, 0, len(damaged))
@@ -117,7 +117,7 @@ def test_every_fault_is_found_among_more_villages_than_are_held_at_a_time():
         "more.html": PAGE,
     }
 
-    assert [(one.place.file, one.code) for one in verify_site(site.read, site.names())] == [
+    assert [(finding.place.file, finding.code) for finding in verify_site(site.read, site.names())] == [
         ("en/v0003/1/index.html", "site-file-changed"),
         ("v0110/2/index.html.gz", "site-file-changed"),
         ("v0119/manifest.json.gz", "site-file-changed"),
@@ -141,7 +141,10 @@ def test_a_further_village_costs_a_verification_less_than_three_kilobytes():
 
 def commit_packed(root: Path, contents: list[bytes]) -> None:
     """Make a repository with the files content/0, content/1 and so on in one pack, not compressed."""
-    files = (b"M 644 inline content/%d\ndata %d\n%b\n" % (n, len(one), one) for n, one in enumerate(contents))
+    files = (
+        b"M 644 inline content/%d\ndata %d\n%b\n" % (n, len(content), content)
+        for n, content in enumerate(contents)
+    )
     commit = b"".join((b"commit refs/heads/main\ncommitter a <a@b> 1 +0000\ndata 0\n", *files))
     git = ["git", "-C", str(root), "-c", "core.compression=0", "-c", "fastimport.unpackLimit=0"]
     (root / "content").mkdir()

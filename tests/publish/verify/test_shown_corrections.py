@@ -161,8 +161,8 @@ def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCo
     county.edit(REGISTER, "2026-09-18,2026-09-20", "2026-09-08,2026-09-10")
     county.publish()
 
-    (found,) = county.corrections()
-    assert (found["kind"], found["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
+    (correction,) = county.corrections()
+    assert (correction["kind"], correction["changes"][-1]) == ("登记改了", "张贴日：2026-09-20 → 2026-09-10")
 
 
 def test_site_wide_changes_are_not_corrections_of_a_village(county: ShownCounty):
@@ -253,7 +253,7 @@ def test_a_receipt_that_leaves_the_store_is_reported(county: ShownCounty):
         picture.unlink()
     county.publish()
 
-    assert ["显示不出的票据：0 张 → 1 张"] in [found["changes"] for found in county.corrections()]
+    assert ["显示不出的票据：0 张 → 1 张"] in [correction["changes"] for correction in county.corrections()]
 
 
 def test_a_rollback_of_a_look_is_reported_and_verifies(county: ShownCounty):
@@ -309,9 +309,13 @@ def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
 
     county.run("rollback", county.www)
 
-    back = [one for one in county.corrections() if one["kind"] == "退回到以前公开的"]
-    assert [one["commit"] for one in back if one["title"].startswith("2026年8月")][:1] == [""]
-    assert [one["kind"] for one in county.corrections() if one["is_published"]].count("换了期次或名称") == 1
+    back = [correction for correction in county.corrections() if correction["kind"] == "退回到以前公开的"]
+    assert [correction["commit"] for correction in back if correction["title"].startswith("2026年8月")][
+        :1
+    ] == [""]
+    assert [correction["kind"] for correction in county.corrections() if correction["is_published"]].count(
+        "换了期次或名称"
+    ) == 1
 
 
 @pytest.mark.soak
@@ -334,7 +338,7 @@ def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(co
     county.edit(REGISTER, nil, "")
     county.publish()
 
-    changes = [found["changes"] for found in county.corrections()]
+    changes = [correction["changes"] for correction in county.corrections()]
     assert sorted(changes[1:]) == [["原来登记的「本期无」撤下了"], ["各行的先后变了"]]
 
 

@@ -34,8 +34,8 @@ SAID = "高龄津贴共 3 户（人），金额合计 1,650.00 元，人数合�
 LIST = "content_private/dong/xi/subsidy/2025Q4--elderly.csv"
 
 
-def site(said: str = SAID, seal: ListCommitment = SEAL) -> dict[str, bytes]:
-    return {PAGE: f"<p>{said}</p>".encode(), FILE: commitment_text(seal).encode()}
+def site(sentence: str = SAID, seal: ListCommitment = SEAL) -> dict[str, bytes]:
+    return {PAGE: f"<p>{sentence}</p>".encode(), FILE: commitment_text(seal).encode()}
 
 
 def log_of(seal: ListCommitment) -> list[LogEntry]:
@@ -45,8 +45,8 @@ def log_of(seal: ListCommitment) -> list[LogEntry]:
 
 
 def date_mentions_in(files: dict[str, bytes], seal: ListCommitment = SEAL) -> list[tuple[str, str]]:
-    found = verify_commitments(files.get, sorted(files), log_of(seal))
-    return [(finding.place.file, finding.code) for finding in found]
+    findings = verify_commitments(files.get, sorted(files), log_of(seal))
+    return [(finding.place.file, finding.code) for finding in findings]
 
 
 def test_a_page_that_matches_the_commitment_made_during_the_display_verifies():
@@ -67,14 +67,14 @@ def test_a_number_that_only_begins_like_the_committed_one_is_a_finding(old: str,
 
 
 def test_the_next_paragraph_does_not_continue_a_number():
-    said = "金额合计 1,650.00 元，人数合计 1,200 人，entries: 3.</p><p>2026-01-10"
+    sentence = "金额合计 1,650.00 元，人数合计 1,200 人，entries: 3.</p><p>2026-01-10"
 
-    assert date_mentions_in(site(said)) == []
+    assert date_mentions_in(site(sentence)) == []
 
 
 def test_the_total_on_the_card_is_held_to_the_commitment_like_the_sentence():
-    for total, found in (("1,650 元", []), ("¥1,650", []), ("1,560 元", [(PAGE, "seal-page-differs")])):
-        assert date_mentions_in(site(f'{SAID}</p><p class="big">{total}')) == found
+    for total, expected in (("1,650 元", []), ("¥1,650", []), ("1,560 元", [(PAGE, "seal-page-differs")])):
+        assert date_mentions_in(site(f'{SAID}</p><p class="big">{total}')) == expected
 
 
 def test_a_closed_list_without_its_page_says_nothing_of_its_seal():
@@ -138,11 +138,13 @@ def test_a_seal_is_published_as_it_stands_in_the_records_for_the_log_knows_its_h
 def test_a_page_is_held_against_its_seal_in_its_own_language(code: str, tmp_path: Path):
     config = load_config(county_at(tmp_path))
     villages = walk_county(config).villages
-    (resource,) = (found for village in villages for found in PackageReader(config).read_lists(village))
+    (resource,) = (
+        list_resource for village in villages for list_resource in PackageReader(config).read_lists(village)
+    )
     assert resource.commitment is not None
     with use_language(load_language(ROOT, code)):
-        said = totals_sentence(resource, totals_of_closed(resource))
-    files = site(f'<html lang="{code}">{said}', resource.commitment)
+        sentence = totals_sentence(resource, totals_of_closed(resource))
+    files = site(f'<html lang="{code}">{sentence}', resource.commitment)
     language = language_of_page(ROOT, files[PAGE])
 
     assert list(verify_commitments(files.get, sorted(files), [], language)) == []
@@ -152,8 +154,10 @@ def test_a_page_is_held_against_its_seal_in_its_own_language(code: str, tmp_path
 def lists_of(root: Path) -> list[str | None]:
     config = load_config(root)
     reader = PackageReader(config)
-    found = [one for village in walk_county(config).villages for one in verify_lists(reader, village)]
-    return [None if finding is None else f"{finding.place.file} {finding.code}" for finding in found]
+    findings = [
+        finding for village in walk_county(config).villages for finding in verify_lists(reader, village)
+    ]
+    return [None if finding is None else f"{finding.place.file} {finding.code}" for finding in findings]
 
 
 def test_a_list_that_is_still_held_must_be_the_one_that_was_sealed(tmp_path: Path):

@@ -34,14 +34,14 @@ def entries(*states: dict[str, str], back: int = 0) -> list[LogEntry]:
             record=known[back - 1].digest if is_back else "",
         )
         content += entry.line() + b"\n"
-    found = read_log(content)[0]
-    assert state_after(found) == states[back - 1]
-    return found
+    entries = read_log(content)[0]
+    assert state_after(entries) == states[back - 1]
+    return entries
 
 
-def site(*told: tuple[str, str], page: str = "", knows_list: bool = True) -> dict[str, bytes]:
+def site(*replaced: tuple[str, str], page: str = "", knows_list: bool = True) -> dict[str, bytes]:
     """Return a site of one village that tells of these versions."""
-    listed = json.dumps({"replaced": [{"record": path, "sha256": digest} for path, digest in told]})
+    listed = json.dumps({"replaced": [{"record": path, "sha256": digest} for path, digest in replaced]})
     files = {
         "manifest.json": Manifest({}, {"qingshi/manifest.json": START}).content(),
         "qingshi/corrections/index.html": page.encode(),
@@ -70,9 +70,9 @@ def test_a_site_that_was_put_back_need_not_know_of_later_changes():
 
 
 def test_an_older_site_may_name_commits_and_not_say_that_nothing_was_changed():
-    said = site(page="版本 <code>0a1b2c3</code>", knows_list=False)
+    with_version = site(page="版本 <code>0a1b2c3</code>", knows_list=False)
 
-    assert codes(said, CHANGED) == []
+    assert codes(with_version, CHANGED) == []
     assert codes(site(page="暂无更正", knows_list=False), CHANGED) == [
         ("disclosure-log.jsonl", "corrections-denied")
     ]

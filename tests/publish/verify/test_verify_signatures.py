@@ -59,8 +59,8 @@ def signed(entry: LogEntry, key: Path, namespace: str = NAMESPACE, name: str = R
     return LogSignature(entry.number, entry.digest, name, text)
 
 
-def codes(found: Iterator[Finding]) -> list[str]:
-    return [finding.code for finding in found]
+def codes(findings: Iterator[Finding]) -> list[str]:
+    return [finding.code for finding in findings]
 
 
 def file_of(*signatures: LogSignature) -> bytes:
@@ -69,14 +69,14 @@ def file_of(*signatures: LogSignature) -> bytes:
 
 def test_a_signature_that_holds_is_reported_with_the_line_and_the_signer(key: Path, allowed: Path):
     entries = entries_at(NOW, NOW)
-    told: list[str] = []
+    warnings: list[str] = []
 
-    found = codes(
-        verify_signatures(entries, file_of(*(signed(e, key) for e in entries)), allowed, told.append)
+    finding_codes = codes(
+        verify_signatures(entries, file_of(*(signed(e, key) for e in entries)), allowed, warnings.append)
     )
 
-    assert found == []
-    assert told == [f"第 1 条：签名成立（{ROLE}）", f"第 2 条：签名成立（{ROLE}）"]
+    assert finding_codes == []
+    assert warnings == [f"第 1 条：签名成立（{ROLE}）", f"第 2 条：签名成立（{ROLE}）"]
 
 
 def test_a_signature_of_another_line_of_another_purpose_or_cut_short_does_not_hold(key: Path, allowed: Path):
@@ -104,9 +104,9 @@ def test_a_key_that_is_not_listed_is_reported_as_unknown(allowed: Path, tmp_path
 def test_a_listed_key_cannot_sign_in_another_name(key: Path, allowed: Path):
     (entry,) = entries_at(NOW)
 
-    found = codes(verify_signatures([entry], file_of(signed(entry, key, name="县委书记")), allowed))
+    finding_codes = codes(verify_signatures([entry], file_of(signed(entry, key, name="县委书记")), allowed))
 
-    assert found == ["log-signature-broken"]
+    assert finding_codes == ["log-signature-broken"]
 
 
 def test_an_expired_key_is_valid_only_for_earlier_signatures(key: Path, tmp_path: Path):
@@ -114,10 +114,10 @@ def test_an_expired_key_is_valid_only_for_earlier_signatures(key: Path, tmp_path
     ended = (NOW - timedelta(days=10)).strftime("%Y%m%d")
     allowed = allow(tmp_path / "list", ROLE, key, f'{OPTIONS},valid-before="{ended}"')
 
-    found = list(verify_signatures([early, late], file_of(signed(early, key), signed(late, key)), allowed))
+    findings = list(verify_signatures([early, late], file_of(signed(early, key), signed(late, key)), allowed))
 
-    assert [f.code for f in found] == ["log-signature-expired", "log-signature-broken"]
-    assert [f.is_error for f in found] == [False, True]
+    assert [f.code for f in findings] == ["log-signature-expired", "log-signature-broken"]
+    assert [f.is_error for f in findings] == [False, True]
 
 
 @pytest.mark.parametrize(
@@ -125,9 +125,9 @@ def test_an_expired_key_is_valid_only_for_earlier_signatures(key: Path, tmp_path
 )
 def test_a_line_that_is_no_signature_is_named_by_its_number(allowed: Path, key: Path, line: bytes):
     (entry,) = entries_at(NOW)
-    found = list(verify_signatures([entry], file_of(signed(entry, key)) + line + b"\n", allowed))
+    findings = list(verify_signatures([entry], file_of(signed(entry, key)) + line + b"\n", allowed))
 
-    assert [(f.place.file, f.place.line, f.code) for f in found] == [(NAME, 2, "log-signature-line")]
+    assert [(f.place.file, f.place.line, f.code) for f in findings] == [(NAME, 2, "log-signature-line")]
 
 
 def test_a_signature_of_no_line_of_the_log_is_reported(key: Path, allowed: Path):
@@ -144,10 +144,10 @@ def test_a_signature_without_its_log_entry_is_only_a_reminder(key: Path, allowed
         (tmp_path / path).parent.mkdir(exist_ok=True)
         (tmp_path / path).write_bytes(written)
 
-    found = list(verify_signatures([first, second], content, allowed))
+    findings = list(verify_signatures([first, second], content, allowed))
     log = open_log(tmp_path, None)
 
-    assert [(finding.code, finding.is_error) for finding in found] == [("log-signature-early", False)]
+    assert [(finding.code, finding.is_error) for finding in findings] == [("log-signature-early", False)]
     assert log.signatures == file_of(signed(first, key), signed(second, key))
     assert log.timestamps == ()
 
@@ -196,9 +196,9 @@ def test_the_newest_line_alone_must_be_signed_where_the_county_asks_for_it(key: 
 
 def test_a_signature_reads_back_as_it_was_written(key: Path):
     (entry,) = entries_at(NOW)
-    one = signed(entry, key)
+    signature = signed(entry, key)
 
-    assert read_signatures(file_of(one)) == ([one], [])
+    assert read_signatures(file_of(signature)) == ([signature], [])
 
 
 @pytest.fixture(scope="module")
@@ -213,12 +213,13 @@ def stamps_of(authority: Authority, *entries: LogEntry) -> dict[str, bytes]:
 
 def test_a_stamp_of_the_line_by_the_authority_holds_and_its_time_is_reported(authority: Authority):
     entries = entries_at(NOW, NOW)
-    told: list[str] = []
+    warnings: list[str] = []
 
     assert (
-        codes(verify_timestamps(entries, stamps_of(authority, *entries).get, authority.ca, told.append)) == []
+        codes(verify_timestamps(entries, stamps_of(authority, *entries).get, authority.ca, warnings.append))
+        == []
     )
-    assert [text[: len("第 1 条：时间戳成立")] for text in told] == [
+    assert [text[: len("第 1 条：时间戳成立")] for text in warnings] == [
         "第 1 条：时间戳成立",
         "第 2 条：时间戳成立",
     ]
@@ -255,9 +256,9 @@ def test_a_stamp_by_an_authority_that_was_not_given_is_reported_as_unknown(
 
 def test_a_line_that_says_it_is_older_than_its_stamp_is_asked_about(authority: Authority):
     (entry,) = entries_at(NOW - timedelta(days=2))
-    found = list(verify_timestamps([entry], stamps_of(authority, entry).get, authority.ca))
+    findings = list(verify_timestamps([entry], stamps_of(authority, entry).get, authority.ca))
 
-    assert [(f.code, f.is_error) for f in found] == [("log-stamp-late", False)]
+    assert [(f.code, f.is_error) for f in findings] == [("log-stamp-late", False)]
 
 
 def test_an_authority_that_is_away_or_gives_no_stamp_is_one_clear_error(authority: Authority, monkeypatch):

@@ -145,10 +145,10 @@ def test_anything_else_beside_the_log_is_a_stray_file():
 
 
 def test_a_log_of_another_site_is_reported_and_its_own_is_not():
-    own, other = "a" * 64, "b" * 64
-    log = log_of({RECORD: "1" * 64}, site=own)
+    site_digest, other = "a" * 64, "b" * 64
+    log = log_of({RECORD: "1" * 64}, site=site_digest)
 
-    assert [f.code for f in verify_log(log, own)] == []
+    assert [f.code for f in verify_log(log, site_digest)] == []
     assert [f.code for f in verify_log(log, other)] == ["site-not-logged"]
     assert [f.code for f in verify_log(b"", other)] == ["site-not-logged"]
     assert [f.code for f in verify_log(None, other)] == ["log-missing"]
@@ -160,8 +160,8 @@ def test_a_log_that_contradicts_the_manifest_is_reported_by_field(field: str):
     log = log_of({RECORD: "1" * 64}, site="a" * 64)
 
     assert list(verify_log(log, "a" * 64, facts=facts)) == []
-    found = list(verify_log(log, "a" * 64, facts=facts | {field: "2026-11-02"}))
-    assert [(f.place.line, f.place.column, f.code) for f in found] == [(1, field, "log-facts")]
+    findings = list(verify_log(log, "a" * 64, facts=facts | {field: "2026-11-02"}))
+    assert [(f.place.line, f.place.column, f.code) for f in findings] == [(1, field, "log-facts")]
 
 
 def test_faults_of_the_log_are_reported_at_their_lines():
@@ -204,9 +204,9 @@ def test_a_version_that_was_published_and_is_in_no_history_is_a_rewrite():
     entries = entries_of(b"1", b"2")
 
     assert list(verify_versions(entries, history(b"1", b"2", b"3"), {})) == []
-    found = list(verify_versions(entries, history(b"2"), {}))
-    assert [(f.place.file, f.code) for f in found] == [(RECORD, "history-rewritten")]
-    assert "第 1 条" in found[0].message
+    findings = list(verify_versions(entries, history(b"2"), {}))
+    assert [(f.place.file, f.code) for f in findings] == [(RECORD, "history-rewritten")]
+    assert "第 1 条" in findings[0].message
 
 
 def purge(record: str) -> LogEntry:
@@ -256,8 +256,8 @@ def test_a_part_that_has_not_changed_is_not_read_again_and_never_called_right(tm
 
     def looked(*, forgets: bool = False) -> tuple[list[str], int]:
         look = FolderVerifier(folder, VerifyCache(memory, "site", time.time_ns() + RACY_NS, forgets=forgets))
-        found = verify_site(reader_of(folder), files_below(folder), look)
-        return [finding.place.file for finding in found], look.unread
+        findings = verify_site(reader_of(folder), files_below(folder), look)
+        return [finding.place.file for finding in findings], look.unread
 
     assert looked() == ([], 0)
     assert looked() == ([], len(FILES))

@@ -26,7 +26,7 @@ CANDIDATES = """Candidates:
 def test_every_title_names_its_field():
     documents = (item for item in CATALOGUE.latest() if item.is_document)
 
-    for schema in (one for item in documents for one in (item.schema, *item.parts.values())):
+    for schema in (schema for item in documents for schema in (item.schema, *item.parts.values())):
         for field in schema.fields:
             title = field.descriptor["title"]
             for key in (title, title.upper(), title.lower().replace(" ", "_")):
@@ -52,7 +52,7 @@ def test_lists_and_fields_under_their_titles_are_checked(tmp_path: Path):
 
     (election,) = county.book().items["election"]
 
-    assert [one.code for one in election.findings if one.is_error] == ["part-totals"]
+    assert [finding.code for finding in election.findings if finding.is_error] == ["part-totals"]
 
 
 @pytest.mark.parametrize(("edition", "code"), [("2", "extra-unshown"), (READER_EDITION, "gap-short")])
@@ -77,4 +77,4 @@ def test_a_document_is_read_as_when_it_was_first_published(
 
     (election,) = county.book().items["election"]
 
-    assert [one.code for one in election.findings] == [code]
+    assert [finding.code for finding in election.findings] == [code]

@@ -74,7 +74,7 @@ def test_another_spelling_is_sound_and_no_change(tmp_path: Path, path: str, old:
 
 
 @pytest.mark.parametrize(
-    ("path", "old", "new", "found"),
+    ("path", "old", "new", "expected"),
     [
         (ELECTION, "登记选民: 600\n参加投票: 500\n", "", []),
         (ELECTION, ": 500", ": 601", ["4:参加投票:ballots-exceed"]),
@@ -95,9 +95,9 @@ def test_another_spelling_is_sound_and_no_change(tmp_path: Path, path: str, old:
     ],
 )
 def test_what_a_short_record_states_is_checked(
-    tmp_path: Path, path: str, old: str, new: str, found: list[str]
+    tmp_path: Path, path: str, old: str, new: str, expected: list[str]
 ):
-    assert found_in(tmp_path, path, edited(path, old, new)) == found
+    assert found_in(tmp_path, path, edited(path, old, new)) == expected
 
 
 @pytest.mark.parametrize("encoding", ["gb18030", "utf-16", "utf-8-sig"])

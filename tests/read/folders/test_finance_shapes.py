@@ -93,11 +93,19 @@ def books_of(package: Package) -> Books:
 
 
 def figures(package: Package) -> list[tuple[object, ...]]:
-    return [(f.opening, f.income, f.expense, f.closing) for one in package.resources for f in flows_of(one)]
+    return [
+        (f.opening, f.income, f.expense, f.closing)
+        for resource in package.resources
+        for f in flows_of(resource)
+    ]
 
 
 def findings(package: Package) -> list[tuple[int | None, str]]:
-    return [(found.place.line, found.code) for one in (package, *package.resources) for found in one.findings]
+    return [
+        (finding.place.line, finding.code)
+        for holder in (package, *package.resources)
+        for finding in holder.findings
+    ]
 
 
 @pytest.mark.parametrize("text", [*WITH_BALANCES, *WITHOUT], ids=range(len(WITH_BALANCES + WITHOUT)))
@@ -169,5 +177,5 @@ def test_a_statement_s_totals_are_held_against_ledgers_that_cover_its_days(read,
     statement = f"项目,收入,支出;{lines}"
     whole = read(_06=JUNE, H2=statement, Q3=QUARTER, Q4="日期,摘要,收入,支出")
 
-    assert [one.facts["side"] for one in statement_reminders(books_of(whole))] == sides
+    assert [reminder.facts["side"] for reminder in statement_reminders(books_of(whole))] == sides
     assert not list(statement_reminders(books_of(read(_06=JUNE, H2=statement, Q3=QUARTER))))

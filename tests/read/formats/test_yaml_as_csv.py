@@ -54,7 +54,7 @@ def cell_of(field: Field, number: int, period: Period, item: DisclosureItem) -> 
 
 def table_of(item: DisclosureItem, period: Period, rng: random.Random) -> list[list[str]]:
     """Return a header and rows from the schema's examples, perhaps with an odd cell or with a person."""
-    fields = [one for one in item.schema.fields if not one.is_optional or rng.random() < 0.2]
+    fields = [field for field in item.schema.fields if not field.is_optional or rng.random() < 0.2]
     names = english_columns(item.schema) if rng.random() < 0.3 else {}
     header = [names.get(field.name, field.name) for field in fields]
     rows = [[cell_of(field, number, period, item) for field in fields] for number in range(1, 4)]
@@ -100,7 +100,9 @@ def write_tables(as_csv: Repo, as_yaml: Repo, rng: random.Random) -> set[str]:
 def readings(root: Path) -> Iterator[tuple[object, ...]]:
     """Yield the findings, and the rows of each table with the figures that were derived from them."""
     verdict = verdict_on(root)
-    yield from sorted((stem(one.place.file), one.code, one.place.column or "") for one in verdict.findings)
+    yield from sorted(
+        (stem(finding.place.file), finding.code, finding.place.column or "") for finding in verdict.findings
+    )
     for village in verdict.checked_villages.values():
         for resource in village.package.resources:
             table = resource.table

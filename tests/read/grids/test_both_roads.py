@@ -27,7 +27,7 @@ def codes(record) -> set[str]:
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
 def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
     assert [
-        seed for seed, one in sheets(kind, words, 8, count) if verdict(one, record_of(one)) == WRONG
+        seed for seed, sheet in sheets(kind, words, 8, count) if verdict(sheet, record_of(sheet)) == WRONG
     ] == []
 
 
@@ -35,28 +35,34 @@ def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
 @WORDS
 @pytest.mark.parametrize("count", with_soak((20, 400), 400))
 def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str, words, count: int):
-    mistaken = [(seed, one) for seed, one in sheets(kind, words, 6, count, "mistake") if one.is_mistaken]
+    mistaken = [
+        (seed, sheet) for seed, sheet in sheets(kind, words, 6, count, "mistake") if sheet.is_mistaken
+    ]
 
     assert len(mistaken) > count / 5
-    for seed, one in mistaken:
-        record = record_of(one)
+    for seed, sheet in mistaken:
+        record = record_of(sheet)
         # Under an unknown word, a sum in a note may be anything: the clerk is told that it was not checked.
         is_told = words is UNHEARD and any(finding.code == "line-unread" for finding in record.findings)
-        assert verdict(one, record) in ((STOPPED, RIGHT) if is_told else (STOPPED,)), seed
+        assert verdict(sheet, record) in ((STOPPED, RIGHT) if is_told else (STOPPED,)), seed
 
 
 @pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
 def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(count: int):
-    taken = [one for _seed, one in sheets("ledger", USUAL, 3, count) if imported(one, is_csv=True) == RIGHT]
-    records = [(one, record_of(one)) for one in taken]
+    taken = [
+        sheet for _seed, sheet in sheets("ledger", USUAL, 3, count) if imported(sheet, is_csv=True) == RIGHT
+    ]
+    records = [(sheet, record_of(sheet)) for sheet in taken]
 
     assert len(records) > 0.8 * count
-    assert sum(verdict(one, record) == RIGHT for one, record in records) >= 0.95 * len(records)
+    assert sum(verdict(sheet, record) == RIGHT for sheet, record in records) >= 0.95 * len(records)
 
 
 @pytest.mark.soak
 def test_one_honest_ledger_in_a_hundred_at_most_is_asked_whether_a_row_is_an_entry():
-    asked = [seed for seed, one in sheets("ledger", USUAL, 3, 3000) if "row-doubt" in codes(record_of(one))]
+    asked = [
+        seed for seed, sheet in sheets("ledger", USUAL, 3, 3000) if "row-doubt" in codes(record_of(sheet))
+    ]
 
     assert len(asked) <= 30
 

@@ -56,7 +56,9 @@ def read(text: str) -> Resource:
 
 
 def figures_of(ledger: Resource) -> dict[object, tuple[object, ...]]:
-    return {one.series[1]: (one.opening, one.income, one.expense, one.closing) for one in flows_of(ledger)}
+    return {
+        flow.series[1]: (flow.opening, flow.income, flow.expense, flow.closing) for flow in flows_of(ledger)
+    }
 
 
 def with_totals(*totals: int) -> str:
@@ -135,7 +137,7 @@ MISTAKES = {
 def test_each_account_keeps_its_own_entries_and_balance(text: str):
     ledger = read(text)
 
-    assert [one.message for one in ledger.findings] == []
+    assert [finding.message for finding in ledger.findings] == []
     assert figures_of(ledger) == {"现金": (2150, 0, 930, 4220), "银行": (96000, 20000, 11500, 101500)}
     assert len(ledger.table) == 7
 
@@ -176,7 +178,11 @@ def imported(config: CountyConfig, text: str, name: str = "柳树村2026年8月�
 
 
 def import_errors(report: ImportReport) -> list[tuple[str, str]]:
-    return [(one.cell, one.finding.code) for _file, one in report.all_findings() if one.finding.is_error]
+    return [
+        (cell_finding.cell, cell_finding.finding.code)
+        for _file, cell_finding in report.all_findings()
+        if cell_finding.finding.is_error
+    ]
 
 
 IMPORTED = {

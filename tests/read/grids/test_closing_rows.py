@@ -22,8 +22,10 @@ CLOSINGS = {"bank": 4700, "cash": 310, "group": 1870}
 
 def wrong_totals(content: str) -> list[tuple[int | None, float]]:
     """Return the line of each wrong closing row, and the balance that the rows give."""
-    findings = (one for one in committed(content).findings if one.code == "total-wrong")
-    return [(one.place.line, float(str(one.facts["computed"]).replace(",", ""))) for one in findings]
+    findings = (finding for finding in committed(content).findings if finding.code == "total-wrong")
+    return [
+        (finding.place.line, float(str(finding.facts["computed"]).replace(",", ""))) for finding in findings
+    ]
 
 
 @pytest.mark.parametrize(("book", "line"), [("bank", 4), ("cash", 7), ("group", 10)])

@@ -56,9 +56,14 @@ def test_a_closing_row_called_income_is_not_an_entry(last):
 def test_a_debit_is_asked_about_in_the_file_s_own_word():
     sheet = b"date,description,amount,type\n2026-10-03,Paint,10,DR\n2026-10-04,Hall,70,CR\n"
 
-    findings = [one.finding for _file, one in put(("石桥村2026年10月财务收支.csv", sheet)).all_findings()]
+    findings = [
+        cell_finding.finding
+        for _file, cell_finding in put(("石桥村2026年10月财务收支.csv", sheet)).all_findings()
+    ]
 
-    assert [one.facts["heading"] for one in findings if one.code == "sheet-debit-unknown"] == ["DR"]
+    assert [finding.facts["heading"] for finding in findings if finding.code == "sheet-debit-unknown"] == [
+        "DR"
+    ]
 
 
 @pytest.mark.parametrize("column", ["remarks", "table"])
@@ -67,4 +72,4 @@ def test_only_rows_that_are_equal_in_the_file_are_duplicates(column):
 
     record = committed(ledger(*rows, last=column))
 
-    assert [one.place.line for one in record.findings if one.code == "repeated"] == [5]
+    assert [finding.place.line for finding in record.findings if finding.code == "repeated"] == [5]

@@ -33,7 +33,7 @@ def by_commit(text: str) -> list[Entry]:
 
 def by_import(text: str) -> list[Entry]:
     (table,) = put(("凭证.csv", text.encode())).placed
-    return [(one.cells["账户"], one.category, int(one.net_amount)) for one in table.draft.records]
+    return [(record.cells["账户"], record.category, int(record.net_amount)) for record in table.draft.records]
 
 
 WORKFLOWS = pytest.mark.parametrize("read", [by_commit, by_import])
@@ -122,7 +122,9 @@ def test_a_voucher_that_does_not_balance_gets_the_same_finding_in_both_workflows
     text = register("银行存款,900,", "经营收入,,800")
     (at_commit,) = committed(text).findings
     (at_import,) = (
-        one.finding for _file, one in put(("凭证.csv", text.encode())).all_findings() if one.finding.is_error
+        cell_finding.finding
+        for _file, cell_finding in put(("凭证.csv", text.encode())).all_findings()
+        if cell_finding.finding.is_error
     )
 
     assert (at_commit.code, at_commit.place.line) == ("sheet-vouchers", 3)
@@ -137,7 +139,10 @@ def test_a_published_register_stays_online_with_a_note_if_a_voucher_does_not_bal
     shown = read_as_shown(text.encode(), record.path, TableReader(record.item.schema), record.village)
 
     assert shown is not None
-    assert (list(shown[0].amounts("收入")), [one.code for one in shown[1]]) == ([900], ["shown-error"])
+    assert (list(shown[0].amounts("收入")), [finding.code for finding in shown[1]]) == (
+        [900],
+        ["shown-error"],
+    )
 
 
 def test_a_journal_whose_entries_happen_to_cancel_is_not_a_register():

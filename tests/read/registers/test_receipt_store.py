@@ -48,9 +48,9 @@ def test_every_changed_byte_is_noticed(tmp_path: Path):
     for position in (0, 2, len(PICTURE) // 2, len(PICTURE) - 1):
         changed = bytearray(PICTURE)
         changed[position] ^= 1
-        found = look_up(folder_with(tmp_path, bytes(changed)), DIGEST)
-        assert found.is_changed
-        assert not found.is_sound
+        stored = look_up(folder_with(tmp_path, bytes(changed)), DIGEST)
+        assert stored.is_changed
+        assert not stored.is_sound
 
 
 def test_a_file_of_another_kind_is_no_picture_though_its_digest_be_right(tmp_path: Path):

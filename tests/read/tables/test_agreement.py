@@ -95,7 +95,7 @@ def differences(field: Field, cells: list[str], *, is_key: bool = False) -> list
     theirs = stock(schema, columns)
     if theirs is None:
         return []
-    found = []
+    mismatches = []
     all_ours = ours(schema, columns)
     # Of a cell that our own rules refuse nobody asks whether another repeats it.
     after_refusal = None in all_ours
@@ -111,8 +111,8 @@ def differences(field: Field, cells: list[str], *, is_key: bool = False) -> list
         elif "without key" in their[0]:
             expected = (frozenset({"required"}), None)
         if our != expected or type(our[1]) is not type(expected[1]):
-            found.append((cell, our, expected))
-    return found
+            mismatches.append((cell, our, expected))
+    return mismatches
 
 
 def _once(verdict: Verdict) -> Verdict:

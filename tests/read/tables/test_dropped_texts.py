@@ -26,7 +26,9 @@ Drops = Callable[[str, str, bytes], bool]
 def drops(tmp_path_factory: pytest.TempPathFactory) -> Drops:
     config = load_config(county_at(tmp_path_factory.mktemp("county")))
     reader = PackageReader(config)
-    package = reader.read_package(next(one for one in walk_county(config).villages if one.slug == "xi"))
+    package = reader.read_package(
+        next(village for village in walk_county(config).villages if village.slug == "xi")
+    )
     return lambda item, old, new: drops_a_text(
         reader.read_version(package.of_item(item)[-1], old.encode()), new
     )

@@ -137,7 +137,7 @@ def test_a_receipt_and_its_fee_share_a_row_if_the_balance_agrees(
 def test_an_accepted_currency_serves_the_other_headings_too(yuan: CountyConfig):
     months = ledgers(yuan, IN_KRONER, NOVEMBER, saved=first_proposal(yuan, IN_KRONER))
 
-    assert [(unit_of(one), errors(one)) for one in months] == [("DKK", []), ("DKK", [])]
+    assert [(unit_of(month), errors(month)) for month in months] == [("DKK", []), ("DKK", [])]
 
 
 def test_the_currency_in_a_first_ledger_s_title_is_proposed(yuan: CountyConfig):

@@ -28,7 +28,7 @@ def read(text: str) -> tuple[Table, list[Finding]]:
 
 
 def codes(text: str) -> list[tuple[int | None, str | None, str]]:
-    return [(found.place.line, found.place.column, found.code) for found in read(text)[1]]
+    return [(finding.place.line, finding.place.column, finding.code) for finding in read(text)[1]]
 
 
 def test_an_absent_column_reads_as_empty():

@@ -38,11 +38,11 @@ def read(text: str) -> tuple[Table, list[Finding]]:
     return read_csv(text.encode(), "a.csv", TableReader(SCHEMA))
 
 
-def same(one: Table, other: Table) -> bool:
+def same(table: Table, other: Table) -> bool:
     """Return whether two tables hold the same cells, as texts and as values, on the same lines."""
-    pairs = [(one.values, other.values), (one.texts, other.texts)]
+    pairs = [(table.values, other.values), (table.texts, other.texts)]
     alike = all({k: list(v) for k, v in a.items()} == {k: list(v) for k, v in b.items()} for a, b in pairs)
-    return alike and list(one.lines) == list(other.lines)
+    return alike and list(table.lines) == list(other.lines)
 
 
 @given(
@@ -64,7 +64,7 @@ def test_a_table_is_the_same_whether_or_not_a_cell_stands_in_quotes(header: str,
 def test_a_table_with_more_rows_than_are_read_is_refused_in_quotes_or_not():
     rows = "".join(f"{number},,\n" for number in range(ROW_LIMIT))
 
-    found = [read(f"{header}\n{rows}")[1] for header in (HEADER, '"号",日期,金额')]
+    results = [read(f"{header}\n{rows}")[1] for header in (HEADER, '"号",日期,金额')]
 
-    assert [[finding.code for finding in findings] for findings in found] == [["rows-too-many"]] * 2
+    assert [[finding.code for finding in findings] for findings in results] == [["rows-too-many"]] * 2
     assert not read(f"{HEADER}\n{rows.partition(chr(10))[2]}")[1]

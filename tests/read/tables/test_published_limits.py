@@ -42,8 +42,8 @@ def test_a_published_document_stays_with_a_note(name: str, file: str, text: str,
 
     _head, parts, notes = read_published_document(*arguments)
 
-    assert [one.code for one in read_document(*arguments)[2]] == [code]
-    assert [one.code for one in notes] == ["shown-error"]
+    assert [finding.code for finding in read_document(*arguments)[2]] == [code]
+    assert [note.code for note in notes] == ["shown-error"]
     assert max(map(len, parts.values())) == rows
 
 
@@ -53,8 +53,8 @@ def test_a_published_ledger_stays_with_a_note():
 
     table, notes = read_as_shown(content, "2026-08.csv", reader, None)
 
-    assert [one.code for one in read_csv(content, "2026-08.csv", reader)[1]] == ["columns-too-many"]
-    assert [one.code for one in notes] == ["shown-error"]
+    assert [finding.code for finding in read_csv(content, "2026-08.csv", reader)[1]] == ["columns-too-many"]
+    assert [note.code for note in notes] == ["shown-error"]
     assert table.keys(("摘要", "收入")) == [("收摊位费", 300)]
 
 
@@ -65,4 +65,6 @@ def test_a_workbook_has_the_same_limit_of_filled_columns(filled: int, codes: lis
     content = io.BytesIO()
     workbook.save(content)
 
-    assert [one.finding.code for one in open_workbook(content.getvalue(), "表.xlsx")[1]] == codes
+    assert [
+        cell_finding.finding.code for cell_finding in open_workbook(content.getvalue(), "表.xlsx")[1]
+    ] == codes

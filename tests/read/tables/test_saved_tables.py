@@ -30,8 +30,8 @@ ROWS = "2026-10-01,上月结转,5000,\n2026-10-08,收承包费,800,\n2026-10-20,
 
 @cache
 def tables() -> dict[str, Resource]:
-    resources = (one for package in sample_packages()[1] for one in package.resources)
-    return {one.item.name: one for one in resources if 0 < len(one.table) < 200}
+    resources = (resource for package in sample_packages()[1] for resource in package.resources)
+    return {resource.item.name: resource for resource in resources if 0 < len(resource.table) < 200}
 
 
 def mixes(random: Random) -> list[tuple[str, ...]]:
@@ -52,20 +52,20 @@ def values_of(table) -> dict[str, list]:
     "item", with_soak(TABLE_ITEMS, *set(TABLE_ITEMS) - {"finance", "subsidy", "election"})
 )
 def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
-    one, random = tables()[item], Random(item)
-    clean, schema = (chinese_sample() / one.path).read_bytes(), one.item.schema
-    reader, subject = TableReader(schema), parse_record_path(one.path, sample_config())
+    resource, random = tables()[item], Random(item)
+    clean, schema = (chinese_sample() / resource.path).read_bytes(), resource.item.schema
+    reader, subject = TableReader(schema), parse_record_path(resource.path, sample_config())
     for ways in mixes(random):
-        content = saved(clean, schema, f"{one.village.name}{one.title}", ways, random)
+        content = saved(clean, schema, f"{resource.village.name}{resource.title}", ways, random)
 
-        table, findings = read_csv(content, one.path, reader, one.village)
+        table, findings = read_csv(content, resource.path, reader, resource.village)
 
         assert findings == [], ways
-        assert values_of(table) == values_of(one.table), ways
+        assert values_of(table) == values_of(resource.table), ways
         assert not compare_versions(clean, content, subject), ways
-        assert not one.item.is_private or one.commitment.binds(table, one.salt), ways
-        fixed = read_csv(canonical_csv(content, schema, one.path), one.path, reader)[0]
-        assert (values_of(fixed), fixed.written) == (values_of(one.table), None), ways
+        assert not resource.item.is_private or resource.commitment.binds(table, resource.salt), ways
+        fixed = read_csv(canonical_csv(content, schema, resource.path), resource.path, reader)[0]
+        assert (values_of(fixed), fixed.written) == (values_of(resource.table), None), ways
 
 
 def test_a_register_saved_in_any_way_has_the_same_lines():
@@ -206,15 +206,19 @@ def test_the_clerk_is_warned_once_that_a_note_under_a_ledger_is_left_out(note: s
 
 
 def test_a_seal_does_not_hold_for_a_resaved_list_with_another_name():
-    one = tables()["subsidy"]
-    content = (ROOT / one.path).read_bytes().replace(one.table.column("户主")[0].encode(), "某某甲".encode())
-
-    table, _findings = read_csv(
-        saved(content, one.item.schema, "", WAYS, Random(1)), "", TableReader(one.item.schema)
+    resource = tables()["subsidy"]
+    content = (
+        (ROOT / resource.path)
+        .read_bytes()
+        .replace(resource.table.column("户主")[0].encode(), "某某甲".encode())
     )
 
-    assert len(table) == len(one.table)
-    assert not one.commitment.binds(table, one.salt)
+    table, _findings = read_csv(
+        saved(content, resource.item.schema, "", WAYS, Random(1)), "", TableReader(resource.item.schema)
+    )
+
+    assert len(table) == len(resource.table)
+    assert not resource.commitment.binds(table, resource.salt)
 
 
 @pytest.mark.parametrize(

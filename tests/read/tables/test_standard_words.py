@@ -61,7 +61,7 @@ def test_candidates_for_the_chair_cannot_have_more_votes_than_voters(county: Sma
 
     (election,) = county.book().items["election"]
 
-    assert [one.code for one in election.findings if one.is_error] == ["ballots-ceiling"]
+    assert [finding.code for finding in election.findings if finding.is_error] == ["ballots-ceiling"]
 
 
 def test_a_published_election_with_too_many_votes_stays_online_with_a_note(county: SmallCounty):
@@ -72,8 +72,8 @@ def test_a_published_election_with_too_many_votes_stays_online_with_a_note(count
     checked = check_village(replace(package, shown=package.resources), book.config, AS_OF)
 
     (election,) = checked.package.resources
-    assert "shown-error" in [one.code for one in election.findings]
-    assert [one.code for one in election.findings if one.is_error] == []
+    assert "shown-error" in [finding.code for finding in election.findings]
+    assert [finding.code for finding in election.findings if finding.is_error] == []
 
 
 def test_the_home_page_names_the_chair_in_the_village_s_word(county: SmallCounty):
@@ -107,7 +107,7 @@ def test_recognising_a_category_changes_nothing_that_the_log_compares(county: Sm
 
     book = county.book()
 
-    assert [one.code for one in book.items["finance"][0].findings] == ["required-when"]
+    assert [finding.code for finding in book.items["finance"][0].findings] == ["required-when"]
     assert aspects.of(book) == unknown
 
 
@@ -121,7 +121,7 @@ def test_a_category_on_the_wrong_side_is_reported_but_not_logged(county: SmallCo
 
     book = county.book()
 
-    assert [one.code for one in book.items["finance"][0].findings] == ["category-side"]
+    assert [finding.code for finding in book.items["finance"][0].findings] == ["category-side"]
     assert aspects.of(book) == unknown
 
 

@@ -33,7 +33,7 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
 
 
 @pytest.mark.parametrize(
-    ("text", "found"),
+    ("text", "expected"),
     [
         ("号,日期,金额\n1,2026-07-01,三千\n", [(2, "金额", "cell-type")]),
         ("号,日期,金额\n1,2026-07-01,3000\n2,7 月 2 日,\n", [(3, "日期", "cell-type")]),
@@ -65,8 +65,8 @@ def read(text: str, schema: TableSchema = LEDGER, *, hides_values: bool = False)
         ("号/日期/金额\n1//\n", [(1, None, "header-absent")]),
     ],
 )
-def test_an_error_is_found_at_its_row_and_column(text: str, found: list[tuple[object, ...]]):
-    assert sorted(map(str, read(text))) == sorted(map(str, found))
+def test_an_error_is_found_at_its_row_and_column(text: str, expected: list[tuple[object, ...]]):
+    assert sorted(map(str, read(text))) == sorted(map(str, expected))
 
 
 def test_a_repeated_key_names_the_first_row_that_has_it():
@@ -149,6 +149,6 @@ def test_a_table_without_findings_passes_stock_frictionless(
 
 
 def test_a_text_that_an_office_program_damaged_is_reported_and_kept():
-    found = read("号,日期,金额\n3月1日,,5\n#REF!,,6\n记-003,,7\n")
+    reading = read("号,日期,金额\n3月1日,,5\n#REF!,,6\n记-003,,7\n")
 
-    assert found == [(2, "号", "cell-turned-date"), (3, "号", "cell-formula-error")]
+    assert reading == [(2, "号", "cell-turned-date"), (3, "号", "cell-formula-error")]

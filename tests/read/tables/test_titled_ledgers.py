@@ -98,7 +98,7 @@ def test_an_opening_balance_identifies_the_book_that_is_continued(tmp_path: Path
 def test_an_opening_balance_that_fits_no_book_is_a_question(tmp_path: Path):
     county = county_with(tmp_path, {"2026-10": CASH_AND_BANK, "2026-11": november_from(4321)})
 
-    assert [one.code for one in last_ledger(county).errors] == ["book-unnamed"]
+    assert [error.code for error in last_ledger(county).errors] == ["book-unnamed"]
 
 
 def test_a_published_file_keeps_its_unnamed_book(tmp_path: Path):
@@ -114,7 +114,7 @@ def test_the_same_title_continues_a_published_book(tmp_path: Path, november: str
     ledger = last_ledger(county_with(tmp_path, files, ("2026-10",)))
 
     assert list(closings(ledger).values()) == [5380]
-    assert not [one for one in ledger.findings if one.code.startswith("balance")]
+    assert not [finding for finding in ledger.findings if finding.code.startswith("balance")]
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_the_same_title_continues_a_published_book(tmp_path: Path, november: str
     ids=["budget", "plan with other columns", "name of the file", "association", "labelled owner"],
 )
 def test_a_table_that_is_not_the_villages_ledger_is_refused(tmp_path: Path, name: str, text: str, code: str):
-    assert [one.code for one in last_ledger(county_with(tmp_path, {name: text})).errors] == [code]
+    assert [error.code for error in last_ledger(county_with(tmp_path, {name: text})).errors] == [code]
 
 
 @pytest.mark.parametrize("title", ["高新区大庙镇收支明细", "收支明细\n代理单位：云溪会计服务公司"])
@@ -145,7 +145,7 @@ def test_a_village_that_is_named_in_pinyin_is_known_by_its_chinese_name(
     settings = tmp_path / FOLDER / "village.yaml"
     settings.write_text(settings.read_text("utf-8").replace("柳河村", "Liuhe Village"), "utf-8")
 
-    assert [one.code for one in last_ledger(county).errors] == codes
+    assert [error.code for error in last_ledger(county).errors] == codes
 
 
 def test_a_budget_in_the_form_of_a_statement_is_refused(tmp_path: Path):
@@ -155,7 +155,7 @@ def test_a_budget_in_the_form_of_a_statement_is_refused(tmp_path: Path):
     )
 
     (statement,) = county.book(TODAY).checked_village.package.resources
-    assert [one.code for one in statement.errors] == ["sheet-other-book"]
+    assert [error.code for error in statement.errors] == ["sheet-other-book"]
 
 
 def test_a_published_budget_keeps_its_page_and_leaves_the_home_page(tmp_path: Path):
@@ -192,17 +192,17 @@ def test_a_published_deposit_with_its_interest_stays_online_with_a_note(tmp_path
     ledger = last_ledger(county_with(tmp_path, {"2026-10": "\n".join(rows) + "\n"}, ("2026-10",)))
 
     assert not ledger.is_held_back
-    assert [one.code for one in ledger.findings] == [NOTE]
+    assert [finding.code for finding in ledger.findings] == [NOTE]
 
 
 def test_an_auditor_is_not_told_that_a_published_budget_is_withheld(tmp_path: Path):
     village = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).book(TODAY)
     books = Books(village.checked_village.package, village.config, TODAY)
 
-    found = repr(village_flags(books))
+    flags_text = repr(village_flags(books))
 
-    assert "不计入村里的结余和收支，没有比对" in found
-    assert "暂不公开" not in found
+    assert "不计入村里的结余和收支，没有比对" in flags_text
+    assert "暂不公开" not in flags_text
 
 
 def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):
@@ -232,7 +232,7 @@ def test_a_chinese_title_is_not_compared_with_a_translated_name(tmp_path: Path):
 def test_only_a_title_that_names_another_village_is_refused(tmp_path: Path, title: str, codes: list[str]):
     county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
 
-    assert [one.code for one in last_ledger(county).errors] == codes
+    assert [error.code for error in last_ledger(county).errors] == codes
 
 
 def test_a_committed_quarter_opens_on_its_first_day_with_the_balance_at_its_foot(tmp_path: Path):
@@ -256,7 +256,7 @@ def test_a_new_file_in_canonical_form_is_asked_about_a_late_opening(tmp_path: Pa
     )
     county = county_with(tmp_path, {"2026-10": CANONICAL_OCTOBER, "2026-11": november}, published)
 
-    assert [one.code for one in last_ledger(county).errors] == codes
+    assert [error.code for error in last_ledger(county).errors] == codes
 
 
 def test_an_end_mark_is_not_an_entry_of_a_file_in_canonical_form(tmp_path: Path):

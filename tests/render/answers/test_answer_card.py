@@ -31,14 +31,14 @@ def card(theme: Path, answer: Answer, *, lead: bool = True) -> str:
 
 def test_an_answer_has_its_figure_rounded_and_exact_and_its_lines_as_bars(tmp_path: Path):
     html = card(tmp_path, DEBT)
-    found = Parsed(html)
+    page = Parsed(html)
 
-    assert found.texts("p")[:3] == ["13.8 万元", "137,850 元 到9月30日", "村里欠 137,850 元。"]
-    assert found.texts("li") == ["<信用社> 100,000 元", "建筑队 37,850 元"]
-    assert found.values("width") == ["100%", "37%"]
+    assert page.texts("p")[:3] == ["13.8 万元", "137,850 元 到9月30日", "村里欠 137,850 元。"]
+    assert page.texts("li") == ["<信用社> 100,000 元", "建筑队 37,850 元"]
+    assert page.values("width") == ["100%", "37%"]
     assert "said" not in html
     assert "said" in card(tmp_path, DEBT, lead=False)
-    assert found.unbalanced == []
+    assert page.unbalanced == []
 
 
 @pytest.mark.parametrize("values", [(0, 0), (5, -3), (5, None)])

@@ -49,7 +49,7 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
 
 
 @pytest.mark.parametrize(
-    ("answer", "rows", "said"),
+    ("answer", "rows", "expected"),
     [
         ("", "一组,,1,,,\n二组,,2,,,\n", "集体供水共 2 条。"),
         (SUM, "一组,,0.5283,,,\n", "共 0.5283 万元。"),
@@ -65,8 +65,8 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
         (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "表中信息不全，无法确定。有 1 行没有写「状态」。"),
     ],
 )
-def test_a_sentence_is_said_only_as_far_as_the_cells_prove_it(county, answer: str, rows: str, said: str):
-    assert wells(county, answer, {"09": rows}).with_details == f"2026年9月，{said}"
+def test_a_sentence_is_said_only_as_far_as_the_cells_prove_it(county, answer: str, rows: str, expected: str):
+    assert wells(county, answer, {"09": rows}).with_details == f"2026年9月，{expected}"
 
 
 def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
@@ -78,13 +78,13 @@ def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
     assert answer.remarks == ("2026年3月 集体供水待更正，未计入。",)
 
 
-@pytest.mark.parametrize(("before", "said"), [("08", "水费比上一期少 2 万元。"), ("07", "")])
-def test_a_period_is_compared_only_with_the_one_just_before(county, before: str, said: str):
+@pytest.mark.parametrize(("before", "expected"), [("08", "水费比上一期少 2 万元。"), ("07", "")])
+def test_a_period_is_compared_only_with_the_one_just_before(county, before: str, expected: str):
     rule = '{say: "共 {水费:sum}。", also: [{say: "水费{水费:change}。"}]}'
 
     answer = wells(county, rule, {before: "一组,,3,,,\n", "09": "一组,,1,,,\n"})
 
-    assert answer.with_details == f"2026年9月，共 1 万元。{said}"
+    assert answer.with_details == f"2026年9月，共 1 万元。{expected}"
 
 
 def test_an_answer_says_that_a_later_period_is_held_back(county):
@@ -195,7 +195,9 @@ def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: Smal
     assert year_answers(book, 2026)[0].with_details.endswith("和2025年同期比，收入一样，支出多 30 元。")
     assert year_answers(book, 2025)[0].with_details == "2025年全年，收入 0 元，支出 1,200 元。"
     assert year_answers(book, 2024) == ()
-    assert [one.value for one in village_answers(book) if "去年村里花了多少钱" in one.asked] == [1200]
+    assert [answer.value for answer in village_answers(book) if "去年村里花了多少钱" in answer.asked] == [
+        1200
+    ]
 
 
 def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallCounty):

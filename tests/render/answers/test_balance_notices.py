@@ -35,7 +35,7 @@ def places(village: VillageData) -> dict[str, str]:
     notices = {
         "county": account_cells(summary).notices,
         "township": village_card(summary).cautions,
-        "search": next(one for one in village_answers(village) if one.name == "balance").remarks,
+        "search": next(answer for answer in village_answers(village) if answer.name == "balance").remarks,
     }
     pages = {url: text_of(site, url) for url in ("", "finance/", "year/")}
     return pages | {place: "".join(texts).replace(" ", "") for place, texts in notices.items()}
@@ -88,6 +88,6 @@ def test_the_county_does_not_count_books_with_a_gap_as_complete(county: SmallCou
     put_months(county, "2026-07", "2026-09")
     villages = [summary_of(county.book()), packed(slug="b", year=2026, balance=["5", "元", "2026-09-30", {}])]
 
-    table = village_table([], villages, {one.slug: account_cells(one) for one in villages}, {})
+    table = village_table([], villages, {village.slug: account_cells(village) for village in villages}, {})
 
     assert table.progress == "共 2 个，2 个的账目已公开到9月30日（其中 1 个不全）"

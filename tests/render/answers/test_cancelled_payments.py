@@ -39,7 +39,7 @@ def test_a_payment_reversed_without_a_category_is_not_the_largest(county: SmallC
 
     home = text_of(county.site(), "")
 
-    assert [one.amount for one in summary.largest.values()] == [3200]
+    assert [entry.amount for entry in summary.largest.values()] == [3200]
     assert "修水渠" in home
     assert "错记水渠" not in home
 
@@ -47,13 +47,13 @@ def test_a_payment_reversed_without_a_category_is_not_the_largest(county: SmallC
 def test_a_reversal_cancels_the_equal_payment_that_has_its_own_word(county: SmallCounty):
     village = july(county, ("修渠", "杂项甲", 800), ("修路", "杂项乙", 800), ("冲销", "杂项甲", -800))
 
-    assert [one.label for one in standing(listed(village))] == ["修路"]
+    assert [entry.label for entry in standing(listed(village))] == ["修路"]
 
 
 def test_a_reversal_that_fits_two_payments_singles_out_neither(county: SmallCounty):
     village = july(county, ("修渠", "杂项甲", 800), ("修路", "杂项乙", 800), ("冲销", "", -800))
 
-    assert [one.marked(one.label) for one in standing(listed(village))] == ["修渠", "修路"]
+    assert [entry.marked(entry.label) for entry in standing(listed(village))] == ["修渠", "修路"]
 
 
 def test_an_uncertain_reversal_is_mentioned_if_no_equal_payment_is_left(county: SmallCounty):
@@ -93,9 +93,9 @@ def test_pages_and_flags_agree_about_what_was_cancelled(county: SmallCounty):
         checked = village.checked_village
         flagged = Books(checked.package, village.config, checked.as_of).ledger.net_entries
 
-        for_flags = {(one.row.resource.path, one.row.index) for one in flagged if not one.amount}
-        removed = {one.place for one in listed(village) if one.is_reversed}
-        uncertain = {one.place for one in listed(village) if one.unplaced}
+        for_flags = {(flag.row.resource.path, flag.row.index) for flag in flagged if not flag.amount}
+        removed = {entry.place for entry in listed(village) if entry.is_reversed}
+        uncertain = {entry.place for entry in listed(village) if entry.unplaced}
 
         assert for_flags
         assert removed | uncertain == for_flags

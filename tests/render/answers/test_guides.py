@@ -108,9 +108,9 @@ def test_an_approval_before_its_notice_or_on_farmland_without_conversion_is_foun
         + "002,一组,田某乙,新建,,90,90,农用地,,2026-08-20,2026-08-24,2026-09-03,2026-10-09,\n",
     )
 
-    found = {(f.place.line, f.code) for f in county.book().checked_village.findings}
+    findings = {(f.place.line, f.code) for f in county.book().checked_village.findings}
 
-    assert {(2, "date-order"), (3, "required-when")} <= found
+    assert {(2, "date-order"), (3, "required-when")} <= findings
 
 
 def test_search_is_offered_the_approvals_and_the_guides(books):

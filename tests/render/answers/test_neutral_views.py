@@ -104,5 +104,5 @@ def test_answers_have_neutral_figures_only_under_the_key_neutral(county: SmallCo
     assert "出账 14,200 元" in month["sentence"]
     assert "figure" in month["neutral"][0].keys() - month.keys()
     assert "出账 14,200 元" in month["neutral"][0]["sentence"]
-    replacements = [one["sentence"] for entry in entries for one in entry.get("neutral", ())]
+    replacements = [neutral["sentence"] for entry in entries for neutral in entry.get("neutral", ())]
     assert any("归还借款一共出账 11,000 元" in sentence for sentence in replacements)

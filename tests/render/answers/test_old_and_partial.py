@@ -29,7 +29,9 @@ def test_a_notice_that_is_over_says_so_wherever_it_is_offered(county: SmallCount
     answer, index = answers(county, "notice")["notice"], file_at(county.site(), "search/0.json").decode()
 
     for text in (answer.span, answer.with_details, index[index.index(f"notice/{posted}/") :]):
-        assert [one for one in ("往年的通知", "已过截止日") if one in text] == ([words] if words else [])
+        assert [notice for notice in ("往年的通知", "已过截止日") if notice in text] == (
+            [words] if words else []
+        )
 
 
 def test_a_supplementary_list_s_headline_is_of_that_list_alone(county: SmallCounty):
@@ -78,18 +80,18 @@ def test_a_year_that_cannot_be_compared_tells_what_last_year_s_books_have(county
     county.put("finance/2025-12.csv", LEDGER + opening + "002,2025-12-02,,纸,村集体,银行,办公费,,300,,\n")
     county.put("finance/2026-01.csv", LEDGER + "001,2026-01-02,,笔,村集体,银行,办公费,,100,,\n")
 
-    said = year_answers(county.book(), 2026)[0].uncompared
+    remark = year_answers(county.book(), 2026)[0].uncompared
 
-    assert "可比。2025年12月，收入 0 元，支出 300 元。" in said
+    assert "可比。2025年12月，收入 0 元，支出 300 元。" in remark
 
 
 @pytest.mark.parametrize(("as_of", "is_said"), [(date(2026, 9, 2), False), (date(2026, 10, 20), True)])
 def test_a_balance_says_that_a_later_ledger_is_overdue(county: SmallCounty, as_of: date, is_said: bool):
     county.put("finance/2026-07.csv", LEDGER + "001,2026-07-01,,期初,村集体,银行,期初,,,900,\n")
 
-    said = item_answers(county.book(as_of), "finance")[0].in_short
+    sentence = item_answers(county.book(as_of), "finance")[0].in_short
 
-    assert ("2026年8月的还没有公开" in said) is is_said
+    assert ("2026年8月的还没有公开" in sentence) is is_said
 
 
 def test_the_year_s_bill_takes_no_debts_of_a_quarter_to_come(county: SmallCounty):

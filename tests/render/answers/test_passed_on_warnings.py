@@ -23,16 +23,16 @@ MEETING = """\
 
 
 @pytest.mark.parametrize(
-    ("vote", "said"),
+    ("vote", "expected"),
     [
         (("村民代表会议", 40, 12, 10, 2), "应到 40 人，实到 12 人，记录未显示三分之二以上到会"),
         (("成员代表大会", 60, 45, 30, 15), "应到 60 人，同意 30 人，记录未显示全体成员三分之二以上同意"),
     ],
 )
-def test_a_vote_that_falls_short_says_so_with_its_answer(county: SmallCounty, vote, said):
+def test_a_vote_that_falls_short_says_so_with_its_answer(county: SmallCounty, vote, expected):
     county.put("meeting/2026-09-01.yaml", MEETING.format(*vote))
 
-    assert said in answers(county, "meeting")["summary"].in_short
+    assert expected in answers(county, "meeting")["summary"].in_short
 
 
 def test_a_post_of_one_season_is_not_made_into_a_year_and_the_total_names_it(county: SmallCounty):
@@ -41,11 +41,11 @@ def test_a_post_of_one_season_is_not_made_into_a_year_and_the_total_names_it(cou
     put(county, "cadre_pay/2026Q2", head)
     put(county, "cadre_pay/2026Q3", head, "B2,村委会,防火员,1,900,月,3,2700,,")
 
-    said = answers(county, "cadre_pay")
+    by_name = answers(county, "cadre_pay")
 
-    assert "10,800" not in said["post/防火员"].with_details
-    assert "24,000" in said["post/书记"].with_details
-    assert "书记、防火员" in said["salaries"].with_details
+    assert "10,800" not in by_name["post/防火员"].with_details
+    assert "24,000" in by_name["post/书记"].with_details
+    assert "书记、防火员" in by_name["salaries"].with_details
 
 
 def test_an_earlier_list_answers_what_the_newest_lacks_only_while_on_display(county: SmallCounty):
@@ -58,11 +58,11 @@ def test_an_earlier_list_answers_what_the_newest_lacks_only_while_on_display(cou
     )
 
     def told(day: int) -> list[str]:
-        found = village_answers(county.book(date(2026, 10, day)))
+        all_answers = village_answers(county.book(date(2026, 10, day)))
         return [
-            one.with_details
-            for one in found
-            if "低保有 1 户" in one.with_details and one.end == date(2026, 10, 10)
+            answer.with_details
+            for answer in all_answers
+            if "低保有 1 户" in answer.with_details and answer.end == date(2026, 10, 10)
         ]
 
     assert told(20)

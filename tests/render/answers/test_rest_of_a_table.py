@@ -36,11 +36,11 @@ def test_a_scheme_of_several_rows_gives_each_rate_with_whom_it_is_for(county: Sm
     county.write("content/_county/subsidy_standard/2026.csv", table)
 
     book = open_village(load_config(county.root), "county", date(2026, 10, 1))
-    said = {one.name: one.with_details for one in item_answers(book, "subsidy_standard")}
+    sentences = {answer.name: answer.with_details for answer in item_answers(book, "subsidy_standard")}
 
-    assert said["graded_scheme/种粮补贴"].endswith("种粮农户：每亩 100 元。种双季稻的另加：每亩 20 元。")
-    assert "「农机补贴」有 7 条，请逐条看原表" in said["graded_scheme/农机补贴"]
-    assert "农机补贴按户算，各条标准 1 元起。" in said["graded_scheme/农机补贴"]
+    assert sentences["graded_scheme/种粮补贴"].endswith("种粮农户：每亩 100 元。种双季稻的另加：每亩 20 元。")
+    assert "「农机补贴」有 7 条，请逐条看原表" in sentences["graded_scheme/农机补贴"]
+    assert "农机补贴按户算，各条标准 1 元起。" in sentences["graded_scheme/农机补贴"]
 
 
 def test_different_rates_are_told_with_what_each_is_for(county: SmallCounty):
@@ -84,7 +84,7 @@ def test_a_sum_of_money_names_the_money_that_has_another_unit(county: SmallCount
         "JZ-02,2026-07-09,资金,倒房补助,县里,户,0,4,4,0,20000,修房,,,\n",
     )
 
-    said = answers(county, "relief_funds")["summary"].in_short
+    sentence = answers(county, "relief_funds")["summary"].in_short
 
-    assert "资金收到 3 万元" in said
-    assert "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in said
+    assert "资金收到 3 万元" in sentence
+    assert "另有「倒房补助」（折合金额 20,000 元）不是按元记的" in sentence

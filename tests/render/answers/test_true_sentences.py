@@ -38,11 +38,11 @@ def test_a_group_s_plan_does_not_stand_for_the_village_s(county: SmallCounty):
 def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
     put(county, "cadre_pay/2026Q3", "B1,村委会,会计,1,2000,月,3,6000,,", "B2,村集体,会计,1,2000,月,3,6000,,")
 
-    said = answers(county, "cadre_pay")
+    by_name = answers(county, "cadre_pay")
 
-    assert [(line.value, line.note) for line in said["pay"].lines] == [(12_000, "")]
-    assert "post/会计" not in said
-    assert said["post_in_rows/会计"].with_details.startswith(
+    assert [(line.value, line.note) for line in by_name["pay"].lines] == [(12_000, "")]
+    assert "post/会计" not in by_name
+    assert by_name["post_in_rows/会计"].with_details.startswith(
         "2026年第三季度，会计的报酬有 2 项，共领 12,000 元。"
     )
 
@@ -68,16 +68,16 @@ def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
 
 
 @pytest.mark.parametrize(
-    ("amount", "said"),
+    ("amount", "expected"),
     [("700", "一共欠别人9.1万元"), ("七百", "（村集体）·这一期有2张表，这里只算其中一张。")],
 )
-def test_a_period_s_tables_are_added_up_or_the_part_is_called_a_part(county: SmallCounty, amount, said):
+def test_a_period_s_tables_are_added_up_or_the_part_is_called_a_part(county: SmallCounty, amount, expected):
     county.put("finance/2026-09.csv", LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,5,\n")
     put(county, "debts/2026Q3--jiti", "Z1,村集体,借款,信用社,修路贷款,90000,0,0,90000,,")
     put(county, "debts/2026Q3--weihui", f"Z1,村委会,应付款,文印店,打印费,700,0,0,{amount},,")
     site = county.site()
 
-    assert said in text_of(site, "")
+    assert expected in text_of(site, "")
     for url in ("debts/", "year/"):
         assert ("90,700" if amount == "700" else "只算其中一张") in text_of(site, url)
     assert "只算其中一张" in page_at(site, "debts/2026Q3--jiti/").description
@@ -95,14 +95,14 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     )
     put(county, "land_compensation/2026-09-10", f"D1,村集体,{second},土地补偿费,1,,40,0,40,0,2,,成员大会,,,")
 
-    said = answers(county, "land_compensation")
+    by_name = answers(county, "land_compensation")
 
-    lead = next(iter(said.values()))
+    lead = next(iter(by_name.values()))
     assert lead.value is None
     assert "640" not in lead.in_short
     assert "不相加" in lead.with_details
     assert [line.figure for line in lead.lines] == ["600 元", "40 元"]
-    assert said["kind/土地补偿费"].remarks == ("2026年另有 1 次记录，未计入。",)
+    assert by_name["kind/土地补偿费"].remarks == ("2026年另有 1 次记录，未计入。",)
 
 
 def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallCounty):
@@ -111,10 +111,10 @@ def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallC
     county.put_private("welfare_list/2026-10-15.csv", head + rows)
     county.register("welfare_list,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
 
-    said = answers(county, "welfare_list")["dibao"].in_short
+    sentence = answers(county, "welfare_list")["dibao"].in_short
 
-    assert "合计 1,730 元" in said
-    assert "每月" not in said
+    assert "合计 1,730 元" in sentence
+    assert "每月" not in sentence
 
 
 def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):
@@ -123,9 +123,9 @@ def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):
     put(county, "cadre_pay/2026Q2", *monthly, "B3,村委会,党支部书记绩效奖,1,7000,年,1,7000,,")
     put(county, "cadre_pay/2026Q3", *monthly)
 
-    said = {one.name: one.in_short for one in village_answers(county.book())}
+    sentences = {answer.name: answer.in_short for answer in village_answers(county.book())}
 
-    assert said["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
+    assert sentences["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
 
 
 def test_a_new_book_is_named_where_it_changes_a_figure(county: SmallCounty):
@@ -150,14 +150,14 @@ def test_a_new_book_is_named_where_it_changes_a_figure(county: SmallCounty):
 
 
 @pytest.mark.parametrize(
-    ("other", "said"),
+    ("other", "expected"),
     [
         ("村集体,银行", "不算中途并入或没有再列的账，比2026年6月30日少1,000元"),
         ("村委会,现金", "中途有账并入或没有再列，前后不好比"),
     ],
 )
 def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
-    county: SmallCounty, other, said
+    county: SmallCounty, other, expected
 ):
     kept = LEDGER + "001,2026-{0}-01,,上月结转,村委会,银行,上月结转,,,10000,\n"
     both = kept + f"002,2026-{{0}}-01,,上月结转,{other},上月结转,,,20000,\n"
@@ -171,7 +171,7 @@ def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
         "finance/2026-09.csv", kept.format("09") + "002,2026-09-05,,转出,村委会,银行,内部转账,,1000,9000,\n"
     )
 
-    assert said in text_of(county.site(), "finance/")
+    assert expected in text_of(county.site(), "finance/")
 
 
 def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCounty):
@@ -179,21 +179,21 @@ def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCoun
     put(county, "cadre_pay/2026Q1", monthly, "B2,村委会,书记,1,12000,年,1,12000,,2025年绩效")
     put(county, "cadre_pay/2026Q2", monthly)
 
-    said = answers(county, "cadre_pay")["post/书记"].in_short
+    sentence = answers(county, "cadre_pay")["post/书记"].in_short
 
-    assert "共领 30,000 元" in said
-    assert "不在里面" not in said
+    assert "共领 30,000 元" in sentence
+    assert "不在里面" not in sentence
 
 
 @pytest.mark.parametrize(
-    ("last", "said"),
+    ("last", "expected"),
     [
         ("每月", "80 岁、90 岁，发放时间：每季度末。100 岁，发放时间：每月。"),
         ("", "80 岁、90 岁，发放时间：每季度末。100 岁，「发放时间」没有写。"),
         ("每季度末", "元。发放时间：每季度末。"),
     ],
 )
-def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCounty, last: str, said: str):
+def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCounty, last: str, expected: str):
     tiers = zip((80, 90, 100), ("每季度末", "每季度末", last), strict=True)
     rows = "".join(f"B{age},高龄津贴,{age} 岁,{age},月,县民 1 号,县民政局,{when}\n" for age, when in tiers)
     county.write(
@@ -202,7 +202,7 @@ def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCoun
 
     book = open_village(load_config(county.root), "county", date(2026, 10, 1))
 
-    assert said in item_answers(book, "subsidy_standard")[-1].with_details
+    assert expected in item_answers(book, "subsidy_standard")[-1].with_details
 
 
 def test_a_transfer_between_two_bodies_is_told_in_the_answers_of_both(county: SmallCounty):
@@ -214,7 +214,7 @@ def test_a_transfer_between_two_bodies_is_told_in_the_answers_of_both(county: Sm
     )
     county.put("finance/2026-01.csv", LEDGER + "\n".join(rows) + "\n")
 
-    said = answers(county, "finance")
+    by_name = answers(county, "finance")
 
-    assert "内部转账净转入 200 元" in said["entity_income/村委会"].in_short
-    assert "内部转账净转出 200 元" in said["entity_spending/村集体"].in_short
+    assert "内部转账净转入 200 元" in by_name["entity_income/村委会"].in_short
+    assert "内部转账净转出 200 元" in by_name["entity_spending/村集体"].in_short

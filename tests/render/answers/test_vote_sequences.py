@@ -33,7 +33,7 @@ def hold_vote(random: Random, blank: Election, sitting: dict[int, str]) -> Elect
         candidates.append(
             Candidate(sitting[seat], SEATS[seat], round_name, 60, outcome, bool(outcome), False, 1)
         )
-    posts = [one.post for one in candidates]
+    posts = [candidate.post for candidate in candidates]
     return replace(
         blank,
         kind=random.choice(["", "换届" if is_general else "补选"]),
@@ -44,8 +44,8 @@ def hold_vote(random: Random, blank: Election, sitting: dict[int, str]) -> Elect
 
 
 def unlisted(team: Team, vote: Election) -> list[tuple[Candidate, bool]]:
-    listed = {one.post for one in vote.candidates}
-    return [(one.winner, one.is_current) for one in team.holders if one.winner.post not in listed]
+    listed = {candidate.post for candidate in vote.candidates}
+    return [(holder.winner, holder.is_current) for holder in team.holders if holder.winner.post not in listed]
 
 
 def test_a_vote_changes_only_what_it_shows(county: SmallCounty):
@@ -63,9 +63,9 @@ def test_a_vote_changes_only_what_it_shows(county: SmallCounty):
             votes.append(vote)
             team = team_after(votes)
 
-            current = {one.winner.name for one in team.holders if one.is_current}
-            assert {one.name for one in vote.winners} <= current <= set(sitting.values()), seed
-            assert not {one.winner.name for one in team.former} & set(sitting.values()), seed
+            current = {holder.winner.name for holder in team.holders if holder.is_current}
+            assert {winner.name for winner in vote.winners} <= current <= set(sitting.values()), seed
+            assert not {holder.winner.name for holder in team.former} & set(sitting.values()), seed
             assert unlisted(team, vote) == unlisted(before, vote), seed
 
 
@@ -77,7 +77,7 @@ def renamed(random: Random, vote: Election) -> Election:
     return replace(
         vote,
         seats={(name, posts[post]): count for (name, post), count in vote.seats.items()},
-        candidates=tuple(one._replace(post=posts[one.post]) for one in vote.candidates),
+        candidates=tuple(candidate._replace(post=posts[candidate.post]) for candidate in vote.candidates),
     )
 
 
@@ -92,5 +92,5 @@ def test_nobody_who_was_replaced_is_current_whatever_the_posts_are_called(county
         for _step in range(6):
             votes.append(renamed(random, hold_vote(random, blank, sitting)))
 
-            current = {one.winner.name for one in team_after(votes).holders if one.is_current}
+            current = {holder.winner.name for holder in team_after(votes).holders if holder.is_current}
             assert current <= set(sitting.values()), seed

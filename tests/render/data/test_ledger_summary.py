@@ -81,9 +81,9 @@ def test_over_time_keeps_the_first_opening_and_the_last_closing(books):
     summaries = [book.summaries[r.path] for r in book.items["finance"]]
 
     for account in sum_periods(summaries):
-        own = [a for s in summaries for a in s.accounts if a.entity == account.entity]
-        assert (account.opening, account.closing) == (own[0].opening, own[-1].closing)
-        assert account.income == sum(a.income for a in own)
+        entity_accounts = [a for s in summaries for a in s.accounts if a.entity == account.entity]
+        assert (account.opening, account.closing) == (entity_accounts[0].opening, entity_accounts[-1].closing)
+        assert account.income == sum(a.income for a in entity_accounts)
 
 
 @given(
@@ -97,12 +97,15 @@ def test_over_time_keeps_the_first_opening_and_the_last_closing(books):
 )
 def test_categories_of_one_entity_keep_its_sum_and_take_nothing_from_another(sums):
     for entity in ("村委会", "村集体"):
-        found = by_category(sums, entity)
+        categories = by_category(sums, entity)
 
-        assert sum(value for _name, value in found) == sum(
-            value for each in sums for (owner, _category), value in each.items() if owner == entity
+        assert sum(value for _name, value in categories) == sum(
+            value
+            for period_sums in sums
+            for (owner, _category), value in period_sums.items()
+            if owner == entity
         )
-        assert found == sorted(found, key=lambda entry: (-entry[1], entry[0]))
+        assert categories == sorted(categories, key=lambda entry: (-entry[1], entry[0]))
 
 
 def test_a_held_back_ledger_has_no_summary(county: SmallCounty):

@@ -173,7 +173,7 @@ def test_the_township_page_shows_income_only_if_all_of_it_is_known(county: Small
 def test_only_known_earnings_are_compared_per_household(county: SmallCounty, category, figures):
     county.put("finance/2026Q3.csv", f"{HEADER}{OPENING}2026-08-08,收鱼塘的钱,{category},8000,\n")
 
-    assert [one.figure for one in household_facts(county.book())] == figures
+    assert [fact.figure for fact in household_facts(county.book())] == figures
 
 
 @pytest.mark.parametrize(

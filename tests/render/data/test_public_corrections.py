@@ -74,7 +74,7 @@ def test_a_record_that_is_called_otherwise_is_held_against_what_it_was(public: P
     (public.county.root / SEPTEMBER).unlink()
     public.records.commit("2026-10-11")
 
-    assert [one.kind for one in public.entries()] == ["moved", "changed"]
+    assert [entry.kind for entry in public.entries()] == ["moved", "changed"]
     assert "原来公开在「2026年9月 财务收支」" in public.list()
     assert "办公用品 → 打印纸" in public.list()
 
@@ -106,8 +106,8 @@ def test_a_village_that_is_gone_with_its_folder_is_reported_its_township(public:
         history = read_timeline(public.county.root / "content", "content").split_by_folder(
             ["yunxi/_township"], "content"
         )
-        told = public_versions(with_log(history, public.config)["yunxi/_township"].logged)
-        assert {versions[0].path for versions in told.values()} == {SEPTEMBER}
+        versions = public_versions(with_log(history, public.config)["yunxi/_township"].logged)
+        assert {versions[0].path for versions in versions.values()} == {SEPTEMBER}
         public.publish("2026-10-10")
 
 
@@ -127,9 +127,9 @@ def test_a_correction_keeps_its_day_and_hash_when_history_is_rewritten(public: P
     public.records.git("checkout", "--quiet", "--orphan", "new")
     public.records.commit("2026-10-10", "全部")
 
-    (found,) = public.entries()
-    assert found.before is not None
-    assert f"2026年10月9日公开，校验值 {found.before.digest[:8]}" in public.list()
+    (correction,) = public.entries()
+    assert correction.before is not None
+    assert f"2026年10月9日公开，校验值 {correction.before.digest[:8]}" in public.list()
 
 
 def test_a_commit_that_was_never_published_is_no_correction(public: Public):

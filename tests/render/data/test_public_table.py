@@ -156,15 +156,15 @@ def test_a_forgotten_list_looks_as_it_did_when_its_display_had_ended(county: Sma
 
 
 def test_a_relief_list_taken_down_tells_neither_surname_nor_group(books):
-    found = [
+    lists = [
         r
         for r in books["qingshi"].checked_village.package.of_item("welfare_list")
         if r.period.text == "2026-07-06"
     ]
     book = books["qingshi"]
 
-    assert found[0].path not in book.tables
-    assert book.closed[found[0].path].rows == len(found[0].table)
+    assert lists[0].path not in book.tables
+    assert book.closed[lists[0].path].rows == len(lists[0].table)
 
 
 def test_a_deleted_list_still_shows_its_rate_and_group_totals(county: SmallCounty):

@@ -99,9 +99,9 @@ def test_a_village_that_is_not_there_makes_the_data_package_invalid(formats: Pat
     villages = copy / "villages.csv"
     villages.write_text(villages.read_text(encoding="utf-8").replace("qingshi,", "gone,"), encoding="utf-8")
 
-    found = frictionless.validate(str(copy / "datapackage.json")).flatten(["type"])
+    errors = frictionless.validate(str(copy / "datapackage.json")).flatten(["type"])
 
-    assert {row[0] for row in found} == {"foreign-key"}
+    assert {row[0] for row in errors} == {"foreign-key"}
 
 
 def test_every_table_that_is_there_is_explained(formats: Path):
@@ -214,12 +214,12 @@ def test_parquet_keeps_decimals_exact(tmp_path: Path, formats: Path):
 
 
 def test_each_query_finds_its_cases_in_the_sample(formats: Path):
-    found = {
+    rows_by_query = {
         query.stem: [" | ".join(map(str, row)) for row in ask(formats / "sqlite", query.read_text("utf-8"))]
         for query in (formats / "sqlite").glob("*.sql")
     }
 
-    assert found == {
+    assert rows_by_query == {
         "late_corrections": [
             "梅岭村 | 2026年7月 财务收支 | 2026-08-11 | 2026-08-26 | 2026-09-02 | 22 | 报账员 | "
             "村民问起后核对，有 2500 公斤脆李的货款没有入账"
@@ -245,9 +245,9 @@ def test_a_subsidy_list_is_exported_as_its_count_and_total(formats: Path):
             amounts = [Decimal(row["金额"]) for row in csv.DictReader(file)]
         expected.append((len(amounts), float(sum(amounts))))
 
-    found = ask(formats / "sqlite", "SELECT recipients, amount FROM subsidy_lists WHERE village = 'qingshi'")
+    rows = ask(formats / "sqlite", "SELECT recipients, amount FROM subsidy_lists WHERE village = 'qingshi'")
 
-    assert set(found) >= set(expected) != set()
+    assert set(rows) >= set(expected) != set()
 
 
 def test_several_workers_write_the_same_export_as_one(formats: Path, tmp_path: Path):

@@ -134,9 +134,9 @@ def test_a_withdrawn_row_keeps_its_id_and_figures(exports: Path):
     ((row_id,),) = ask(exports / "third", "SELECT row_id FROM ledger WHERE description = '修路砂石'")
     question = f"SELECT old_number, new_number FROM changes WHERE row_id = '{row_id}' AND field = '支出'"
 
-    found = ask(exports / "withdrawn", f"{question} ORDER BY version")
+    rows = ask(exports / "withdrawn", f"{question} ORDER BY version")
 
-    assert found == [(18400, 14300), (14300, 13400), (13400, None)]
+    assert rows == [(18400, 14300), (14300, 13400), (13400, None)]
 
 
 def test_a_withdrawn_record_s_free_text_is_not_exported(exports: Path):

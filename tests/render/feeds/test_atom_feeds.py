@@ -141,12 +141,14 @@ def test_ids_of_the_county_s_feed_are_those_of_the_villages(
     import json
 
     titles = json.loads(file_at(sites["shiqiao"], "search/titles.json"))
-    own = {e.findtext(f"{ATOM}id") for file in feeds_of(sites["shiqiao"]) for e in held_to_the_rules(file)}
+    entry_ids = {
+        e.findtext(f"{ATOM}id") for file in feeds_of(sites["shiqiao"]) for e in held_to_the_rules(file)
+    }
     feed = county_feed(config, newest_posted([("shiqiao", titles)]))
     county = {entry.findtext(f"{ATOM}id") for entry in held_to_the_rules(feed)}
 
     assert county
-    assert county <= own
+    assert county <= entry_ids
 
 
 def test_a_feed_names_no_server_but_the_county_s_own(sites: dict[str, Site]):

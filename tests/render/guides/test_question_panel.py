@@ -30,8 +30,8 @@ def put_ledger(county: SmallCounty) -> None:
 
 def replies_on(county: SmallCounty, *rows: str, page: str = "finance/2026-09/") -> list[str]:
     county.put("petitions/2026.csv", PETITIONS + "".join(rows))
-    found = Parsed(page_at(county.site(), page).content)
-    return [href for href in found.values("href") if "petitions/" in href]
+    parsed = Parsed(page_at(county.site(), page).content)
+    return [href for href in parsed.values("href") if "petitions/" in href]
 
 
 @pytest.mark.soak
@@ -40,11 +40,11 @@ def test_every_item_and_period_page_says_its_reference_and_whom_to_call(books, s
         pages = {page.url: page.content for page in sites[name].pages}
         for resource in book.checked_village.package.resources:
             content = pages[book.resource_url(resource)]
-            found = Parsed(content)
+            page = Parsed(content)
             reference = f"{name}-{resource.item.name}-{resource.stem}".replace("_", "-").replace("--", "-")
-            assert found.values("data-ask") == [reference]
-            assert reference in found.texts("strong")
-            assert [href for href in found.values("href") if href.startswith("tel:")]
+            assert page.values("data-ask") == [reference]
+            assert reference in page.texts("strong")
+            assert [href for href in page.values("href") if href.startswith("tel:")]
         for item in book.shown_items():
             reference = f"{name}-{item.name}".replace("_", "-")
             assert Parsed(pages[book.item_url(item.name)]).values("data-ask") == [reference]
@@ -64,10 +64,10 @@ def test_a_short_message_is_ready_to_send_where_the_county_takes_them(county: Sm
         path.read_text(encoding="utf-8").partition("\nasking:")[0] + "\nasking: {sms: 000-12345678}\n",
         encoding="utf-8",
     )
-    found = Parsed(page_at(county.site(), "finance/2026-09/").content)
+    page = Parsed(page_at(county.site(), "finance/2026-09/").content)
 
-    assert "sms:00012345678?body=%E9%97%AE%20liuhe-finance-2026-09%20" in found.values("href")
-    assert [href for href in found.values("href") if href.startswith("mailto:")] == []
+    assert "sms:00012345678?body=%E9%97%AE%20liuhe-finance-2026-09%20" in page.values("href")
+    assert [href for href in page.values("href") if href.startswith("mailto:")] == []
 
 
 def test_a_row_has_the_address_that_its_number_says(sites):
@@ -131,11 +131,11 @@ def test_groups_of_a_list_of_persons_lead_to_their_first_rows(county: SmallCount
     county.register(
         "补贴发放,2026Q3--elderly,1,公开,民政专干,村务监督委员会,2026-10-12,2026-10-14,2026-10-29,公开栏,"
     )
-    found = Parsed(page_at(county.site(), "subsidy/2026Q3--elderly/").content)
+    page = Parsed(page_at(county.site(), "subsidy/2026Q3--elderly/").content)
 
-    assert found.values("data-group") == ["一组", "二组"]
-    assert {"#n001", "#n002"} <= set(found.values("href"))
-    assert "二组小计 2 笔" in found.text
+    assert page.values("data-group") == ["一组", "二组"]
+    assert {"#n001", "#n002"} <= set(page.values("href"))
+    assert "二组小计 2 笔" in page.text
 
 
 def test_a_list_that_is_closed_has_no_groups(sites):
@@ -143,10 +143,10 @@ def test_a_list_that_is_closed_has_no_groups(sites):
 
 
 def test_a_ledger_is_looked_at_by_whose_money_it_is(sites):
-    found = Parsed(page_at(sites["qingshi"], "finance/2026-09/").content)
+    page = Parsed(page_at(sites["qingshi"], "finance/2026-09/").content)
 
-    assert found.values("data-owner") == ["村委会", "村集体", "村民小组"]
-    assert "看谁的钱" in found.text
+    assert page.values("data-owner") == ["村委会", "村集体", "村民小组"]
+    assert "看谁的钱" in page.text
 
 
 def test_without_a_number_no_page_tells_to_call_and_the_tab_leads_to_an_explanation(county: SmallCounty):

@@ -48,9 +48,9 @@ def test_no_style_sheet_or_script_names_another_site(root: Path, settings: Setti
 
 def test_a_file_of_the_county_takes_the_place_of_ours(root: Path, settings: Settings, tmp_path: Path):
     shutil.copy(root / "mkdocs.yml", tmp_path)
-    own = tmp_path / "site_config/theme/assets/cunwu.css"
-    own.parent.mkdir(parents=True)
-    own.write_bytes(b"body{}")
+    custom_sheet = tmp_path / "site_config/theme/assets/cunwu.css"
+    custom_sheet.parent.mkdir(parents=True)
+    custom_sheet.write_bytes(b"body{}")
 
     styles = [
         file for file in theme_files(tmp_path, settings) if "cunwu" in file.path and file.path.endswith("css")
@@ -70,9 +70,9 @@ def test_a_credit_is_published_and_a_remark_for_developers_is_not(root: Path, se
 
 def test_the_built_in_styles_come_before_a_replaced_sheet(root: Path, settings: Settings, tmp_path: Path):
     shutil.copy(root / "mkdocs.yml", tmp_path)
-    own = tmp_path / "site_config/theme/assets/cunwu.css"
-    own.parent.mkdir(parents=True)
-    own.write_bytes(b"body{}")
+    custom_sheet = tmp_path / "site_config/theme/assets/cunwu.css"
+    custom_sheet.parent.mkdir(parents=True)
+    custom_sheet.write_bytes(b"body{}")
 
     *_others, base, custom = (file for file in theme_files(tmp_path, settings) if file.path.endswith(".css"))
 

@@ -47,10 +47,10 @@ def test_a_code_is_what_segno_draws(page: Page, addresses: list[str], monkeypatc
     monkeypatch.setattr(
         segno.encoder, "write_padding_bits", lambda bits, version, length: bits.extend([0] * (-length % 8))
     )
-    found = page.evaluate("all => all.map(window.cunwuCode.matrix)", addresses)
+    matrices = page.evaluate("all => all.map(window.cunwuCode.matrix)", addresses)
 
-    assert [a for a, rows in zip(addresses, found, strict=True) if rows != drawn_by_segno(a)] == []
-    assert {len(rows) for rows in found} == {4 * version + 17 for version in range(1, 11)}
+    assert [a for a, rows in zip(addresses, matrices, strict=True) if rows != drawn_by_segno(a)] == []
+    assert {len(rows) for rows in matrices} == {4 * version + 17 for version in range(1, 11)}
 
 
 @pytest.mark.soak

@@ -32,14 +32,14 @@ def html_of(text: str, *extensions: str) -> str:
 
 
 def attributes_in(html: str) -> dict[str, str | None]:
-    found: dict[str, str | None] = {}
+    attributes: dict[str, str | None] = {}
 
     class Parser(HTMLParser):
         def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
-            found.update(attrs)
+            attributes.update(attrs)
 
     Parser().feed(html)
-    return found
+    return attributes
 
 
 @pytest.mark.parametrize("name", OPTIONAL)
@@ -79,9 +79,9 @@ def test_an_attribute_list_keeps_only_attributes_that_run_and_load_nothing():
         '![Map](map.png){ width=300 onerror="go()" ONLOAD=go src=b.png srcset=c.png style="top:0" data-x=1 }'
     )
 
-    found = attributes_in(html_of(text, "attr_list"))
+    attributes = attributes_in(html_of(text, "attr_list"))
 
-    assert found == {"alt": "Map", "src": "map.png", "width": "300", "tabindex": "0"}
+    assert attributes == {"alt": "Map", "src": "map.png", "width": "300", "tabindex": "0"}
 
 
 @pytest.mark.parametrize("extensions", [("attr_list",), OPTIONAL])

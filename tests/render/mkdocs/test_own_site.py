@@ -92,10 +92,10 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     built = build(county)
     site = pages_of(county / "site")
 
-    told = mkdocs(county, "build")
+    output = mkdocs(county, "build")
 
     assert pages_of(county / "build/mkdocs") == site
-    assert (built.stderr.count("plugins: search"), told.count("plugins: search")) == (1, 1)
+    assert (built.stderr.count("plugins: search"), output.count("plugins: search")) == (1, 1)
     assert (county / "build/mkdocs/.well-known/proof").read_text("utf-8") == "token"
     assert "docs/notes.md" in built.stderr
     assert "找不到" not in built.stderr
@@ -108,15 +108,15 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
     assert "&copy; 县农业农村局" in village
     assert re.search(r'<img [^>]*src="../logo\.\w+\.svg"', village)
     assert "<h1" in site["about/index.html"].decode().partition("本站由农经科主办")[0]
-    (ours,), (own,) = (
+    (ours,), (custom,) = (
         [name for name in site if re.match(rf"{stem}\.\w+\.css", name)]
         for stem in ("assets/cunwu", "css/own")
     )
     assert b"--deep:#4051b5" in site[ours]
     pages = [f"{top}{url}/index.html" for url in ("xi", "about", "帮助/问题")]
-    assert dead_links(site, own, *pages) == set()
+    assert dead_links(site, custom, *pages) == set()
     assert not [name for name in site if "notes" in name]
-    assert dead_links(tree(county / "site-audit"), "index.html", own) == set()
+    assert dead_links(tree(county / "site-audit"), "index.html", custom) == set()
 
 
 def decision(mark: dict[str, str] | None = None, pages: int = 1) -> bytes:

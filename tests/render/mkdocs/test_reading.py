@@ -29,14 +29,14 @@ def fed(village: Site) -> Site:
 
 
 def test_a_page_names_the_feed_of_its_village_and_that_of_its_item(shell: PageRenderer, fed: Site):
-    found = {page.url: _FEED.findall(shell.render(fed, page)) for page in fed.pages}
+    feeds = {page.url: _FEED.findall(shell.render(fed, page)) for page in fed.pages}
 
-    assert found["qingshi/"] == [("青石村 · 村务公开", "./feed.xml")]
-    assert found["qingshi/finance/2026-03/"] == [
+    assert feeds["qingshi/"] == [("青石村 · 村务公开", "./feed.xml")]
+    assert feeds["qingshi/finance/2026-03/"] == [
         ("青石村 · 村务公开", "../../feed.xml"),
         ("只看这一项", "../../finance/feed.xml"),
     ]
-    assert found["qingshi/rules/"] == [("青石村 · 村务公开", "../feed.xml")]
+    assert feeds["qingshi/rules/"] == [("青石村 · 村务公开", "../feed.xml")]
 
 
 def test_the_quick_way_gives_the_same_as_the_long_one_with_feeds(shell: PageRenderer, fed: Site):
@@ -54,11 +54,11 @@ def test_a_page_tells_other_programs_its_title_and_what_it_says(
 ):
     page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
     page = village.pages[3]
-    found = dict(_META.findall(page_renderer.render(village, page)))
+    meta = dict(_META.findall(page_renderer.render(village, page)))
 
-    assert unescape(found["og:title"]) == unescape(found["og:description"]) == NASTY
-    assert found["og:url"] == "https://cunwu.example.cn/gongkai/qingshi/finance/2026-03/"
-    assert found["og:image"] == "https://cunwu.example.cn/gongkai/assets/share.png"
+    assert unescape(meta["og:title"]) == unescape(meta["og:description"]) == NASTY
+    assert meta["og:url"] == "https://cunwu.example.cn/gongkai/qingshi/finance/2026-03/"
+    assert meta["og:image"] == "https://cunwu.example.cn/gongkai/assets/share.png"
 
 
 def test_a_page_with_persons_tells_other_programs_nothing(shell: PageRenderer, village: Site):

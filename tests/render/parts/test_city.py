@@ -65,7 +65,7 @@ def titles_of(summary: VillageSummary) -> dict[str, Any]:
 
 def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
     marks = dict.fromkeys(MARKS)
-    names = [f"{one}{other}村" for one, other in islice(permutations(marks, 2), villages)]
+    names = [f"{first}{other}村" for first, other in islice(permutations(marks, 2), villages)]
     count = -(-villages // per_township)
     townships = tuple(
         Township(f"t{n:03}", f"{names[n][:2]}镇" if n else "城关镇", f"9999{n // 25:02}{100 + n % 25}000")
@@ -75,8 +75,8 @@ def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
     summaries = [office("county", "示范市", "county", "")]
     for place, township in enumerate(townships):
         summaries.append(office(township.folder, township.name, "township", township.folder))
-        own = range(place * per_township, min(villages, (place + 1) * per_township))
-        summaries += [made_up_summary(number, names[number], township.folder) for number in own]
+        numbers = range(place * per_township, min(villages, (place + 1) * per_township))
+        summaries += [made_up_summary(number, names[number], township.folder) for number in numbers]
     titles = {summary.slug: titles_of(summary) for summary in summaries}
     portal = portal_site(config, townships, summaries, RENDERER, titles)
     board = draw_audit(townships, summaries, AS_OF, RENDERER, {"finance": "财务收支"})
@@ -90,22 +90,22 @@ def city(config: Any) -> City:
 
 def targets(site: Site, url: str) -> set[str]:
     """Return where the links of a page lead, as addresses below the output folder."""
-    found = Parsed(page_at(site, url).content).values("href")
-    ways = (join(url, href.partition("#")[0]) for href in found if not href.startswith(("tel:", "#")))
+    links = Parsed(page_at(site, url).content).values("href")
+    ways = (join(url, href.partition("#")[0]) for href in links if not href.startswith(("tel:", "#")))
     return {"" if normpath(way) == "." else f"{normpath(way)}/" for way in ways}
 
 
 @pytest.mark.soak
 def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city: City):
     pages = [*city.portal.pages, *city.board.pages]
-    found = [file for file in city.portal.files if file.path.startswith("search/")]
+    search_files = [file for file in city.portal.files if file.path.startswith("search/")]
     raw = {page.url: len(page.content.encode()) for page in pages}
     packed = {page.url: len(gzip.compress(page.content.encode(), 6)) for page in pages}
-    packed |= {file.path: len(gzip.compress(file.content, 6)) for file in found}
+    packed |= {file.path: len(gzip.compress(file.content, 6)) for file in search_files}
 
     assert max(raw.values()) < RAW, max(raw, key=lambda url: raw[url])
     assert max(packed.values()) < PACKED, max(packed, key=lambda url: packed[url])
-    assert len(found) > len(city.townships)
+    assert len(search_files) > len(city.townships)
 
 
 @pytest.mark.soak
@@ -122,14 +122,14 @@ def test_every_village_is_four_taps_away_without_scripts(city: City):
 
 
 def test_the_home_page_lists_every_township_distinctly(city: City):
-    found = Parsed(page_at(city.portal, "").content)
+    page = Parsed(page_at(city.portal, "").content)
 
-    assert {f"{township.folder}/" for township in city.townships} <= set(found.values("href"))
-    assert found.texts("h3") == sorted(found.texts("h3"))
-    own = [text for text in found.texts("a") if text.startswith("城关镇")]
+    assert {f"{township.folder}/" for township in city.townships} <= set(page.values("href"))
+    assert page.texts("h3") == sorted(page.texts("h3"))
+    namesakes = [text for text in page.texts("a") if text.startswith("城关镇")]
     # Every tenth village is behind with its books, and none of those is in the last township.
-    assert own == ["城关镇（999900） 共 17 个村和社区 逾期", "城关镇（999999） 共 3 个村和社区"]
-    assert "chengguanzhen" in " ".join(found.values("data-name"))
+    assert namesakes == ["城关镇（999900） 共 17 个村和社区 逾期", "城关镇（999999） 共 3 个村和社区"]
+    assert "chengguanzhen" in " ".join(page.values("data-name"))
     assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
 
 
@@ -137,9 +137,9 @@ def test_the_home_page_lists_every_township_distinctly(city: City):
 def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city: City, config: Any):
     others = [s for s in city.summaries if s.slug != "t005"]
     portal = portal_site(config, city.townships, others, RENDERER)
-    own = {f"{s.slug}/" for s in city.villages if s.township == "t005"}
+    township_links = {f"{s.slug}/" for s in city.villages if s.township == "t005"}
 
-    assert own <= targets(portal, "")
+    assert township_links <= targets(portal, "")
     assert "t005/" not in targets(portal, "")
 
 
@@ -195,8 +195,8 @@ def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(conf
 
 
 def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(city: City):
-    found = Parsed(page_at(city.board, "").content).rows()
-    late, sums = found[:FIRST], {row[0]: row[1:] for row in found[FIRST:]}
+    rows = Parsed(page_at(city.board, "").content).rows()
+    late, sums = rows[:FIRST], {row[0]: row[1:] for row in rows[FIRST:]}
     every = sorted(entry.due for village in city.villages for entry in village.details.late)
 
     assert [row[4] for row in late] == [day(date.fromisoformat(due)) for due in every[:FIRST]]

@@ -47,12 +47,12 @@ def test_without_a_naming_column_the_first_one_leads():
 
 @pytest.mark.parametrize(("rows", "caption"), [(0, "共0条"), (1, "共1条"), (120, "共120条")])
 def test_every_row_is_listed_and_counted(rows, caption):
-    found = Parsed(
+    page = Parsed(
         rows_html(table(*[(f"{n:03}", None, "事", None, None) for n in range(rows)]), TableLayout.of(SCHEMA))
     )
 
-    assert found.texts("caption") == [caption]
-    assert [row[1] for row in found.rows() if len(row) > 1] == [f"{n:03}" for n in range(rows)]
+    assert page.texts("caption") == [caption]
+    assert [row[1] for row in page.rows() if len(row) > 1] == [f"{n:03}" for n in range(rows)]
 
 
 def test_an_empty_table_says_so():
@@ -60,13 +60,13 @@ def test_an_empty_table_says_so():
 
 
 def test_headings_have_a_scope_and_cells_repeat_them_for_cards():
-    found = Parsed(rows_html(table(("001", None, "事", Decimal(5), "<b>%s</b>")), TableLayout.of(SCHEMA)))
+    page = Parsed(rows_html(table(("001", None, "事", Decimal(5), "<b>%s</b>")), TableLayout.of(SCHEMA)))
 
-    assert found.texts("th") == ["摘要", "序号", "日期", "金额（元）", "<i>100%</i>"]
-    assert found.values("scope") == ["col"] * 5
-    assert found.values("data-label") == ["序号", "日期", "金额（元）", "<i>100%</i>"]
-    assert found.rows() == [["事", "001", "", "5", "<b>%s</b>"]]
-    assert found.unbalanced == []
+    assert page.texts("th") == ["摘要", "序号", "日期", "金额（元）", "<i>100%</i>"]
+    assert page.values("scope") == ["col"] * 5
+    assert page.values("data-label") == ["序号", "日期", "金额（元）", "<i>100%</i>"]
+    assert page.rows() == [["事", "001", "", "5", "<b>%s</b>"]]
+    assert page.unbalanced == []
 
 
 def test_rows_that_are_sums_are_distinguished():

@@ -13,7 +13,7 @@ from generator.render.parts.number_text import amount, day, month_day, rounded_a
 
 
 @pytest.mark.parametrize(
-    ("value", "said"),
+    ("value", "expected"),
     [
         ("0", "0 元"),
         ("0.50", "0.50 元"),
@@ -33,8 +33,8 @@ from generator.render.parts.number_text import amount, day, month_day, rounded_a
         ("-2000000000000", "-2.0 万亿元"),
     ],
 )
-def test_large_amounts_are_rounded_to_wan_or_yi(value, said):
-    assert rounded_amount(Decimal(value)) == said
+def test_large_amounts_are_rounded_to_wan_or_yi(value, expected):
+    assert rounded_amount(Decimal(value)) == expected
 
 
 def test_other_units_are_worded_with_their_own_name():
@@ -63,7 +63,7 @@ def test_days_are_written_with_spaces_and_without_leading_zeros():
 
 
 @pytest.mark.parametrize(
-    ("value", "said"), [("0.5283", "5,283 元"), ("30", "30.0 万元"), ("12345", "1.2 亿元")]
+    ("value", "expected"), [("0.5283", "5,283 元"), ("30", "30.0 万元"), ("12345", "1.2 亿元")]
 )
-def test_an_amount_kept_in_wan_is_worded_like_any_other_money(value: str, said: str):
-    assert rounded_amount(Decimal(value), "万元") == said
+def test_an_amount_kept_in_wan_is_worded_like_any_other_money(value: str, expected: str):
+    assert rounded_amount(Decimal(value), "万元") == expected

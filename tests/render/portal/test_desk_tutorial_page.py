@@ -66,15 +66,15 @@ def test_a_picture_is_small_says_its_size_and_waits_until_it_is_looked_at(page: 
 
 
 def test_no_other_page_of_the_portal_loads_a_picture_of_the_desk(portal: Site):
-    assert [one.url for one in portal.pages if "1-put-in.png" in one.content] == [HOW]
+    assert [page.url for page in portal.pages if "1-put-in.png" in page.content] == [HOW]
 
 
 def test_the_dictionary_and_every_guide_lead_there(portal: Site):
-    guides = [one for one in portal.pages if one.url.endswith("/guide/")]
+    guides = [page for page in portal.pages if page.url.endswith("/guide/")]
 
     assert guides
     assert "how-to/" in page_at(portal, "dictionary/").content
-    assert all('href="../../../dictionary/how-to/"' in one.content for one in guides)
+    assert all('href="../../../dictionary/how-to/"' in guide.content for guide in guides)
 
 
 def test_the_page_says_where_keys_lie_and_that_the_line_to_a_telephone_is_open(page: Parsed):

@@ -92,10 +92,10 @@ def test_a_village_that_owes_nothing_yet_is_not_named_among_the_late(county: Sma
 
 def test_a_township_s_card_has_a_line_for_each_sum_in_the_village_s_words(config):
     books = [BOOKS, BOOKS | {"entity": "组级集体", "closing": "40"}]
-    found = Parsed(drawn(config, [packed(slug="a", township="t", books=books)], {}.get, "township t"))
+    page = Parsed(drawn(config, [packed(slug="a", township="t", books=books)], {}.get, "township t"))
 
-    assert found.texts("dt") == ["村集体", "村民小组", "2026年9月收入", "2026年9月支出"]
-    assert found.texts("dd") == ["3 元", "40 元", "2 元", "4 元"]
+    assert page.texts("dt") == ["村集体", "村民小组", "2026年9月收入", "2026年9月支出"]
+    assert page.texts("dd") == ["3 元", "40 元", "2 元", "4 元"]
 
 
 @pytest.mark.parametrize(("count", "folds"), [(15, 0), (16, 2)])
@@ -129,7 +129,7 @@ def test_a_scheme_shows_its_lowest_rate_unless_the_table_is_held_back(county: Sm
     )
     office = open_village(county.book().config, "county")
 
-    assert [(one.lowest, one.has_higher) for one in headline_rates(office)] == expected
+    assert [(rate.lowest, rate.has_higher) for rate in headline_rates(office)] == expected
 
 
 def test_the_county_s_rates_stand_on_its_own_page_the_front_page_and_a_township_s(config):
@@ -158,11 +158,11 @@ def test_the_tour_stays_in_the_village_with_most_to_show(config):
         packed(slug="a", name="甲村", township="t", starts={"home": "a/", "correction": "a/1/"}),
         packed(slug="b", name="乙村", township="u", starts={"home": "b/"}, counts={"on-time": 1}),
     ]
-    found = Parsed(drawn(config, summaries, {}.get))
+    page = Parsed(drawn(config, summaries, {}.get))
 
-    assert found.texts("a")[0] == "从乙村看起"
-    assert ("a", {"href": "b/"}) in found.tags
-    assert "a/1/" not in found.values("href")
+    assert page.texts("a")[0] == "从乙村看起"
+    assert ("a", {"href": "b/"}) in page.tags
+    assert "a/1/" not in page.values("href")
 
 
 def test_the_front_page_leads_with_records_in_its_own_language():
@@ -273,7 +273,7 @@ def test_a_new_balance_rebuilds_the_county_s_page_only_if_it_is_shown_there(conf
     def inputs(amount: str) -> str:
         summaries = [with_balance(f"v{number}", amount) for number in range(count)]
         _site, groups = portal_plan(config, [], summaries, RENDERER, {}.get, NO_DOWNLOADS, {})
-        return repr(next(one.inputs for one in groups if one.name == "front"))
+        return repr(next(group.inputs for group in groups if group.name == "front"))
 
     assert (inputs("1") != inputs("2")) is is_rebuilt
 

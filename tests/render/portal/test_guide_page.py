@@ -34,16 +34,16 @@ def test_every_item_has_a_guide_and_its_page_of_the_dictionary_leads_there(confi
     portal = portal_site(config, (), (), renderer)
 
     for item in config.catalogue.latest():
-        found = Parsed(page_at(portal, f"dictionary/{item.name}/guide/").content)
+        page = Parsed(page_at(portal, f"dictionary/{item.name}/guide/").content)
         columns = [field.name for schema in (item.schema, *item.parts.values()) for field in schema.fields]
         door = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
 
-        assert found.unbalanced == []
-        assert "什么时候填" in found.texts("h2")
-        assert set(mistake_lines(item)) <= set(found.texts("li"))
-        assert [row[0] for row in found.rows()][-len(columns) :] == columns
+        assert page.unbalanced == []
+        assert "什么时候填" in page.texts("h2")
+        assert set(mistake_lines(item)) <= set(page.texts("li"))
+        assert [row[0] for row in page.rows()][-len(columns) :] == columns
         assert f"../../dictionary/{item.name}/guide/" in door.values("href")
-        assert f"../../../dictionary/{item.name}/" in found.values("href")
+        assert f"../../../dictionary/{item.name}/" in page.values("href")
 
 
 def test_the_register_has_no_guide_and_no_way_to_one(config, renderer):
@@ -57,15 +57,15 @@ def door_urls(portal, url: str) -> list[str]:
 
 
 def test_a_guide_shows_two_rows_as_the_template_and_the_schema_have_them(config, renderer):
-    found = guide(config, renderer, "finance")
+    page = guide(config, renderer, "finance")
     rows = example_rows(config.catalogue.versions["finance"][-1])
 
     # Receipts are attached, never typed.
     typed = [[text for name, text in row.items() if name != "票据"] for row in rows]
 
-    assert found.rows()[:2] == typed
-    assert "cunwu template finance --village 青石村 --period 2026-03" in found.texts("code")
-    assert "cunwu import 表格.xlsx" in found.texts("code")
+    assert page.rows()[:2] == typed
+    assert "cunwu template finance --village 青石村 --period 2026-03" in page.texts("code")
+    assert "cunwu import 表格.xlsx" in page.texts("code")
 
 
 def test_a_guide_says_by_which_rule_an_item_is_due_or_that_there_is_none(config, renderer):
@@ -80,10 +80,10 @@ def test_a_guide_says_by_which_rule_an_item_is_due_or_that_there_is_none(config,
 
 
 def test_a_document_is_begun_with_an_outline_and_shows_no_rows(config, renderer):
-    found = guide(config, renderer, "election")
+    page = guide(config, renderer, "election")
 
-    assert "填好的样子" not in found.texts("h2")
-    assert any(text.startswith("cunwu new ") for text in found.texts("code"))
+    assert "填好的样子" not in page.texts("h2")
+    assert any(text.startswith("cunwu new ") for text in page.texts("code"))
 
 
 def test_the_common_mistakes_name_the_item_s_own_columns(config):

@@ -30,21 +30,21 @@ def portal(config):
 
 
 def test_villages_are_listed_with_their_townships_and_offices_are_not(portal):
-    found = Parsed(page_at(portal, "").content)
+    page = Parsed(page_at(portal, "").content)
 
-    assert found.texts("b") == ["河心社区", "青石村", "老街村"]
-    assert [text for text in found.texts("td") if text.endswith("镇")] == ["白云镇", "清溪镇", "清溪镇"]
-    assert found.texts("td")[-1] == "已撤销"
-    assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/"} <= set(found.values("href"))
+    assert page.texts("b") == ["河心社区", "青石村", "老街村"]
+    assert [text for text in page.texts("td") if text.endswith("镇")] == ["白云镇", "清溪镇", "清溪镇"]
+    assert page.texts("td")[-1] == "已撤销"
+    assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/"} <= set(page.values("href"))
 
 
 def test_the_villagers_guide_is_a_page_of_the_portal(config):
     readings = reading_pages()
-    made = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
-    found = Parsed(page_at(made, READING).content)
+    site = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
+    page = Parsed(page_at(site, READING).content)
 
-    assert found.texts("h1") == ["村民怎样看"]
-    assert "大字" in " ".join(found.texts("li"))
+    assert page.texts("h1") == ["村民怎样看"]
+    assert "大字" in " ".join(page.texts("li"))
 
 
 @pytest.mark.soak
@@ -52,19 +52,19 @@ def test_the_villagers_guide_is_read_in_the_portal_s_language_or_in_the_source_s
     readings = reading_pages()
     for code, title in (("en", "How to read"), ("zh-Hant", "村民怎樣看"), ("bo", "村民怎样看")):
         with use_language(Language(code, code, {}, {})):
-            made = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
-        assert page_at(made, READING).title.startswith(title)
+            site = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
+        assert page_at(site, READING).title.startswith(title)
 
 
 def test_every_village_can_be_found_by_its_name(portal):
-    found = Parsed(page_at(portal, "").content)
+    page = Parsed(page_at(portal, "").content)
 
-    assert [" ".join(name.split()) for name in found.values("data-name")] == [
+    assert [" ".join(name.split()) for name in page.values("data-name")] == [
         "河心社区 hexinshequ hxsq",
         "青石村 qingshicun qsc",
         "老街村 laojiecun ljc",
     ]
-    assert ("label", {"class": "sr", "for": "village-search"}) in found.tags
+    assert ("label", {"class": "sr", "for": "village-search"}) in page.tags
 
 
 def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
@@ -78,11 +78,11 @@ def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
 @pytest.mark.soak
 def test_every_item_has_its_page_of_the_dictionary_with_every_column(config, portal):
     for item in (*config.catalogue.latest(), config.catalogue.register):
-        found = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
+        page = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
         columns = [field.name for schema in (item.schema, *item.parts.values()) for field in schema.fields]
 
-        assert [row[0] for row in found.rows()] == columns
-        assert CADENCE_TITLES[item.cadence] in found.texts("dd")
+        assert [row[0] for row in page.rows()] == columns
+        assert CADENCE_TITLES[item.cadence] in page.texts("dd")
         assert f"{item.name}/" in "".join(Parsed(page_at(portal, "dictionary/").content).values("href"))
 
 
@@ -106,24 +106,24 @@ def test_the_schema_is_offered_as_a_file(portal):
 
 
 def test_the_portal_has_a_page_for_lost_addresses_that_leads_home(portal):
-    found = Parsed(page_at(portal, "404.html").content)
+    page = Parsed(page_at(portal, "404.html").content)
 
-    assert (found.texts("h1"), found.values("href")) == (["没有这一页"], ["/"])
+    assert (page.texts("h1"), page.values("href")) == (["没有这一页"], ["/"])
 
 
 def test_the_page_of_codes_maps_disclosures_and_former_accounts(config, portal):
     page = page_at(portal, "dictionary/finance-codes/")
-    found = Parsed(page.content)
-    rows = {row[0]: row[1:] for row in found.rows()}
+    parsed = Parsed(page.content)
+    rows = {row[0]: row[1:] for row in parsed.rows()}
 
     assert page.title == "财务公开 44 项和会计科目"
     assert rows["发包及上交收入"] == ["2", "财务收支、财务收支报表、承包租赁合同", "发包收入"]
     assert rows["经营收入"] == ["501", "发包及上交收入"]
     assert rows["林木资产"][0] == "消耗性生物资产、生产性生物资产、公益性生物资产"
     assert {f"../../dictionary/{item}/" for entry in config.codes.disclosures for item in entry.items} <= set(
-        found.values("href")
+        parsed.values("href")
     )
-    assert found.unbalanced == []
+    assert parsed.unbalanced == []
 
 
 def test_the_dictionary_links_to_the_page_of_codes(portal):

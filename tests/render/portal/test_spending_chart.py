@@ -37,7 +37,7 @@ def village(slug: str, categories: dict[str, str], township: str = "t", **fields
 
 
 def chart_of(*villages: VillageSummary) -> SpendingChart | None:
-    spending = county_spending([township_spending([one]) for one in villages])
+    spending = county_spending([township_spending([summary]) for summary in villages])
     return spending_chart(spending, villages)
 
 

@@ -23,8 +23,8 @@ def titles(name: str, *pages: str) -> dict[str, Any]:
 
 def test_the_county_index_lists_every_village_and_shard():
     known = {"qingshi": titles("青石村", "停水通知"), "county": titles("示范县", "补贴标准")}
-    made = (file for part in search_parts(TOWNSHIPS, SUMMARIES, known.get) for file in part.make())
-    files = {file.path: json.loads(file.content) for file in made if isinstance(file, File)}
+    outputs = (file for part in search_parts(TOWNSHIPS, SUMMARIES, known.get) for file in part.make())
+    files = {file.path: json.loads(file.content) for file in outputs if isinstance(file, File)}
 
     assert set(files) == {
         f"search/{name}.json" for name in ("villages", "neighbours", "in-qingxi", "in-county")
@@ -38,9 +38,9 @@ def test_the_county_index_lists_every_village_and_shard():
 
 def test_the_portal_s_search_page_lists_all_villages_from_a_to_z(config: CountyConfig):
     portal: Site = portal_site(config, TOWNSHIPS, SUMMARIES, Renderer(ROOT / "site_config" / "theme"))
-    found = Parsed(page_at(portal, "search/").content)
+    page = Parsed(page_at(portal, "search/").content)
 
-    assert found.texts("h3") == ["B", "H", "L", "Q", "S"]
-    assert {f"../{summary.slug}/" for summary in SUMMARIES} <= set(found.values("href"))
-    assert found.texts("option") == ["全县各乡镇", "白云镇", "清溪镇"]
+    assert page.texts("h3") == ["B", "H", "L", "Q", "S"]
+    assert {f"../{summary.slug}/" for summary in SUMMARIES} <= set(page.values("href"))
+    assert page.texts("option") == ["全县各乡镇", "白云镇", "清溪镇"]
     assert json.loads(file_at(portal, "search/villages.json"))["shards"] == []

@@ -88,13 +88,15 @@ def test_page_and_search_say_which_months_a_total_covers(county: SmallCounty):
     expected = ["2026年4月、7至8月的记录合计450元。", "2026年7至8月的记录合计350元。"]
 
     assert "".join(expected) in text_at(county.site(), PAGE)
-    said = {one.asked[0]: "".join(one.sentence.split()) for one in scheme_answers(county.book())}
-    assert [said["2026年高龄津贴发了多少？"], said["2026年第三季度高龄津贴发了多少？"]] == expected
+    sentences = {
+        answer.asked[0]: "".join(answer.sentence.split()) for answer in scheme_answers(county.book())
+    }
+    assert [sentences["2026年高龄津贴发了多少？"], sentences["2026年第三季度高龄津贴发了多少？"]] == expected
 
 
 def test_search_does_not_pass_one_batch_off_as_the_whole_payment(county: SmallCounty):
     book = pay(county, {"2026Q3--elderly": 880, "2026Q3--elderly-2": 220}).book()
-    first = next(one for one in json.loads(answers_file(book).content) if "880" in one["sentence"])
+    first = next(entry for entry in json.loads(answers_file(book).content) if "880" in entry["sentence"])
 
     assert "1,100" in first["remarks"][0]
 
@@ -143,7 +145,7 @@ def test_search_knows_a_list_s_total_from_its_rate(county: SmallCounty):
     county.register(POSTED)
 
     entries = json.loads(answers_file(county.book()).content)
-    (entry,) = (one for one in entries if one.get("until"))
+    (entry,) = (entry for entry in entries if entry.get("until"))
 
     assert entry["gives"]["granted"] == "figure"
     assert "每月 50 元" in entry["details"][entry["gives"]["rate"]].replace("\xa0", " ")
@@ -169,12 +171,18 @@ def test_the_calculator_uses_the_rate_of_the_regular_list(county: SmallCounty):
 def test_a_month_is_due_with_its_quarter_and_fulfils_it(county: SmallCounty):
     def third_quarter():
         obligations = county.book().checked_village.obligations
-        return [one for one in obligations if one.item.name == "subsidy" and one.period.start.month == 7]
+        return [
+            obligation
+            for obligation in obligations
+            if obligation.item.name == "subsidy" and obligation.period.start.month == 7
+        ]
 
     (missing,) = third_quarter()
     pay(county, {"2026-07--elderly": 200})
 
-    assert [(one.period.text, one.due) for one in third_quarter()] == [("2026-07", missing.due)]
+    assert [(obligation.period.text, obligation.due) for obligation in third_quarter()] == [
+        ("2026-07", missing.due)
+    ]
 
 
 def test_a_recovery_is_exported_as_a_negative_amount(county: SmallCounty):
@@ -220,7 +228,9 @@ def test_a_recovery_alone_leaves_its_quarter_owed(county: SmallCounty, period):
     obligations = pay(county, {f"{period}--recovered--elderly": 50}).book().checked_village.obligations
 
     assert ("subsidy", "2026Q3") in [
-        (one.item.name, one.period.text) for one in obligations if not one.resource
+        (obligation.item.name, obligation.period.text)
+        for obligation in obligations
+        if not obligation.resource
     ]
 
 
@@ -247,7 +257,11 @@ def test_a_commitment_keeps_and_proves_the_usual_rates(county: SmallCounty):
 
     assert sealed.rates == {"月": (50, 100)}
     stated = (sealed.rates, {}, {"月": (60,)})
-    assert [replace(sealed, rates=one).binds(resource.table, salt) for one in stated] == [True, True, False]
+    assert [replace(sealed, rates=statement).binds(resource.table, salt) for statement in stated] == [
+        True,
+        True,
+        False,
+    ]
 
 
 def pay_without_unit(county: SmallCounty, rates: list[str], unit: str = "") -> SmallCounty:
@@ -310,7 +324,7 @@ def test_a_commitment_of_version_0_6_without_such_a_rate_still_binds(
 
     assert old == new
     assert commitment_text(old) != commitment_text(new)
-    assert [one.binds(resource.table, salt) for one in (new, old, replace(new, **false))] == [
+    assert [rule.binds(resource.table, salt) for rule in (new, old, replace(new, **false))] == [
         True,
         True,
         False,

@@ -92,15 +92,15 @@ def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: di
             text = bare(Parsed(page.content).text)
             assert [line for line in lines if bare(line.partition(" ")[2] or line) not in text] == [], url
             continue
-        found = elements(page, kind)
-        if kind == "r" and not found:
+        matches = elements(page, kind)
+        if kind == "r" and not matches:
             # A statement shows its rows side by side: such a line leads to the page alone.
-            found = [Parsed(page.content).text] * (first + len(lines))
+            matches = [Parsed(page.content).text] * (first + len(lines))
         for place, line in enumerate(lines, start=first):
             # A number is told with the name of its column, which stands beside it on a phone only.
-            own = (cell for cell in line.split(CELL) if cell not in ("", FOLD))
-            cells = [re.sub(r"(?<=\d) \D+$", "", cell).split(" ")[-1] for cell in own]
-            text = bare(found[place])
+            own_cells = (cell for cell in line.split(CELL) if cell not in ("", FOLD))
+            cells = [re.sub(r"(?<=\d) \D+$", "", cell).split(" ")[-1] for cell in own_cells]
+            text = bare(matches[place])
             assert [cell for cell in cells if briefly(cell, url) not in text] == [], (url, place)
             checked += 1
 
@@ -114,7 +114,10 @@ def test_every_public_row_of_the_sample_can_be_found(books: dict[str, VillageDat
         if is_told and not resource.item.is_document:
             url = f"{resource.item.name}/{resource.stem}/"
             lines = [
-                line for found, kind, _first, lines in groups if (found, kind) == (url, "r") for line in lines
+                line
+                for page_url, kind, _first, lines in groups
+                if (page_url, kind) == (url, "r")
+                for line in lines
             ]
             assert len(lines) == len(resource.table), url
 
@@ -124,11 +127,11 @@ def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(co
     county.register(POSTED)
     site = county.site(date(2026, 10, 14))
     assert page_at(site, PASSING).is_passing
-    found = everything_found(site)
+    indexed = everything_found(site)
 
-    assert [name for name in NAMES if name in found] == []
-    assert PASSING not in found
-    assert "subsidy/" in found
+    assert [name for name in NAMES if name in indexed] == []
+    assert PASSING not in indexed
+    assert "subsidy/" in indexed
     answers = json.loads(file_at(site, "search/answers.json"))
     assert {answer["until"] for answer in answers if "高龄津贴" in answer["sentence"]} == {"2026-10-29"}
 
@@ -136,11 +139,11 @@ def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(co
 def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCounty):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
     county.register(POSTED)
-    found = everything_found(county.site(date(2026, 10, 30)))
+    indexed = everything_found(county.site(date(2026, 10, 30)))
 
-    assert PASSING not in found
-    assert "450.00" not in found
-    assert "名单共" not in found
+    assert PASSING not in indexed
+    assert "450.00" not in indexed
+    assert "名单共" not in indexed
 
 
 @pytest.mark.parametrize(
@@ -170,9 +173,9 @@ def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
     asked = [answer["asked"] for answer in answers]
     holders = {name for answer in answers for name in answer.get("holders", ())}
     others = tuple(file for file in site.files if not file.path.endswith("answers.json"))
-    found = everything_found(site._replace(files=others)) + str(asked)
+    indexed = everything_found(site._replace(files=others)) + str(asked)
 
-    assert [name for name in names if name in found] == []
+    assert [name for name in names if name in indexed] == []
     # The roster has the winners, and the losers who lead a group.
     in_office = set(books["qingshi"].items["roster"][-1].parts["名单"].column("姓名"))
     assert names & holders == names & in_office != names
@@ -184,7 +187,7 @@ def correction_note(corrections: Corrections, path: str, versions: list[str]) ->
         corrections.county.put(path, text)
         corrections.records.commit(day, "更正\n\n更正原因: 抄错\n")
     answers = json.loads(answers_file(corrections.book()).content)
-    return str(next(one for one in answers if one["url"] == "corrections/")["lines"][0][2])
+    return str(next(answer for answer in answers if answer["url"] == "corrections/")["lines"][0][2])
 
 
 @pytest.mark.parametrize(
@@ -228,7 +231,7 @@ def test_a_ledger_of_six_thousand_rows_is_found_whole_in_files_that_a_phone_can_
     county.put("finance/2026-09.csv", "\n".join((header, *numbered)) + "\n")
     site = county.site()
     files = [file for file in site.files if file.path.startswith(f"{site.url}search/")]
-    found = {
+    lines_by_place = {
         place: line
         for _url, kind, first, lines in groups_of(site)
         if kind
@@ -238,8 +241,8 @@ def test_a_ledger_of_six_thousand_rows_is_found_whole_in_files_that_a_phone_can_
     assert max(len(gzip.compress(file.content, 6)) for file in files) < 100_000
     assert len(index_of(site)) > 2
     assert [part["more"] for part in index_of(site)] == list(range(len(index_of(site))))[::-1]
-    assert len(found) == 6001
-    assert all(f"卖第 {place - 1} 车" in line for place, line in found.items() if place)
+    assert len(lines_by_place) == 6001
+    assert all(f"卖第 {place - 1} 车" in line for place, line in lines_by_place.items() if place)
 
 
 def test_cells_are_apart_so_that_no_two_numbers_look_like_one(sites: dict[str, Site]):
@@ -268,14 +271,14 @@ def test_titles_tell_when_a_page_was_posted_and_what_its_download_is(county: Sma
 
 
 def test_the_search_page_lists_every_item_from_a_to_z(books: dict[str, VillageData], sites: dict[str, Site]):
-    found = Parsed(page_at(sites["qingshi"], "search/").content)
+    page = Parsed(page_at(sites["qingshi"], "search/").content)
     wanted = {f"../../qingshi/{item.name}/" for item in books["qingshi"].shown_items()}
 
-    assert wanted <= set(found.values("href"))
-    assert found.texts("h3") == sorted(found.texts("h3"))
-    assert len(found.texts("h3")) > 10
-    assert "search" in found.values("role")
-    assert "polite" in found.values("aria-live")
+    assert wanted <= set(page.values("href"))
+    assert page.texts("h3") == sorted(page.texts("h3"))
+    assert len(page.texts("h3")) > 10
+    assert "search" in page.values("role")
+    assert "polite" in page.values("aria-live")
 
 
 def test_answers_on_unpaid_rent_include_older_arrears(books: dict[str, VillageData]):

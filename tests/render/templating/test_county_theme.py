@@ -53,8 +53,8 @@ def test_the_built_in_template_replaces_a_published_one_that_fails(county: Small
 
 
 def test_the_other_custom_templates_are_still_used(tmp_path: Path):
-    own = '{% include "_plots.html.j2" %}Ours'
-    publish(tmp_path, {f"{THEME}/own.html.j2": own, f"{THEME}/_plots.html.j2": BROKEN})
+    custom = '{% include "_plots.html.j2" %}Ours'
+    publish(tmp_path, {f"{THEME}/own.html.j2": custom, f"{THEME}/_plots.html.j2": BROKEN})
 
     assert Renderer(tmp_path / THEME).content("own.html.j2", "").endswith("Ours")
 

@@ -44,7 +44,7 @@ def _environment(*, is_worded: bool) -> jinja2.Environment:
     if is_worded:
         environment.code_generator_class = TranslatingCodeGenerator
     environment.install_gettext_callables(  # type: ignore[attr-defined]
-        worded, lambda one, many, n: one, newstyle=True
+        worded, lambda singular, many, n: singular, newstyle=True
     )
     return environment
 

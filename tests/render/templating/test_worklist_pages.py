@@ -70,14 +70,18 @@ def test_the_list_begins_with_most_money_and_each_township_lists_all_of_its_own(
     pages = pages_of(large_worklist())
 
     first, last = (Parsed(pages.listing(Selection(page=number)).content) for number in (1, 5))
-    own = [pages.listing(one).content for one in pages.selections(Selection(township="t0")) if not one.state]
+    listings = [
+        pages.listing(selection).content
+        for selection in pages.selections(Selection(township="t0"))
+        if not selection.state
+    ]
 
     assert first.texts("h1") == ["全县 297 件事还没问清"]
     assert first.text.index("29,800") < first.text.index("29,700") < first.text.index("最近办结的")
     assert "问了 23 天，超过 15 天" in first.text
     assert "有 1 个村这次没有查成" in first.text
     assert "金额更小的还有 97 件" in last.text
-    assert [content.count('<section class="wl-flag">') for content in own] == [40, 19]
+    assert [content.count('<section class="wl-flag">') for content in listings] == [40, 19]
     assert first.texts("i") == []
 
 
@@ -143,7 +147,7 @@ def test_a_flag_that_opened_again_is_nowhere_called_unasked():
     worklist = large_worklist()
     closed = worklist.questions[0]
     status = FlagLog(
-        {closed.flag.id: tuple(replace(one, digest="old") for one in closed.status.steps)}
+        {closed.flag.id: tuple(replace(step, digest="old") for step in closed.status.steps)}
     ).status(closed.flag)
     pages = pages_of(replace(worklist, questions=[closed._replace(status=status)]))
 
@@ -204,7 +208,7 @@ def test_a_closed_flag_that_is_gone_stays_in_the_tab_of_closed_ones():
     flag = worklist.questions[0].flag._replace(message="改正过的那一笔")
     worklist.gone["v7"] = [GoneFlag("a" * 10, (Step.on(flag, StepKind.CLOSE, DAY, "审计", "看过"),))]
 
-    front, closed = (pages_of(worklist).listing(Selection(state=one)).content for one in ("", "closed"))
+    front, closed = (pages_of(worklist).listing(Selection(state=state)).content for state in ("", "closed"))
 
     assert "已办结 <b>2</b>" in front
     assert "改正过的那一笔" not in front

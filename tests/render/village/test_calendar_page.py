@@ -46,10 +46,10 @@ def test_only_a_verified_rule_makes_a_day_binding(books):
 
 def test_the_calendar_ends_with_the_year_and_never_repeats_a_period(books):
     book = books["qingshi"]
-    found = coming_of(book.village, book.config, AS_OF)
+    coming = coming_of(book.village, book.config, AS_OF)
 
-    assert all(AS_OF <= coming.period.end <= date(2026, 12, 31) for coming in found)
-    assert len({(coming.item.name, coming.period) for coming in found}) == len(found)
+    assert all(AS_OF <= coming.period.end <= date(2026, 12, 31) for coming in coming)
+    assert len({(coming.item.name, coming.period) for coming in coming}) == len(coming)
 
 
 def test_a_nil_declaration_is_shown(books):

@@ -42,10 +42,10 @@ def county_feed(corrections: Corrections, times: int = 1) -> File:
     village_data = corrections.book()
     [news] = correction_news(village_data)
     many = [news._asdict() | {"commit": f"{news.commit}{number or ''}"} for number in range(times)]
-    one = packed(slug="liuhe", name="六合村", news=many)
+    summary = packed(slug="liuhe", name="六合村", news=many)
     return county_correction_feed(
         village_data.config,
-        newest_corrections(village_data.config, [one, packed(slug="yuantou", name="源头村")]),
+        newest_corrections(village_data.config, [summary, packed(slug="yuantou", name="源头村")]),
     )
 
 
@@ -57,9 +57,9 @@ def test_a_correction_is_reported_with_its_day_its_reason_and_the_way_to_its_pag
     assert feed.path == PATH
     assert entry.findtext(f"{ATOM}title") == "2026年9月 财务收支 更正"
     assert entry.findtext(f"{ATOM}updated", "").startswith("2026-10-12")
-    told = entry.findtext(f"{ATOM}summary", "")
-    assert "原因：票据 <录入> 错误" in told
-    assert "改动 1 行" in told
+    summary_text = entry.findtext(f"{ATOM}summary", "")
+    assert "原因：票据 <录入> 错误" in summary_text
+    assert "改动 1 行" in summary_text
     assert entry.findtext(f"{ATOM}id", "").endswith(f"liuhe/finance/2026-09/{commit[:7]}")
 
 
@@ -119,9 +119,12 @@ def test_no_list_of_persons_is_in_a_feed_of_corrections(corrections: Corrections
         corrections.records.commit("2026-10-12")
     village_data = corrections.book()
     timeline = read_timeline(corrections.county.root / "content", "content")
-    found = read_corrections(village_data.checked_village, timeline, village_data.config)
+    history = read_corrections(village_data.checked_village, timeline, village_data.config)
 
-    assert all(one.subject.name != "subsidy" for one in found.entries) or correction_news(village_data) == []
+    assert (
+        all(correction.subject.name != "subsidy" for correction in history.entries)
+        or correction_news(village_data) == []
+    )
     assert held_to_the_rules(next(correction_feed(village_data))) == []
 
 
@@ -138,7 +141,7 @@ def test_the_county_s_page_does_not_quote_removed_text(corrections: Corrections)
 def test_the_county_s_page_lists_a_withdrawn_record(corrections: Corrections):
     next(corrections.county.root.glob("content/*/liuhe/finance/2026-09.csv")).unlink()
     corrections.records.commit("2026-10-12")
-    news = [one._asdict() for one in correction_news(corrections.book())]
+    news = [news_item._asdict() for news_item in correction_news(corrections.book())]
 
     _posted, [line] = latest_news(lambda _slug: None, [packed(slug="liuhe", name="六合村", news=news)])
 

@@ -132,8 +132,8 @@ def test_a_statement_with_another_figure_has_its_own_card(county: Corrections):
 def test_the_county_s_page_lists_a_mistake_once_and_its_feed_lists_both_records(county: Corrections):
     correct_ledger_and_statement(county, SWAPPED)
     news = correction_news(county.book())
-    titles = {"pages": [[one.url, one.title, "", "digest"] for one in news]}
-    village = packed(slug="liuhe", name="六合村", news=[one._asdict() for one in news])
+    titles = {"pages": [[news_item.url, news_item.title, "", "digest"] for news_item in news]}
+    village = packed(slug="liuhe", name="六合村", news=[news_item._asdict() for news_item in news])
 
     _posted, lines = latest_news(lambda _slug: titles, [village])
 

@@ -49,15 +49,15 @@ def test_the_log_has_a_deleted_entry_with_when_who_why_and_the_balance(correctio
     commit = corrections.records.commit(
         "2026-10-12", "更正\n\n更正原因: 票据录入错误\n审核: 监委会\n编制: 会计\n"
     )
-    told = words(corrections.content().partition('id="corrections"')[2])
+    text = words(corrections.content().partition('id="corrections"')[2])
 
-    assert "2026年10月12日 · 会计 · 改动 · 监委会审核" in told
-    assert "原因：票据录入错误" in told
-    assert "办公用品" in told
-    assert "影响村集体 银行 本期结余 +380.00 元" in told
-    assert "结余 620.00" not in told
-    assert commit[:7] in told
-    assert "2026年10月9日张贴（日期是村里自己记的）" in told
+    assert "2026年10月12日 · 会计 · 改动 · 监委会审核" in text
+    assert "原因：票据录入错误" in text
+    assert "办公用品" in text
+    assert "影响村集体 银行 本期结余 +380.00 元" in text
+    assert "结余 620.00" not in text
+    assert commit[:7] in text
+    assert "2026年10月9日张贴（日期是村里自己记的）" in text
 
 
 def test_an_english_page_translates_the_roles_of_the_desk(corrections: Corrections):
@@ -178,8 +178,8 @@ def corrected_list(county: SmallCounty, roots: tuple[str, str]) -> str:
         records.git("commit", "--quiet", "--message", "名单", day=day)
     checked_village = county.book().checked_village
     timeline = read_timeline(county.root / "content", "content")
-    found = read_corrections(checked_village, timeline, county.book().config)
-    book = village_data(checked_village, county.book().config, county.book().versions, corrections=found)
+    history = read_corrections(checked_village, timeline, county.book().config)
+    book = village_data(checked_village, county.book().config, county.book().versions, corrections=history)
     return page_at(draw(book), "corrections/").content
 
 

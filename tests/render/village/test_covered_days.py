@@ -46,7 +46,7 @@ def test_an_empty_month_is_zero_in_the_chart_and_in_its_quarter(county):
     flows = recent_columns(village, home_money(village, "finance"))
 
     assert [income for _title, income, _expense in flows.columns] == [100, 0, 300]
-    assert [(one.stem, float(one.amount)) for one in household_facts(village)] == [
+    assert [(fact.stem, float(fact.amount)) for fact in household_facts(village)] == [
         ("2026Q1", 400),
         ("2026Q1", 0),
     ]
@@ -112,7 +112,9 @@ def test_a_quarterly_village_s_months_are_due_with_their_quarter(county, month, 
     obligations = county.book(date(2026, month, 20)).checked_village.obligations
 
     assert {
-        one.period.end.month for one in obligations if one.item.name == "finance" and one.is_past_due
+        obligation.period.end.month
+        for obligation in obligations
+        if obligation.item.name == "finance" and obligation.is_past_due
     } == missed
 
 

@@ -46,4 +46,6 @@ def test_the_logged_figures_are_unchanged(county: SmallCounty, record: str, figu
     county.put("election/2026-09-05.yaml", record)
     book = county.book()
 
-    assert election_figures(book.items["election"][0], book.config.law) == [one.split() for one in figures]
+    assert election_figures(book.items["election"][0], book.config.law) == [
+        figure.split() for figure in figures
+    ]

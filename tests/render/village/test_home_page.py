@@ -39,7 +39,7 @@ SEPTEMBER = ledger("1,上月结转,村委会,银行,上月结转,,,970.00", "6,�
 
 def test_the_home_page_has_the_four_subjects_then_the_days(sites):
     text = Parsed(page_at(sites["qingshi"], "").content).text
-    told = (
+    phrases = (
         "66.9 万元",
         "669,029.07 元",
         "13.8 万元",
@@ -48,7 +48,7 @@ def test_the_home_page_has_the_four_subjects_then_the_days(sites):
         "2026年版，共12条",
         "发分红",
     )
-    places = [text.index(words) for words in told]
+    places = [text.index(words) for words in phrases]
 
     assert places == sorted(places)
 
@@ -64,9 +64,9 @@ def test_one_ledger_alone_gives_no_empty_cards_and_says_when_it_is_old(county, t
 
 
 def test_a_community_has_no_village_rules_and_no_village_cadres(sites):
-    for url, word, own in (("", "村规民约", "居民公约"), ("cadre_pay/", "村组干部", "社区干部")):
+    for url, word, local_word in (("", "村规民约", "居民公约"), ("cadre_pay/", "村组干部", "社区干部")):
         text = page_at(sites["hexin"], url).content
-        assert own in text
+        assert local_word in text
         assert word not in text
         assert word in page_at(sites["qingshi"], url).content
 
@@ -92,8 +92,12 @@ def test_the_days_that_matter_come_first_in_their_order_then_what_is_overdue(boo
 def test_a_last_day_is_reported_from_two_weeks_before_it(county: SmallCounty):
     county.put("notice/2026-09-01.yaml", NOTICE)
 
-    told = {day: [entry.line for entry in home_days(county.book(date(2026, 9, day)))] for day in range(1, 31)}
-    notes = {day: line.note for day, lines in told.items() for line in lines if line.title == "修渠报名"}
+    lines_by_day = {
+        day: [entry.line for entry in home_days(county.book(date(2026, 9, day)))] for day in range(1, 31)
+    }
+    notes = {
+        day: line.note for day, lines in lines_by_day.items() for line in lines if line.title == "修渠报名"
+    }
 
     assert [day for day, note in notes.items() if note == "9月1日的通知"] == list(range(1, 6))
     assert [day for day, note in notes.items() if "截止" in note] == list(range(6, 21))
@@ -110,7 +114,7 @@ def test_the_latest_posting_comes_first(books):
         and obligation.publication.posted_from
     ]
     newest = sorted(posted, reverse=True)[:5]
-    assert [line.note.partition("张贴")[0] for line in lines] == [day(found) for found in newest]
+    assert [line.note.partition("张贴")[0] for line in lines] == [day(entry) for entry in newest]
 
 
 def test_an_overdue_record_is_shown_with_its_day_and_a_link(books):
@@ -247,7 +251,7 @@ def test_a_ledger_kept_in_wan_is_summed_up_in_yuan(county: SmallCounty):
 def test_a_date_is_called_by_its_weekday_only_within_a_week(county: SmallCounty, today, hint):
     county.put("notice/2026-09-01.yaml", NOTICE)
 
-    assert [one.hint for one in home_days(county.book(date(2026, 9, today)))] == [hint]
+    assert [entry.hint for entry in home_days(county.book(date(2026, 9, today)))] == [hint]
 
 
 def test_the_page_is_built_again_when_the_weekday_becomes_clear(county: SmallCounty):

@@ -132,12 +132,12 @@ def test_the_newest_period_that_enough_villages_have_is_compared():
 
 def test_the_public_page_shows_a_dot_for_each_village_and_names_none():
     content = households_page(five(), RENDERER).content
-    told = Parsed(content).text
+    text = Parsed(content).text
 
     assert content.count("<circle") == 5
-    assert "这 5 个村，平均每户少的 10 元，多的 100 元，居中的 30 元。" in told
+    assert "这 5 个村，平均每户少的 10 元，多的 100 元，居中的 30 元。" in text
     assert [name for name in NAMES if name in content] == []
-    assert "至少 5 个才比" in told
+    assert "至少 5 个才比" in text
 
 
 def test_the_dots_stand_in_order_of_amount_so_that_no_folder_can_be_identified():

@@ -34,14 +34,14 @@ def test_every_period_stands_there_with_its_state_the_newest_first(books):
 
 
 def test_states_that_the_sample_has_are_reported_in_words(books):
-    found = {
+    chips = {
         (line.chip.text if "天" not in line.chip.text and "至" not in line.chip.text else line.chip.text[:2])
         for book in books.values()
         for item in book.shown_items()
         for line in item_view(book, item).lines
     }
 
-    assert {"按时公开", "迟 ", "公示", "已公开", "未登记张贴", "本期无", "逾期"} <= found
+    assert {"按时公开", "迟 ", "公示", "已公开", "未登记张贴", "本期无", "逾期"} <= chips
 
 
 def test_charts_of_one_entity_stay_together_and_run_with_time(books):

@@ -56,7 +56,7 @@ def test_a_kind_has_its_total_its_highest_month_and_its_largest_entries(county):
     view = view_of(write(county, QUARTER))
 
     assert (view.title, view.total, view.span) == ("维修养护花了多少", 1200, "2026年7至9月")
-    assert [one.figure for one in view.periods.columns] == ["900.00", "300.00", "0.00"]
+    assert [column.figure for column in view.periods.columns] == ["900.00", "300.00", "0.00"]
     assert (view.periods.title, view.peak_entry) == ("7月花得最多", "最大一笔：修渠")
     assert [row.label for row in view.largest] == ["修渠", "修泵"]
 
@@ -108,7 +108,7 @@ def test_a_missing_or_uncategorised_month_is_not_zero_and_leaves_no_highest(coun
         write(county, {"2026-01": "修渠,维修养护,,900", "2026-03": "修泵,维修养护,,300", **february})
     )
 
-    assert [one.figure for one in view.periods.columns] == ["900.00", figure, "300.00"]
+    assert [column.figure for column in view.periods.columns] == ["900.00", figure, "300.00"]
     assert (view.periods.title, view.remarks) == ("按月看", (remark,))
 
 
@@ -200,7 +200,7 @@ def test_a_category_on_the_wrong_side_has_the_same_page_in_english(county):
 def test_a_village_reports_only_complete_and_categorised_quarters(county, august, sums):
     write(county, {"2026-07": "修渠,维修养护,,900", "2026-09": "修路,维修养护,,100", **august})
 
-    assert [Decimal(one.sums["2026Q3"]) for one in kind_figures(county.book())] == sums
+    assert [Decimal(figures.sums["2026Q3"]) for figures in kind_figures(county.book())] == sums
 
 
 def villages(
@@ -230,7 +230,7 @@ def test_four_comparable_villages_are_too_few(fifth):
 
 def test_the_link_of_a_county_s_only_village_leads_to_an_explanation(county):
     figures = kind_figures(write(county, QUARTER).book())
-    summary = packed(households=400, kinds=[one._asdict() for one in figures])
+    summary = packed(households=400, kinds=[figures_of_kind._asdict() for figures_of_kind in figures])
 
     pages = {page.url: page.content for page in kind_comparison_pages([summary], RENDERER)}
 
@@ -252,7 +252,7 @@ def test_a_month_booked_under_a_wider_account_is_not_compared_as_zero(county):
     kinds = money_kinds(book)
     repairs = kinds.labelled("expense", "维修养护")
 
-    assert [one.is_exact(repairs) for one in kinds.years[0].periods] == [True, True, False]
+    assert [period.is_exact(repairs) for period in kinds.years[0].periods] == [True, True, False]
     assert kind_figures(book) == []
 
 

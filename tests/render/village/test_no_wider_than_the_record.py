@@ -37,7 +37,7 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
     (card,) = calculator_of(book, *current_standards(book)).cards
 
     assert home_days(book)[0].line.title == f"发分红，每份 50 元（{name}）"
-    assert {one.span for one in item_answers(book, "distribution")} == {f"2025年（{name}）"}
+    assert {answer.span for answer in item_answers(book, "distribution")} == {f"2025年（{name}）"}
     assert card.title.endswith(f"{name}）")
     assert card.title.count("集体") == 1
 
@@ -45,14 +45,14 @@ def test_a_village_s_only_plan_says_whose_it_is(county: SmallCounty, title, enti
 def test_a_plan_that_is_titled_as_the_village_s_is_not_named_after_its_only_row(county: SmallCounty):
     plan(county, "2025", f"{county.book().village.name}分配方案", "村集体", "一组")
 
-    assert {one.span for one in item_answers(county.book(), "distribution")} == {"2025年"}
+    assert {answer.span for answer in item_answers(county.book(), "distribution")} == {"2025年"}
 
 
 def test_the_plans_of_two_groups_answer_under_their_own_names(county: SmallCounty):
     plan(county, "2025--a", "三组分配方案", "组级集体", "三组")
     plan(county, "2025--b", "一组分配方案", "组级集体", "一组")
 
-    spans = {one.span for one in item_answers(county.book(), "distribution")}
+    spans = {answer.span for answer in item_answers(county.book(), "distribution")}
 
     assert spans == {"2025年（三组分配方案）", "2025年（一组分配方案）"}
 
@@ -104,7 +104,7 @@ def test_a_year_s_pay_needs_most_of_a_year_paid_without_a_gap(county: SmallCount
         for period in periods:
             put(county, f"cadre_pay/{period}", f"1,村委会,{post},2,800,月,3,4800,,")
 
-    said = answers(county, "cadre_pay")["post/护林员"].with_details
+    sentence = answers(county, "cadre_pay")["post/护林员"].with_details
 
-    assert ("一年是 9,600" in said) == has_year
-    assert "共领 4,800 元" in said
+    assert ("一年是 9,600" in sentence) == has_year
+    assert "共领 4,800 元" in sentence

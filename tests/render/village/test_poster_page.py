@@ -73,13 +73,13 @@ def test_a_table_too_long_for_the_poster_prints_only_its_totals(county: SmallCou
     put_ledger(county, rows=4)
     with_address(county)
     view = sheet(county, "2026-09", most_rows=4)
-    found = html_of(view)
+    poster = html_of(view)
 
     assert view.left_out == "共 5 条，纸上列不下，这里只印合计；5 条都在网页上，扫二维码看。"
-    assert view.left_out in found.text
-    assert found.texts("caption") == []
-    assert "购纸2" not in found.text
-    assert "996.00" in found.text
+    assert view.left_out in poster.text
+    assert poster.texts("caption") == []
+    assert "购纸2" not in poster.text
+    assert "996.00" in poster.text
 
 
 def test_a_column_that_nobody_filled_in_takes_no_room(county: SmallCounty):
@@ -107,11 +107,11 @@ def test_a_held_back_table_is_named_and_not_printed(county: SmallCounty):
         "finance/2026-09.csv",
         ledger("1,期初,村委会,银行,期初,,,1000.00", "6,收租金,村委会,银行,租赁收入,77.77,,1000.00"),
     )
-    found = html_of(sheet(county, "2026-09"))
+    poster = html_of(sheet(county, "2026-09"))
 
-    assert "本表有 1 处待更正，更正前不公布这张表" in found.text
-    assert "租金" not in found.text
-    assert found.texts("caption") == []
+    assert "本表有 1 处待更正，更正前不公布这张表" in poster.text
+    assert "租金" not in poster.text
+    assert poster.texts("caption") == []
 
 
 def test_sums_never_mix_accounting_entities(books):
@@ -127,10 +127,10 @@ def test_a_poster_prints_the_head_of_the_log(county: SmallCounty):
     village_data = county.book(date(2026, 10, 20))
     (resource,) = resources_for(village_data, "2026-09")
     head = "0123456789abcdef" + "7" * 48
-    found = html_of(poster_view(village_data, resource, log_head=head))
+    poster = html_of(poster_view(village_data, resource, log_head=head))
 
-    assert "印这张纸时公开日志的校验值 0123-4567-89ab-cdef" in found.text
-    assert "cunwu verify --head 0123-4567-89ab-cdef" in found.text
+    assert "印这张纸时公开日志的校验值 0123-4567-89ab-cdef" in poster.text
+    assert "cunwu verify --head 0123-4567-89ab-cdef" in poster.text
     assert "公开日志" not in html_of(poster_view(village_data, resource)).text
 
 
@@ -179,11 +179,11 @@ def test_texts_of_clerks_are_escaped(county: SmallCounty):
 
 
 def test_every_reference_of_the_sample_is_one_of_a_kind(books):
-    found = [reference_of(r) for book in books.values() for r in book.checked_village.package.resources]
+    references = [reference_of(r) for book in books.values() for r in book.checked_village.package.resources]
 
-    assert len(set(found)) == len(found)
-    assert "qingshi-finance-2026-09" in found
-    assert "qingshi-subsidy-2026Q3-elderly" in found
+    assert len(set(references)) == len(references)
+    assert "qingshi-finance-2026-09" in references
+    assert "qingshi-subsidy-2026Q3-elderly" in references
 
 
 @pytest.mark.parametrize("village", ["qingshi", "hexin"])

@@ -34,7 +34,7 @@ def funding(county: SmallCounty, fund: str, *, paid: str = "800", quarter: str =
 def test_a_fund_for_this_project_alone_paid_what_it_used_and_not_what_it_received(county: SmallCounty):
     shares = funding(county, "东沟桥（项目 1）,0,600,500,100,").shares
 
-    assert [(one.label, one.value) for one in shares] == [("修桥补助", 500), ("村集体账上另付", 300)]
+    assert [(share.label, share.value) for share in shares] == [("修桥补助", 500), ("村集体账上另付", 300)]
 
 
 @pytest.mark.parametrize(
@@ -51,10 +51,10 @@ def test_a_fund_for_this_project_alone_paid_what_it_used_and_not_what_it_receive
     ],
 )
 def test_a_grant_is_shown_without_a_split_unless_the_records_prove_one(county, fund, options):
-    found = funding(county, fund, **options)
+    funds = funding(county, fund, **options)
 
-    assert found.shares == ()
-    assert [line.label for line in found.grants] == ["修桥补助"]
+    assert funds.shares == ()
+    assert [line.label for line in funds.grants] == ["修桥补助"]
 
 
 def test_search_quotes_the_source_of_funds_and_lists_only_proven_shares(books):
@@ -99,7 +99,7 @@ def test_a_payment_for_two_projects_names_the_other(county: SmallCounty):
     )
     entries(county, "首款,工程建设,,100,项目 1", "尾款,工程建设,,800,项目 1；项目 2")
 
-    assert [one.title for one in events_of(county.book(), BRIDGE)] == ["首款", "尾款（和路灯合记一笔）"]
+    assert [event.title for event in events_of(county.book(), BRIDGE)] == ["首款", "尾款（和路灯合记一笔）"]
 
 
 def test_home_shows_the_amounts_of_a_project_without_a_bar(county: SmallCounty):
@@ -145,7 +145,7 @@ def test_a_fund_s_timeline_has_its_payments_and_then_the_quarter_s_totals(county
     entries(county, "桥款,工程建设,,500,专项 X1")
     county.put("special_funds/2026Q1.csv", f"{FUNDS}X1,村集体,修桥补助,县财政,修桥,0,600,500,100,\n")
 
-    assert [(one.when, one.note) for one in events_of(county.book(), ("special_funds", "X1"))] == [
+    assert [(event.when, event.note) for event in events_of(county.book(), ("special_funds", "X1"))] == [
         ("2026年1月1日", "500 元"),
         ("2026年第一季度", "收到 600 元，使用 500 元，结余 100 元"),
     ]

@@ -28,7 +28,7 @@ def put(county: SmallCounty, stem: str, head: str, articles: str = "[扫路。]"
 
 def stems_in_force(county: SmallCounty) -> list[str]:
     book = county.book(TODAY)
-    return [one.stem for one in rules_in_force(book.checked_village.package.resources, book.has_come)]
+    return [edition.stem for edition in rules_in_force(book.checked_village.package.resources, book.has_come)]
 
 
 @pytest.mark.parametrize(
@@ -75,7 +75,9 @@ def test_the_clerk_is_warned_of_editions_without_an_order(county: SmallCounty, h
 
     editions = county.book(TODAY).items["village_rules"]
 
-    assert [one.code for edition in editions for one in edition.findings].count("editions-unordered") == count
+    assert [finding.code for edition in editions for finding in edition.findings].count(
+        "editions-unordered"
+    ) == count
 
 
 def test_a_start_that_the_published_text_has_always_stated_changes_no_digest(county: SmallCounty):
@@ -99,7 +101,7 @@ def test_the_latest_edition_depends_neither_on_slugs_nor_on_the_order_of_records
     for _attempt in range(60):
         chosen = random.sample(book.items["village_rules"], random.randint(1, len(days)))
         slugs = random.sample(["", "a", "old", "xiuding", "z"], len(chosen))
-        records = [replace(one, slug=slug) for one, slug in zip(chosen, slugs, strict=True)]
+        records = [replace(edition, slug=slug) for edition, slug in zip(chosen, slugs, strict=True)]
         begun = [title for title in map(title_of, chosen) if day_by_title[title] <= TODAY]
         last_day = max(map(day_by_title.__getitem__, begun), default=None)
 
@@ -113,13 +115,13 @@ def test_rules_revised_in_the_same_year_replace_the_earlier_ones(county: SmallCo
     put(county, first, f"名称: 村规民约\n{MARCH}", "[扫路。, 婚宴不超过30桌。]")
     put(county, second, f"名称: 村规民约\n{OCTOBER}", "[扫路。, 婚宴不超过20桌。, 不办升学宴。]")
     book = county.book(TODAY)
-    views = {one.stem: statute_view(book, one) for one in book.items["village_rules"]}
+    views = {edition.stem: statute_view(book, edition) for edition in book.items["village_rules"]}
     site = draw(book)
 
     assert rules_fact(book)[::2] == ("2026年10月版，共3条", f"liuhe/village_rules/{second}/")
     assert views[first].newer_url == f"liuhe/village_rules/{second}/"
     assert views[second].former == "2026年3月版"
-    assert [one.mark for one in views[second].articles] == ["", "有修改", "新增"]
+    assert [article.mark for article in views[second].articles] == ["", "有修改", "新增"]
     for url in ("topics/rules/", "village_rules/"):
         text = text_of(site, url).replace(" ", "")
         assert "共3条" in text

@@ -137,11 +137,11 @@ def printed(village: VillageData, site: Site, planted: Planted) -> Iterator[tupl
     for name, page in (("record", url), ("home", ""), ("item", f"{planted.item}/")):
         yield name, Parsed(page_at(site, page).content).text
     yield "category", Parsed(page_at(site, f"topics/{planted.category}/").content).text
-    [resource] = (one for one in village.items[planted.item] if one.stem == planted.stem)
+    [resource] = (resource for resource in village.items[planted.item] if resource.stem == planted.stem)
     poster = poster_html(poster_view(village, resource), Renderer(ROOT / "site_config" / "theme"), "a4")
     yield "poster", Parsed(poster).text
     for name, feed in (("feed", "feed.xml"), ("item's feed", f"{planted.item}/feed.xml")):
-        [entry] = (one for one in file_at(site, feed).decode().splitlines() if f'href="{url}"' in one)
+        [entry] = (line for line in file_at(site, feed).decode().splitlines() if f'href="{url}"' in line)
         yield name, unescape(entry)
     yield "description", page_at(site, url).description
     if planted.item == "finance":
@@ -186,9 +186,9 @@ def test_every_place_has_the_figure_the_date_and_the_doubt(county: SmallCounty, 
         for planted in faults:
             places = dict(printed(village, site, planted))
             figure = squeezed(planted.figure[side])
-            found = [card for card in cards if figure in squeezed(card["sentence"])]
-            assert found, f"search does not have {figure}"
-            for card in found:
+            matching = [card for card in cards if figure in squeezed(card["sentence"])]
+            assert matching, f"search does not have {figure}"
+            for card in matching:
                 places[f"search: {card['asked'][0]}"] = json.dumps(card, ensure_ascii=False)
             for place, text in places.items():
                 expected = [words[side] for words in expected_in(place, planted)]
@@ -249,12 +249,14 @@ def test_every_total_of_a_scheme_has_the_doubt_about_its_record(
             site = draw(village)
         for url, figure in figures.items():
             text = squeezed(Parsed(page_at(site, url).content).text)
-            lacking += [(url, one) for one in (money(figure)[side], TWICE[side]) if squeezed(one) not in text]
+            lacking += [
+                (url, amount) for amount in (money(figure)[side], TWICE[side]) if squeezed(amount) not in text
+            ]
         cards = json.loads(file_at(site, "search/answers.json"))
         sums = [squeezed(money(figure)[side]) for figure in figures.values()]
-        found = [card for card in cards if any(one in squeezed(card["sentence"]) for one in sums)]
-        assert any("entitlement/elderly/" in json.dumps(card) for card in found)
-        lacking += [card["asked"] for card in found if TWICE[side] not in "".join(card.get("remarks", ()))]
+        matching = [card for card in cards if any(amount in squeezed(card["sentence"]) for amount in sums)]
+        assert any("entitlement/elderly/" in json.dumps(card) for card in matching)
+        lacking += [card["asked"] for card in matching if TWICE[side] not in "".join(card.get("remarks", ()))]
 
     assert not lacking, "\n".join(map(str, lacking))
 

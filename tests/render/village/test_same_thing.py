@@ -55,7 +55,7 @@ def test_a_project_whose_number_another_has_taken_is_named(county: SmallCounty, 
     county.put("projects/2025.csv", before)
     county.put("projects/2026.csv", after)
 
-    assert any("没有" in one.note for one in item_things(county.book(), "projects")) == is_missed
+    assert any("没有" in thing.note for thing in item_things(county.book(), "projects")) == is_missed
 
 
 @pytest.mark.parametrize(
@@ -82,6 +82,6 @@ def test_a_sentence_tells_which_of_several_namesakes_it_means(county: SmallCount
     paid = lease("机动地", "乙某", key="07").replace(",0,500,", ",500,0,")
     put(county, "contracts/2026", lease("机动地", key="06"), paid, lease(key="08"))
 
-    said = answers(county, "contracts")
+    by_name = answers(county, "contracts")
 
-    assert "机动地（合同 06）、鱼塘还有 1,000 元没有收到" in said["all"].with_details
+    assert "机动地（合同 06）、鱼塘还有 1,000 元没有收到" in by_name["all"].with_details

@@ -17,7 +17,7 @@ TODAY = date(2026, 10, 20)
 
 
 def days(county: SmallCounty) -> list[tuple[str, str]]:
-    return [(one.line.note, one.line.title) for one in home_days(county.book(TODAY))]
+    return [(entry.line.note, entry.line.title) for entry in home_days(county.book(TODAY))]
 
 
 def test_a_project_gathers_the_rows_and_decisions_that_link_to_it(county: SmallCounty):

@@ -153,11 +153,11 @@ def test_a_work_shows_photographs_of_little_weight_when_somebody_opens_them(site
 def test_a_work_without_payments_contract_or_photographs_still_says_how_it_stands(county: SmallCounty):
     row = "2026-07,村集体,东沟桥,9000.00,村集体,,,待比选,,,0.00,,,,未开工,等汛期过去\n"
     county.put("projects/2026.csv", PROJECTS + row)
-    found = Parsed(page_at(county.site(), "projects/no-2026-07/").content)
+    page = Parsed(page_at(county.site(), "projects/no-2026-07/").content)
 
-    assert "东沟桥 未开工 等汛期过去 预算 9,000 元" in " ".join(found.text.split())
-    assert found.texts("h2") == ["累计已付", "有疑问，找谁问"]
-    assert "照片" not in found.text
+    assert "东沟桥 未开工 等汛期过去 预算 9,000 元" in " ".join(page.text.split())
+    assert page.texts("h2") == ["累计已付", "有疑问，找谁问"]
+    assert "照片" not in page.text
 
 
 @pytest.mark.parametrize(

@@ -46,5 +46,5 @@ def violations_of_whole(page: Page) -> list[dict[str, Any]]:
 
 def violations(page: Page, asked: dict[str, Any] = ALL) -> list[dict[str, Any]]:
     """Return what axe finds on ``page`` as it is drawn now."""
-    found: list[dict[str, Any]] = page.evaluate(_RUN, asked)
-    return found
+    violations: list[dict[str, Any]] = page.evaluate(_RUN, asked)
+    return violations

@@ -89,14 +89,14 @@ def nginx(config: str, work: Path, port: int) -> Iterator[Server]:
     require(NGINX)
     work.mkdir(parents=True, exist_ok=True)
     assert "user www-data;\n" in config
-    own = config.replace("user www-data;\n", "user root;\n" if os.geteuid() == 0 else "")
-    own = own.replace("/run/nginx.pid", f"{work}/nginx.pid").replace("/var/log/nginx/", f"{work}/")
+    edited = config.replace("user www-data;\n", "user root;\n" if os.geteuid() == 0 else "")
+    edited = edited.replace("/run/nginx.pid", f"{work}/nginx.pid").replace("/var/log/nginx/", f"{work}/")
     kinds = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
-    own = own.replace(
+    edited = edited.replace(
         "http {\n", "http {\n" + "".join(f"{kind}_temp_path {work}/{kind};\n" for kind in kinds)
     )
     path = work / "nginx.conf"
-    path.write_text(own, encoding="utf-8")
+    path.write_text(edited, encoding="utf-8")
     tried = subprocess.run([NGINX, "-t", "-c", path], capture_output=True, text=True, check=False)
     assert tried.returncode == 0, tried.stderr
     assert "[warn]" not in tried.stderr, tried.stderr
@@ -110,9 +110,11 @@ def caddy(config: str, work: Path, port: int) -> Iterator[Server]:
     require(CADDY)
     work.mkdir(parents=True, exist_ok=True)
     path = work / "Caddyfile"
-    own = config.replace("{\n    servers", f"{{\n    admin off\n    http_port {free_port()}\n    servers", 1)
-    assert own != config
-    path.write_text(own, encoding="utf-8")
+    edited = config.replace(
+        "{\n    servers", f"{{\n    admin off\n    http_port {free_port()}\n    servers", 1
+    )
+    assert edited != config
+    path.write_text(edited, encoding="utf-8")
     with _running([CADDY, "run", "--config", path, "--adapter", "caddyfile"], port, work):
         yield Server("caddy", port)
 
@@ -120,8 +122,8 @@ def caddy(config: str, work: Path, port: int) -> Iterator[Server]:
 @contextmanager
 def _running(command: list[str | Path], port: int, work: Path) -> Iterator[None]:
     environment = {**os.environ, "HOME": str(work), "XDG_DATA_HOME": str(work), "XDG_CONFIG_HOME": str(work)}
-    with (work / "said").open("wb") as said:
-        process = subprocess.Popen(command, env=environment, stdout=said, stderr=said)
+    with (work / "said").open("wb") as output_file:
+        process = subprocess.Popen(command, env=environment, stdout=output_file, stderr=output_file)
     try:
         until = time.monotonic() + _WAIT
         while True:

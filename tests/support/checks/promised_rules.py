@@ -93,13 +93,13 @@ def election_rules(text: str) -> Iterator[Broken]:
     yield from _document_rules(text, "date")
     record = yaml.load(in_english(text), yaml.BaseLoader)
     candidates = record["candidates"]
-    votes = [int(one["votes"]) for one in candidates if one["votes"]]
+    votes = [int(candidate["votes"]) for candidate in candidates if candidate["votes"]]
     voters = [int(record[key]) for key in ("turnout", "registered_voters") if record.get(key)]
     if len(votes) < len(candidates):
         yield Broken("a candidate has votes")
     if min(votes + voters) < 0:
         yield Broken("not negative")
-    if len({one["name"] for one in candidates}) < len(candidates):
+    if len({candidate["name"] for candidate in candidates}) < len(candidates):
         yield Broken("no candidate twice")
     if voters != sorted(voters):
         yield Broken("no more voted than were registered")

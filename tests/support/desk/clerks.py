@@ -195,9 +195,9 @@ class Clerk:
     def follow(self, page: Page) -> Page:
         """Return the page that an answer leads to; it remembers from where."""
         assert page.status == 302, page.text
-        found = self.get(page.onward)
-        found.onward = page.onward
-        return found
+        next_page = self.get(page.onward)
+        next_page.onward = page.onward
+        return next_page
 
     def mend(self, page: Page, cells: Mapping[str, str], file: str = "账.csv", sheet: str = "账") -> Page:
         """Send the cells of the sheet on ``page``, and return the page after it."""
@@ -236,9 +236,9 @@ def enrolled(clerk: Clerk) -> Page:
 
 def waiting(clerk: Clerk) -> str:
     """Return the address of the one submission that waits."""
-    found = re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)
-    assert len(found) == 1
-    return str(found[0])
+    matches = re.findall(r'href="(/review/[0-9a-f]{16})"', clerk.get("/review").html)
+    assert len(matches) == 1
+    return str(matches[0])
 
 
 def reviewed(clerk: Clerk, address: str, **form: str) -> Page:

@@ -86,17 +86,17 @@ class DeskCounty:
     def hand_in(self, *tables: SubmittedTable, minutes: int = 0, over: tuple[str, ...] = ()) -> Submission:
         """Return what was handed in, which must not clash."""
         new_submission = NewSubmission(tables or (self.table(),), CLERK, "漏记一笔")
-        found = self.office.hand_in(new_submission, after(minutes), over=over)
-        assert isinstance(found, Submission), found
-        return found
+        submission = self.office.hand_in(new_submission, after(minutes), over=over)
+        assert isinstance(submission, Submission), submission
+        return submission
 
     def clashes(
         self, *tables: SubmittedTable, minutes: int = 0, over: tuple[str, ...] = ()
     ) -> tuple[Conflict, ...]:
         """Return what a hand-in clashes with; it must."""
-        found = self.office.hand_in(NewSubmission(tables, "出纳"), after(minutes), over=over)
-        assert not isinstance(found, Submission)
-        return found
+        submission = self.office.hand_in(NewSubmission(tables, "出纳"), after(minutes), over=over)
+        assert not isinstance(submission, Submission)
+        return submission
 
     def enrol(self, *places: str, role: str = COMMITTEE) -> Reviewer:
         """Return a new reviewer, of 青石村 where nothing else is said."""
@@ -105,9 +105,9 @@ class DeskCounty:
 
     def sign_off(self, name: str, reviewer: Reviewer, minutes: int = 5) -> Submission:
         """Return what landed, which must not clash."""
-        found = self.office.sign_off(name, reviewer.name, PASSPHRASE, after(minutes))
-        assert isinstance(found, Submission), found
-        return found
+        submission = self.office.sign_off(name, reviewer.name, PASSPHRASE, after(minutes))
+        assert isinstance(submission, Submission), submission
+        return submission
 
     def is_clean(self) -> bool:
         """Return whether git sees no change in the folder."""

@@ -33,18 +33,18 @@ def framed(reader: Clerk, address: str) -> Page:
 
 def shown_fields(page: Page) -> dict[str, str]:
     """Return what a browser would send back of a form that nobody touched."""
-    found = {}
+    values = {}
     for tag in re.findall(r'<input [^>]*name="field\.[^>]*>', page.html):
-        found[unescape(re.search(r'name="field\.([^"]*)"', tag)[1])] = unescape(
+        values[unescape(re.search(r'name="field\.([^"]*)"', tag)[1])] = unescape(
             re.search(r'value="([^"]*)"', tag)[1]
         )
     for name, text in re.findall(
         r'<textarea [^>]*name="field\.([^"]*)"[^>]*>\n(.*?)</textarea>', page.html, re.S
     ):
-        found[unescape(name)] = unescape(text)
+        values[unescape(name)] = unescape(text)
     for name, options in re.findall(
         r'<select [^>]*name="field\.([^"]*)"[^>]*>(.*?)</select>', page.html, re.S
     ):
         chosen = re.search(r"<option selected>([^<]*)<", options)
-        found[unescape(name)] = unescape(chosen[1]) if chosen else ""
-    return found
+        values[unescape(name)] = unescape(chosen[1]) if chosen else ""
+    return values

@@ -17,7 +17,7 @@ def children_of(process: int) -> list[int]:
 
 def descendants_of(process: int) -> list[int]:
     """Return the children of a process, their children, and so on."""
-    return [one for child in children_of(process) for one in (child, *descendants_of(child))]
+    return [pid for child in children_of(process) for pid in (child, *descendants_of(child))]
 
 
 def pool_of(desk: int) -> list[int]:
@@ -37,8 +37,8 @@ def is_running(process: int) -> bool:
 
 def megabytes(process: int, field: str) -> float:
     """Return a figure of a process's memory, such as VmRSS; 0 if the process has ended."""
-    found = re.search(rf"{field}:\s*(\d+)", _read(Path(f"/proc/{process}/status")))
-    return int(found[1]) / 1024 if found else 0
+    match = re.search(rf"{field}:\s*(\d+)", _read(Path(f"/proc/{process}/status")))
+    return int(match[1]) / 1024 if match else 0
 
 
 def _command(process: int) -> str:

@@ -28,9 +28,9 @@ PAGES = "text/html,application/xhtml+xml,*/*;q=0.8"
 
 
 @contextmanager
-def running(command: Sequence[str | Path], said: Path, **options: Any) -> Iterator[None]:
+def running(command: Sequence[str | Path], output_file: Path, **options: Any) -> Iterator[None]:
     """Keep ``command`` running during the block; what it prints goes into the file ``said``."""
-    with said.open("wb") as file:
+    with output_file.open("wb") as file:
         process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file, **options)
     try:
         yield
@@ -39,14 +39,16 @@ def running(command: Sequence[str | Path], said: Path, **options: Any) -> Iterat
         process.wait(_WAIT)
 
 
-def wait_until(holds: Callable[[], object], said: Path, seconds: float = _WAIT, pause: float = 0.1) -> None:
+def wait_until(
+    holds: Callable[[], object], output_file: Path, seconds: float = _WAIT, pause: float = 0.1
+) -> None:
     """Return once ``holds`` is true; fails with what was ``said`` if that takes too long or is an error."""
     until = time.monotonic() + seconds
     while True:
         with suppress(OSError):
             if holds():
                 return
-        text = said.read_text("utf-8")
+        text = output_file.read_text("utf-8")
         assert time.monotonic() < until, text
         assert not re.search("Traceback|设置有误|程序自己出了错", text), text
         time.sleep(pause)
@@ -137,13 +139,15 @@ def certificate_in(folder: Path) -> tuple[Path, Path]:
     return certificate, key
 
 
-def printed_commands(said: str) -> list[list[str]]:
+def printed_commands(output: str) -> list[list[str]]:
     """Return the commands that install-server asks to keep running."""
-    return [shlex.split(line) for line in re.findall("^(?:运行填报台：|  cd / && )(.*)", said, re.MULTILINE)]
+    return [
+        shlex.split(line) for line in re.findall("^(?:运行填报台：|  cd / && )(.*)", output, re.MULTILINE)
+    ]
 
 
-def accept_invitation(visitor: Visitor, said: str, password: str) -> Seen:
+def accept_invitation(visitor: Visitor, output: str, password: str) -> Seen:
     """Open the administrator's invitation in ``said``, and set a password and the second factor."""
-    (path,) = re.findall(r"/invitation/[\w-]+", said)
+    (path,) = re.findall(r"/invitation/[\w-]+", output)
     secret = re.findall("(?:[A-Z2-7]{4} ){7}[A-Z2-7]{4}", visitor.get(path).text)[0].replace(" ", "")
     return visitor.post(path, password=password, again=password, code=code_at(secret, datetime.now(UTC)))

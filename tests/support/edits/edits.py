@@ -59,7 +59,7 @@ class Clerk:
 
     def change_amount_in_named_file(self) -> None:
         if NAMED_BOOK in self.village.books:
-            self._entry(lambda one: one.book == NAMED_BOOK).amount += 71
+            self._entry(lambda entry: entry.book == NAMED_BOOK).amount += 71
 
     def change_opening_balance(self) -> None:
         self.village.books[self._rng.choice(COLUMN_BOOKS)].opening += 2150
@@ -68,10 +68,10 @@ class Clerk:
         self.village.sundries += 37
 
     def change_description(self) -> None:
-        self._entry(lambda one: one.book != MAPPED_BOOK).description = self._texts.pop()
+        self._entry(lambda entry: entry.book != MAPPED_BOOK).description = self._texts.pop()
 
     def change_category(self) -> None:
-        self._entry(lambda one: one.book in COLUMN_BOOKS and not one.is_in).category = "Taxes"
+        self._entry(lambda entry: entry.book in COLUMN_BOOKS and not entry.is_in).category = "Taxes"
 
     def add_row(self) -> None:
         text = self._texts.pop()
@@ -80,7 +80,7 @@ class Clerk:
         self.village.entries[text] = Entry(book, self._month, day, text, "Office costs", False, 43 * day)
 
     def delete_row(self) -> None:
-        del self.village.entries[self._pick(lambda one: one.book in COLUMN_BOOKS)]
+        del self.village.entries[self._pick(lambda entry: entry.book in COLUMN_BOOKS)]
 
     def change_votes(self) -> None:
         election = self._rng.choice(list(self.village.elections.values()))
@@ -145,7 +145,7 @@ class Clerk:
         self.village.brought_forward.discard(("cash", NOVEMBER))
 
     def attach_receipt(self) -> None:
-        self._entry(lambda one: one.book != MAPPED_BOOK).has_receipt = True
+        self._entry(lambda entry: entry.book != MAPPED_BOOK).has_receipt = True
 
     def lower_threshold(self) -> None:
         self.village.large_expense = 4000
@@ -156,15 +156,15 @@ class Clerk:
         self.village.books["bank"].account = "Credit union"
 
     def move_to_other_owner(self) -> None:
-        entry = self._entry(lambda one: one.book in ("bank", "first group"))
+        entry = self._entry(lambda entry: entry.book in ("bank", "first group"))
         entry.book = "first group" if entry.book == "bank" else "bank"
 
     def move_to_other_account(self) -> None:
-        entry = self._entry(lambda one: one.book in ("bank", "cash"))
+        entry = self._entry(lambda entry: entry.book in ("bank", "cash"))
         entry.book = "cash" if entry.book == "bank" else "bank"
 
     def move_to_other_month(self) -> None:
-        entry = self._entry(lambda one: one.book == "bank" and one.month in (SEPTEMBER, OCTOBER))
+        entry = self._entry(lambda entry: entry.book == "bank" and entry.month in (SEPTEMBER, OCTOBER))
         entry.month = OCTOBER if entry.month == SEPTEMBER else SEPTEMBER
 
     def rename_owners_file(self) -> None:
@@ -230,7 +230,7 @@ class Clerk:
     def withdraw_ledger(self) -> None:
         village = self.village
         village.books.pop(NAMED_BOOK, None)
-        village.entries = {key: one for key, one in village.entries.items() if one.book != NAMED_BOOK}
+        village.entries = {key: entry for key, entry in village.entries.items() if entry.book != NAMED_BOOK}
 
     def withdraw_fees(self) -> None:
         self.village.fees = {}
@@ -245,7 +245,7 @@ class Clerk:
 
     def with_phone_number(self) -> Village:
         """Return a copy of the village with a cell that the scan refuses."""
-        key = self._pick(lambda one: one.book != MAPPED_BOOK)
+        key = self._pick(lambda entry: entry.book != MAPPED_BOOK)
         village = deepcopy(self.village)
         entry = village.entries[key]
         village.entries[key] = replace(entry, description=f"{entry.description} {PHONE}")

@@ -149,9 +149,11 @@ class Village:
 
     def balance(self, book: str, month: str, day: int = 1) -> int:
         """Return the balance of a book before the entries of a day."""
-        own = (entry for entry in self.entries.values() if entry.book == book)
-        earlier = (entry for entry in own if (entry.month, entry.day) < (month, day))
-        return self.books[book].opening + sum(one.amount if one.is_in else -one.amount for one in earlier)
+        entries = (entry for entry in self.entries.values() if entry.book == book)
+        earlier = (entry for entry in entries if (entry.month, entry.day) < (month, day))
+        return self.books[book].opening + sum(
+            entry.amount if entry.is_in else -entry.amount for entry in earlier
+        )
 
 
 def first_village() -> Village:

@@ -110,7 +110,7 @@ def _ledger_rows(village: Village) -> Iterator[tuple[str, str, _Row]]:
     for key, month, day in _openings(village):
         cells = (f"{month}-{day:02}", _OPENING, "", "", village.balance(key, month, day))
         yield key, month, _ledger_row(village, key, cells, category="", job=_OPENING)
-    for entry in sorted(village.entries.values(), key=lambda one: one.day):
+    for entry in sorted(village.entries.values(), key=lambda entry: entry.day):
         sides = (entry.amount, "") if entry.is_in else ("", entry.amount)
         cells = (f"{entry.month}-{entry.day:02}", entry.description, *sides, "")
         row = _ledger_row(village, entry.book, cells, category=entry.category, job=entry.job)
@@ -138,8 +138,10 @@ def _statement(village: Village, month: str) -> list[_Row]:
     closing = opening - sundries
     for is_in, side, words in ((True, "Income", "Received in"), (False, "Expense", "Paid from")):
         for book in books:
-            own = (one for one in village.entries.values() if (one.book, one.month) == (book, month))
-            total = sum(entry.amount for entry in own if entry.is_in == is_in)
+            entries = (
+                entry for entry in village.entries.values() if (entry.book, entry.month) == (book, month)
+            )
+            total = sum(entry.amount for entry in entries if entry.is_in == is_in)
             lines.append((side, f"{words} {book}", total))
             closing += total if is_in else -total
     if sundries:

@@ -265,13 +265,15 @@ def _changed_totals(
             is_in_second_part = entry.day >= rows.filings[month].second_part
             for group in ("", stem, f"{stem}, second part: {is_in_second_part}"):
                 groups.setdefault(group, []).append(entry)
-    pairs = ((_total(before, own, is_in=is_in), _total(after, own, is_in=is_in)) for own in groups.values())
+    pairs = (
+        (_total(before, group, is_in=is_in), _total(after, group, is_in=is_in)) for group in groups.values()
+    )
     return [(old, new) for old, new in pairs if old != new]
 
 
 def _total(meanings: Village, entries: list[Entry], *, is_in: bool) -> int:
     shown = (_shown(meanings, entry) for entry in entries)
-    return sum(one.amount for one in shown if one.is_counted and one.is_in == is_in)
+    return sum(entry.amount for entry in shown if entry.is_counted and entry.is_in == is_in)
 
 
 def _rule_changes(before: Village, after: Village) -> Iterator[Change]:
@@ -353,8 +355,8 @@ def _names(village: Village, entry: Entry) -> tuple[str, str]:
 
 def _withheld(before: Village, after: Village) -> Iterator[str]:
     """Yield the texts that disappeared with their file, or through the mapping or the schema."""
-    stems = {ledger_stem(after, one.book, one.month) for one in after.entries.values()}
-    texts = {_shown(after, one).description for one in after.entries.values()}
+    stems = {ledger_stem(after, entry.book, entry.month) for entry in after.entries.values()}
+    texts = {_shown(after, entry).description for entry in after.entries.values()}
     for entry in before.entries.values():
         text = _shown(before, entry).description
         is_withdrawn = ledger_stem(before, entry.book, entry.month) not in stems

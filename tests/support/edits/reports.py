@@ -105,7 +105,9 @@ def diff_json(county: EditedCounty, before: str = PUBLISHED, after: str = "HEAD"
 def has_money(diff: JsonReport) -> bool:
     """Return whether a diff counts money in any column or row."""
     summary = diff.values["summary"]
-    amounts = [one["moved"] for one in summary["money"]] + [one["amount"] for one in summary["largest"]]
+    amounts = [amount["moved"] for amount in summary["money"]] + [
+        amount["amount"] for amount in summary["largest"]
+    ]
     return any(map(Decimal, amounts))
 
 
@@ -150,8 +152,8 @@ def row_log(county: EditedCounty) -> JsonReport:
 
 def flags(county: EditedCounty) -> JsonReport:
     """Return the flags about changes after publication."""
-    found = json.loads(county.run("flags", "--format", "json", "--workers", "1"))
-    return JsonReport("flags", json.dumps([flag for flag in found if flag["flag"] in _CORRECTION_FLAGS]))
+    report = json.loads(county.run("flags", "--format", "json", "--workers", "1"))
+    return JsonReport("flags", json.dumps([flag for flag in report if flag["flag"] in _CORRECTION_FLAGS]))
 
 
 def corrections_page(county: EditedCounty) -> Report:
@@ -195,12 +197,14 @@ def marked_pages(county: EditedCounty) -> list[str]:
 
 def public_files_with(county: EditedCounty, texts: tuple[str, ...]) -> list[tuple[str, str]]:
     """Return each of the ``texts`` that a file of the public site contains, with that file."""
-    found = []
+    reported = []
     for path in sorted(county.site.resolve().rglob("*")):
         if path.is_file():
             content = path.read_bytes()
-            found += [(text, f"{path.parent.name}/{path.name}") for text in texts if text.encode() in content]
-    return found
+            reported += [
+                (text, f"{path.parent.name}/{path.name}") for text in texts if text.encode() in content
+            ]
+    return reported
 
 
 def _article(county: EditedCounty, address: str) -> str:

@@ -44,15 +44,15 @@ def outcomes(red_flag, root, files):
     """Return the flags and gaps in ``files`` with their amounts: "flag 1200, gap 300"."""
     private = {name: text for name, text in files.items() if ".parties" in name}
     books = books_of(root, {name: files[name] for name in files if name not in private}, private=private)
-    found = (one for one in red_flag.find(books) if isinstance(one, Flag) or one.gap)
-    return ", ".join(f"{'flag' if isinstance(one, Flag) else 'gap'} {one.amount:.0f}" for one in found)
+    flags = (flag for flag in red_flag.find(books) if isinstance(flag, Flag) or flag.gap)
+    return ", ".join(f"{'flag' if isinstance(flag, Flag) else 'gap'} {flag.amount:.0f}" for flag in flags)
 
 
 def decided(day, *decisions):
     """Return a meeting on street lamps that passed. A decision is 结果,关联,金额."""
     [(name, text)] = meeting(day, "安装路灯", "见决定。").items()
     lines = (
-        '  - {{事项: 安装路灯, 结果: {}, 关联: "{}", 金额: "{}"}}\n'.format(*one.split(","))
-        for one in decisions
+        '  - {{事项: 安装路灯, 结果: {}, 关联: "{}", 金额: "{}"}}\n'.format(*decision.split(","))
+        for decision in decisions
     )
     return {name: text + "决定:\n" + "".join(lines)}

@@ -591,21 +591,23 @@ class HonestVillage:
                         "",
                     ]
                 )
-            for one in sorted(
+            for entry in sorted(
                 (e for e in self.entries if month.start <= e.day <= month.end), key=lambda e: e.day
             ):
-                balances[one.account] += one.amount
-                is_income = one.amount > 0 and not one.summary.startswith("冲销")
-                sides = (one.amount, "") if is_income else ("", -one.amount)
+                balances[entry.account] += entry.amount
+                is_income = entry.amount > 0 and not entry.summary.startswith("冲销")
+                sides = (entry.amount, "") if is_income else ("", -entry.amount)
                 head = (
                     f"{len(rows) + 1:03}",
-                    one.day,
+                    entry.day,
                     f"记-{len(rows) - 1:03}",
-                    one.summary,
+                    entry.summary,
                     "村集体",
-                    one.account,
+                    entry.account,
                 )
-                rows.append([*head, one.category, *sides, balances[one.account], one.remark, one.receipt])
+                rows.append(
+                    [*head, entry.category, *sides, balances[entry.account], entry.remark, entry.receipt]
+                )
         for name, rows in self.tables.items():
             item = name.partition("/")[0]
             lines = (",".join(f"{c:.2f}" if isinstance(c, Decimal) else str(c) for c in row) for row in rows)

@@ -42,5 +42,5 @@ def small_county(root: Path) -> Path:
 def planted_flag(root: Path) -> Flag:
     """Return the first flag about that October."""
     config = load_config(root)
-    found = read_flags(config, walk_county(config), AS_OF, slugs=["qingshi"])
-    return next(flag for flag, _status in found.flags() if flag.rows[0].file == LEDGER)
+    flag_report = read_flags(config, walk_county(config), AS_OF, slugs=["qingshi"])
+    return next(flag for flag, _status in flag_report.flags() if flag.rows[0].file == LEDGER)

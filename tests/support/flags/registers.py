@@ -73,9 +73,16 @@ def subsidies(stem: str, *rows: str, rate: str = "110", unit: str = "亩") -> di
     """Return a list of subsidies. A row is 组,户主,数量 and perhaps 标准 and 备注."""
     cells = []
     for row in rows:
-        group, name, quantity, own, remark = (*row.split(","), "", "")[:5]
-        amount = f"{Decimal(quantity) * Decimal(own or rate):.2f}"
+        group, name, quantity, stated_amount, remark = (*row.split(","), "", "")[:5]
+        amount = f"{Decimal(quantity) * Decimal(stated_amount or rate):.2f}"
         cells.append(
-            {"组": group, "户主": name, "数量": quantity, "标准": own or rate, "金额": amount, "备注": remark}
+            {
+                "组": group,
+                "户主": name,
+                "数量": quantity,
+                "标准": stated_amount or rate,
+                "金额": amount,
+                "备注": remark,
+            }
         )
     return table(f"subsidy/{stem}", *cells, 单位=unit)

@@ -21,14 +21,14 @@ def village(root, files):
 
 def outcomes(red_flag, root, files):
     """Return "flag 1200" or "gap 1200" for each; each must be one sentence that names nobody."""
-    found = []
-    for one in red_flag.find(village(root, files)):
-        kind, flag = ("flag", one) if isinstance(one, Flag) else ("gap", one.gap)
+    flags = []
+    for result in red_flag.find(village(root, files)):
+        kind, flag = ("flag", result) if isinstance(result, Flag) else ("gap", result.gap)
         assert flag.message.count("。") == 1
         assert "向某" not in repr(flag)
         assert not any(name in flag.message + flag.subject for name in ("青松", "乙山", "平川"))
-        found.append(f"{kind} {flag.amount:.0f}" if flag.amount else kind)
-    return found
+        flags.append(f"{kind} {flag.amount:.0f}" if flag.amount else kind)
+    return flags
 
 
 def farmland(*rows, stem="2026Q1--farmland", **cells):

@@ -19,8 +19,8 @@ def village(root: Path, files: dict[str, str], *entries: str, start: str = "2025
 def outcome(red_flag: RedFlag, books: Books) -> list[str]:
     """Return what is found, each as flag, gap or note with its amount."""
     return [
-        f"{'flag' if isinstance(one, Flag) else 'gap' if one.gap else 'note'} {one.amount or 0:.0f}"
-        for one in red_flag.find(books)
+        f"{'flag' if isinstance(flag, Flag) else 'gap' if flag.gap else 'note'} {flag.amount or 0:.0f}"
+        for flag in red_flag.find(books)
     ]
 
 

@@ -20,4 +20,6 @@ def key_at(path: Path) -> tuple[str, tuple[str, ...]]:
     """Return a new public key, and the options with which git signs by it."""
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", path], check=True)
     settings = ("gpg.format=ssh", f"user.signingKey={path}", "commit.gpgSign=true")
-    return path.with_suffix(".pub").read_text(), tuple(word for one in settings for word in ("-c", one))
+    return path.with_suffix(".pub").read_text(), tuple(
+        word for setting in settings for word in ("-c", setting)
+    )

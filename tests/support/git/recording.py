@@ -21,7 +21,7 @@ class Records:
         """Run git on ``day`` and return what it printed."""
         kept = {key: value for key, value in os.environ.items() if not key.startswith("GIT_")}
         moment = f"{day}T{time}"
-        own = {
+        variables = {
             "GIT_CONFIG_GLOBAL": os.devnull,
             "GIT_CONFIG_NOSYSTEM": "1",
             "GIT_AUTHOR_NAME": author,
@@ -32,7 +32,7 @@ class Records:
             "GIT_COMMITTER_DATE": moment,
         }
         done = subprocess.run(
-            ["git", "-C", str(self.root), *arguments], env=kept | own, capture_output=True, check=False
+            ["git", "-C", str(self.root), *arguments], env=kept | variables, capture_output=True, check=False
         )
         assert done.returncode == 0, done.stderr.decode()
         return done.stdout.decode().strip()

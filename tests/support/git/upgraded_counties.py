@@ -79,4 +79,7 @@ def corrections(county: Path) -> list[tuple[str, str]]:
     report = json.loads(
         cunwu("diff", "--corrections", "2000-01-01", "2099-12-31", "--format", "json", cwd=county).stdout
     )
-    return sorted((one["file"].rpartition(f"{VILLAGE}/")[2], one["kind"]) for one in report["corrections"])
+    return sorted(
+        (correction["file"].rpartition(f"{VILLAGE}/")[2], correction["kind"])
+        for correction in report["corrections"]
+    )

@@ -90,16 +90,16 @@ class WorkflowRun:
 
     def _deploy(self, inputs: dict[str, str]) -> bool:
         wanted = inputs.get("artifact_name", _USUAL_ARTIFACT)
-        found = [folder for name, folder in self._artifacts if name == wanted]
-        self.output += f"Artifacts named {wanted}: {len(found)}\n"
-        if len(found) != 1 or self._github.is_pages_down:
+        folders = [folder for name, folder in self._artifacts if name == wanted]
+        self.output += f"Artifacts named {wanted}: {len(folders)}\n"
+        if len(folders) != 1 or self._github.is_pages_down:
             return False
         shutil.rmtree(self._github.site, ignore_errors=True)
-        shutil.copytree(found[0], self._github.site)
+        shutil.copytree(folders[0], self._github.site)
         return True
 
-    def _shell(self, script: str, own: dict[str, str]) -> bool:
-        variables = fresh_environment() | self._job_variables() | self._filled(own)
+    def _shell(self, script: str, step_variables: dict[str, str]) -> bool:
+        variables = fresh_environment() | self._job_variables() | self._filled(step_variables)
         variables |= {
             "CI": "true",
             "PATH": f"{self._machine}:{variables['PATH']}",
@@ -132,7 +132,7 @@ class WorkflowRun:
 
     def _filled(self, texts: dict[str, Any]) -> dict[str, str]:
         return {
-            name: _EXPRESSION.sub(lambda found: self._value(found[1]), str(text))
+            name: _EXPRESSION.sub(lambda match: self._value(match[1]), str(text))
             for name, text in texts.items()
         }
 

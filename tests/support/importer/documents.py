@@ -17,4 +17,6 @@ def imported(county: Path, content: bytes, *options: str, name: str = "a.docx") 
 
 
 def errors(report: dict[str, Any]) -> list[tuple[str, str]]:
-    return [(found["code"], found["cell"]) for found in report["findings"] if found["severity"] == "error"]
+    return [
+        (finding["code"], finding["cell"]) for finding in report["findings"] if finding["severity"] == "error"
+    ]

@@ -45,8 +45,8 @@ def put(*files: tuple[str, bytes], **wishes: object) -> ImportReport:
 
 
 def errors(report: ImportReport) -> list[str]:
-    found = [finding for _file, finding in report.all_findings() if finding.finding.is_error]
-    return [f"{finding.cell}:{finding.finding.code}" for finding in found]
+    errors = [finding for _file, finding in report.all_findings() if finding.finding.is_error]
+    return [f"{finding.cell}:{finding.finding.code}" for finding in errors]
 
 
 def told(report: ImportReport) -> set[str]:

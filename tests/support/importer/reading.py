@@ -44,8 +44,8 @@ class Read:
     @property
     def skipped(self) -> list[str]:
         """Return what was left out, as row or column:why."""
-        own = [s for draft in self.understanding.drafts for s in draft.skipped]
-        return [f"{s.row or s.column or s.sheet}:{s.why}" for s in [*self.understanding.skipped, *own]]
+        skipped = [s for draft in self.understanding.drafts for s in draft.skipped]
+        return [f"{s.row or s.column or s.sheet}:{s.why}" for s in [*self.understanding.skipped, *skipped]]
 
 
 @cache
@@ -71,11 +71,15 @@ def read(
 ) -> Read:
     """Return what ``content`` becomes."""
     config, walked = county()
-    workbook, said = open_workbook(content, file)
+    workbook, problems = open_workbook(content, file)
     known = confirmed or ColumnMapping()
     knowledge = ImportContext(
         CountyIndex(config.catalogue.versions, walked.villages), confirmed=lambda _village, _item: known
     )
-    found = recognise_tables(workbook, asked or GivenIdentity(), knowledge)
-    findings = [*said, *found.findings, *(r for draft in found.drafts for r in draft.findings)]
-    return Read(found, list(dict.fromkeys(f"{r.cell}:{r.finding.code}" for r in findings)))
+    understanding = recognise_tables(workbook, asked or GivenIdentity(), knowledge)
+    findings = [
+        *problems,
+        *understanding.findings,
+        *(r for draft in understanding.drafts for r in draft.findings),
+    ]
+    return Read(understanding, list(dict.fromkeys(f"{r.cell}:{r.finding.code}" for r in findings)))

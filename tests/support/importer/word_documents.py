@@ -29,5 +29,5 @@ def body(*blocks: str, **parts: str) -> str:
     return read("notice", "通知", *blocks, *SIGNED, **parts).fields["正文"]
 
 
-def open_texts(found: RecognisedDocument) -> list[str]:
-    return [line.text for line in found.lines if line.disposition == "open"]
+def open_texts(recognised: RecognisedDocument) -> list[str]:
+    return [line.text for line in recognised.lines if line.disposition == "open"]

@@ -27,11 +27,11 @@ _OWN_NAMES = (
 @contextmanager
 def noted() -> Iterator[set[str]]:
     """Yield the keys that are asked for within the block, dotted, with * for a name of one's own choosing."""
-    found: set[tuple[str, ...]] = set()
+    questions: set[tuple[str, ...]] = set()
     contains, take, section = Section.__contains__, Section._take, Section.section
 
     def note(self: Section, key: str) -> None:
-        found.add(tuple(step for step in (*self._path, key) if isinstance(step, str)))
+        questions.add(tuple(step for step in (*self._path, key) if isinstance(step, str)))
 
     def noting_contains(self: Section, key: str) -> bool:
         note(self, key)
@@ -52,7 +52,7 @@ def noted() -> Iterator[set[str]]:
         patch.object(Section, "section", noting_section),
     ):
         yield keys
-    general = {_general(path) for path in found}
+    general = {_general(path) for path in questions}
     leaves = {path for path in general if not any(other[: len(path)] == path for other in general - {path})}
     keys.update(".".join(path) for path in leaves)
 

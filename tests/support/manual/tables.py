@@ -12,8 +12,8 @@ _CODE = re.compile(r"`([^`]+)`")
 def rows_below(page: str, heading: str) -> list[list[str]]:
     """Return the cells of each row of the table below a heading."""
     text = text_of(page)
-    _before, found, after = text.partition(f"## {heading}\n")
-    assert found, heading
+    _before, separator, after = text.partition(f"## {heading}\n")
+    assert separator, heading
     lines = [line for line in after.partition("\n## ")[0].splitlines() if line.startswith("|")]
     return [[cell.strip() for cell in line.strip("|").split(" | ")] for line in lines[2:]]
 

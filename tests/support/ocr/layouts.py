@@ -104,8 +104,8 @@ def _two_lines(pen: Pen) -> Sheet:
 
 def _narrow_cell(pen: Pen) -> Sheet:
     """Return a table in whose narrow column the number takes two or three lines."""
-    each = pen.rng.randrange(len(pen.number) // 3 + 1, len(pen.number) - 1)
-    pieces = [pen.number[at : at + each] for at in range(0, len(pen.number), each)]
+    per_line = pen.rng.randrange(len(pen.number) // 3 + 1, len(pen.number) - 1)
+    pieces = [pen.number[at : at + per_line] for at in range(0, len(pen.number), per_line)]
     wide = max(pen.letters.getlength(pieces[0]), pen.letters.getlength(pen.label)) + 30
     edges, step = (2, 150, 150 + wide, 350 + wide), pen.size * 1.3
     rules = (2, pen.size * 2, pen.size * 2.8 + step * len(pieces))
@@ -182,13 +182,13 @@ def qr_picture(content: str | bytes, scale: int = 5) -> Image.Image:
 
 
 def _qr_code(pen: Pen) -> Sheet:
-    told = f"{pen.label}：{pen.number}"
+    text = f"{pen.label}：{pen.number}"
     contents = (
-        told,
-        told.encode("gbk"),
+        text,
+        text.encode("gbk"),
         pen.number,
         f"田某|{pen.number}|1200.00",
-        f"https://pay.example.invalid/r?q={quote(told)}",
+        f"https://pay.example.invalid/r?q={quote(text)}",
         f"BEGIN:VCARD\nFN:田某\nNOTE:{pen.number}\nEND:VCARD",
     )
     return _code(qr_picture(pen.rng.choice(contents), pen.rng.randrange(4, 8)))

@@ -46,12 +46,12 @@ def receipt(rng: Random, *, numbers: bool = True) -> Receipt:
     kinds: set[str] = set()
     if numbers:
         kinds = set(rng.sample(("citizen-id", "mobile", "bank-card"), rng.randrange(1, 4)))
-        told = {
+        text = {
             "citizen-id": f"身份证号{rng.choice('： ')}{generators.citizen(rng)}",
             "mobile": f"{rng.choice(('联系电话：', '电话 ', '手机：'))}{generators.mobile(rng)}",
             "bank-card": f"开户行账号：{rng.choice((generators.card, generators.card16))(rng)}",
         }
-        lines += [told[kind] for kind in sorted(kinds)]
+        lines += [text[kind] for kind in sorted(kinds)]
     rng.shuffle(lines)
     page = Image.new("RGB", (1200, 1600), rng.choice(((252, 250, 244), (255, 255, 255), (250, 238, 226))))
     draw = ImageDraw.Draw(page)
@@ -158,9 +158,9 @@ def ledger_rows(
         earns = rng.random() < 0.3
         words, kind = rng.choice(_EARNED if earns else _SPENT)
         balance += amount if earns else -amount
-        told = f"{amount / 100:,.2f}"
+        text = f"{amount / 100:,.2f}"
         day = 1 + number * 27 // count
-        sides = (told, "") if earns else ("", told)
+        sides = (text, "") if earns else ("", text)
         rows.append([f"{month}-{day:02}", f"记-{number:03}", words, kind, *sides, f"{balance / 100:,.2f}"])
     return rows
 

@@ -38,8 +38,10 @@ class Corrections:
         config = self.county.book(as_of).config
         folder = checked_village.package.village.folder
         history = read_timeline(self.county.root / "content", "content").split_by_folder([folder], "content")
-        found = read_corrections(checked_village, with_log(history, config)[folder], config)
-        return village_data(checked_village, config, self.county.book(as_of).versions, corrections=found)
+        corrections = read_corrections(checked_village, with_log(history, config)[folder], config)
+        return village_data(
+            checked_village, config, self.county.book(as_of).versions, corrections=corrections
+        )
 
     def content(self, url: str = "finance/2026-09/") -> str:
         """Return a page's content."""

@@ -40,8 +40,10 @@ def held_to_the_rules(file: File, host: str = HOST) -> list[ElementTree.Element]
         assert len(set(pairs)) == len(pairs)
         assert "alternate" in [link["rel"] for link in links]
     assert root.findtext(f"{ATOM}author/{ATOM}name")
-    own = next(link.attrib["href"] for link in root.findall(f"{ATOM}link") if link.attrib["rel"] == "self")
-    assert urljoin(base, own) == host + file.path
+    self_link = next(
+        link.attrib["href"] for link in root.findall(f"{ATOM}link") if link.attrib["rel"] == "self"
+    )
+    assert urljoin(base, self_link) == host + file.path
     ids = [entry.findtext(f"{ATOM}id") for entry in entries]
     assert len(set(ids)) == len(ids)
     updated = [entry.findtext(f"{ATOM}updated", "") for entry in entries]

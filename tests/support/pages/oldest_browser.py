@@ -26,5 +26,5 @@ def without_supports(css: str) -> str:
 def aged(css: str) -> str:
     """Return ``css`` with all that is newer misspelt, so that a new browser drops what the oldest does."""
     for newer in (NEWER_STYLE, REFINEMENTS):
-        css = newer.sub(lambda found: re.sub("[a-z]+", "unknown", found[0]), css)
+        css = newer.sub(lambda match: re.sub("[a-z]+", "unknown", match[0]), css)
     return css

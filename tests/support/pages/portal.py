@@ -33,10 +33,10 @@ RENDERER = Renderer(ROOT / "site_config" / "theme")
 def drawn(config, summaries, titles, group="front", unbuilt=()) -> str:
     """Return the content of the first page in one of the portal's page groups."""
     townships = [
-        Township(name, "云溪镇", name) for name in sorted({one.township for one in summaries} - {""})
+        Township(name, "云溪镇", name) for name in sorted({summary.township for summary in summaries} - {""})
     ]
     _site, groups = portal_plan(
         config, townships, summaries, RENDERER, titles, NO_DOWNLOADS, {}, unbuilt=unbuilt
     )
-    (_url, make), *_files = next(one for one in groups if one.name == group).make()
+    (_url, make), *_files = next(flag_group for flag_group in groups if flag_group.name == group).make()
     return make().content

@@ -54,7 +54,7 @@ class Public(Corrections):
 
     def told(self) -> list[str]:
         """Return kind, day and reason of each correction, newest first."""
-        return [f"{one.kind} {one.day} {one.reason}".strip() for one in self.entries()]
+        return [f"{entry.kind} {entry.day} {entry.reason}".strip() for entry in self.entries()]
 
     def entries(self) -> tuple[Correction, ...]:
         return self.book().corrections.entries

@@ -11,5 +11,5 @@ KEYS = ("line", "column", "cell", "sheet", "where", "kind")
 
 def leaks(name: str, content: bytes, limits: ReadingLimits | None = None):
     """Return where something was found in a file, and what."""
-    found = LeakScanner().scan(name, read_file(name, content, limits), is_content=False)
-    return [tuple(leak.facts()[key] for key in KEYS) for leak in found]
+    leaks = LeakScanner().scan(name, read_file(name, content, limits), is_content=False)
+    return [tuple(leak.facts()[key] for key in KEYS) for leak in leaks]

@@ -42,7 +42,7 @@ def judged(name: str) -> dict[str, list[tuple[str, bool]]]:
     by_sort: dict[str, list[tuple[str, bool]]] = {}
     for sort, text, names in summaries(name):
         masked = "|".join(masked_cells(list(zip(("摘要", "备注"), text.split("|"), strict=False))))
-        is_left = any(one[n : n + 2] in masked for one in names for n in range(len(one) - 1))
+        is_left = any(name[n : n + 2] in masked for name in names for n in range(len(name) - 1))
         is_right = masked == text if sort == HARMLESS else not is_left
         by_sort.setdefault(sort, []).append((f"{text} → {masked}", is_right))
     return by_sort

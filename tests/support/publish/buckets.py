@@ -19,11 +19,11 @@ from generator.publish.storage.release_folders import files_below
 @contextmanager
 def s3_service(log: Path) -> Iterator[str]:
     """Run the server, and yield its address."""
-    with log.open("wb") as told:
+    with log.open("wb") as log_file:
         process = subprocess.Popen(
             [sys.executable, "-u", "-m", "moto.server", "-H", "127.0.0.1", "-p", "0"],
-            stdout=told,
-            stderr=told,
+            stdout=log_file,
+            stderr=log_file,
         )
     try:
         for _ in range(600):

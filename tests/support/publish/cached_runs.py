@@ -125,6 +125,6 @@ def work_done(road: Server, **variables: str) -> tuple[int, set[str], bool]:
         return scan(folder, **options)
 
     with patch.object(scan_folder, "scan_output", noting):
-        said = road.deploy(**variables)
-    rendered = sum(map(int, re.findall(r"生成 (\d+) 个网站", said)))
-    return rendered, SITES & set(notes.read_text("utf-8").split()), "全部相符" in said
+        output = road.deploy(**variables)
+    rendered = sum(map(int, re.findall(r"生成 (\d+) 个网站", output)))
+    return rendered, SITES & set(notes.read_text("utf-8").split()), "全部相符" in output

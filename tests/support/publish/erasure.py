@@ -52,8 +52,24 @@ class Server:
         assert done.returncode == 0, done.stdout + done.stderr
 
     def erase(self, *more: str, root: Path | None = None) -> subprocess.CompletedProcess[str]:
-        told = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", self.folder / "key")
-        words = ("--root", root or self.clone.root, "--value-from", self.folder / "name", *told, *more)
+        purge_options = (
+            "--kind",
+            "name",
+            "--role",
+            "县管理员",
+            "--reason",
+            "误写姓名",
+            "--key",
+            self.folder / "key",
+        )
+        words = (
+            "--root",
+            root or self.clone.root,
+            "--value-from",
+            self.folder / "name",
+            *purge_options,
+            *more,
+        )
         return cunwu("privacy", "purge", *words, "--yes", "--push")
 
     def night(self) -> subprocess.CompletedProcess[str]:
@@ -86,4 +102,4 @@ def holders(folder: Path) -> list[str]:
     for store in folder.rglob("*.git"):
         command = ["git", "--git-dir", str(store), "cat-file", "--batch", "--batch-all-objects"]
         contents[store] = subprocess.run(command, env=left_alone(), capture_output=True, check=True).stdout
-    return [str(path) for path, text in contents.items() if any(one in text for one in spellings)]
+    return [str(path) for path, text in contents.items() if any(spelling in text for spelling in spellings)]

@@ -39,8 +39,8 @@ def ssh_server(work: Path) -> Iterator[tuple[str, str]]:
     )
     (work / "sshd_config").write_text(lines, encoding="ascii")
     command = [str(SSHD), "-D", "-e", "-f", str(work / "sshd_config")]
-    with (work / "said").open("wb") as said:
-        process = subprocess.Popen(command, stdout=said, stderr=said)
+    with (work / "said").open("wb") as output_file:
+        process = subprocess.Popen(command, stdout=output_file, stderr=output_file)
     try:
         until = time.monotonic() + _WAIT
         while not _answers(port):

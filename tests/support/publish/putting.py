@@ -58,6 +58,6 @@ def put_out(
 ) -> int:
     """Serve ``site`` below ``target``; return how many compressed copies had to be made."""
     staged = staged_of(site, target, number)
-    made = pack(staged)
+    packed = pack(staged)
     activate(target, prepare_symlink(target, place_staged(staged, "")))
-    return made
+    return packed

@@ -39,9 +39,9 @@ class County:
             part = manifest_of(File(path, text.encode()) for path, text in files.items())
             parts[f"{slug}/{MANIFEST}"] = part.root
             put(site, {**files, f"{slug}/{MANIFEST}": part.content().decode()})
-        own = {"index.html": self.portal, "assets/a.0123abcd.css": "body{}"}
-        put(site, own)
-        hashes = manifest_of(File(path, text.encode()) for path, text in own.items())
+        portal_files = {"index.html": self.portal, "assets/a.0123abcd.css": "body{}"}
+        put(site, portal_files)
+        hashes = manifest_of(File(path, text.encode()) for path, text in portal_files.items())
         manifest = Manifest(hashes.files, parts)
         put(site, {MANIFEST: manifest.content().decode()})
         open_target(self.target)

@@ -94,8 +94,8 @@ class ShownCounty:
 
     def corrections(self) -> list[dict[str, Any]]:
         report = self.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", "json")
-        found: list[dict[str, Any]] = json.loads(report)["corrections"]
-        return found
+        corrections: list[dict[str, Any]] = json.loads(report)["corrections"]
+        return corrections
 
     def site_changes(self) -> list[dict[str, Any]]:
         report = self.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", "json")
@@ -103,7 +103,10 @@ class ShownCounty:
 
     def told(self) -> list[tuple[str, str, str]]:
         """Return title, kind and amount of each correction in the auditor's report."""
-        return [(one["title"], one["kind"], one["money"]) for one in self.corrections()]
+        return [
+            (correction["title"], correction["kind"], correction["money"])
+            for correction in self.corrections()
+        ]
 
     def served(self, path: str) -> str:
         return (self.www / "current" / "qingshi" / path).read_text("utf-8")

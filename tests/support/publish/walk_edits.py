@@ -53,9 +53,9 @@ class Editor:
                 self.faults.setdefault(path, path.read_bytes())
                 path.unlink()
 
-    def toggle(self, file: str, one: str, other: str) -> None:
-        has_one = one in (self.server.root / file).read_text("utf-8")
-        self.sub(file, re.escape(one if has_one else other), other if has_one else one)
+    def toggle(self, file: str, first: str, other: str) -> None:
+        has_one = first in (self.server.root / file).read_text("utf-8")
+        self.sub(file, re.escape(first if has_one else other), other if has_one else first)
 
     def switch(self, line: str) -> None:
         text = (self.server.root / COUNTY).read_text("utf-8")

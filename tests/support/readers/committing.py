@@ -59,7 +59,9 @@ def committed(content: str | bytes, path: str = LEDGER) -> Resource:
     finally:
         (config.root / path).unlink()
     return next(
-        one for one in check_tables(package, config, date(2026, 12, 18)).resources if one.path == path
+        resource
+        for resource in check_tables(package, config, date(2026, 12, 18)).resources
+        if resource.path == path
     )
 
 

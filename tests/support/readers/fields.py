@@ -96,20 +96,20 @@ def constraints(kind: str) -> st.SearchStrategy[dict[str, Any]]:
 def fields(draw: st.DrawFn) -> Field:
     """Draw a field of any type, with any constraints and step."""
     kind = draw(st.sampled_from(["string", "number", "integer", "date", "boolean"]))
-    found = draw(constraints(kind))
+    rules = draw(constraints(kind))
     step = draw(st.sampled_from([None, "0.01", "0.5", "1", "10", "0.25"])) if kind == "number" else None
-    return field_of(kind, found, step=step)
+    return field_of(kind, rules, step=step)
 
 
-def field_of(kind: str, found: dict[str, Any], *, name: str = "列", step: str | None = None) -> Field:
+def field_of(kind: str, rules: dict[str, Any], *, name: str = "列", step: str | None = None) -> Field:
     """Return a field with the descriptor that a stock validator would be given."""
     plain = {
-        key: value if isinstance(value, bool | int | list) else str(value) for key, value in found.items()
+        key: value if isinstance(value, bool | int | list) else str(value) for key, value in rules.items()
     }
     descriptor: dict[str, Any] = {"name": name, "type": kind}
     if plain:
         descriptor["constraints"] = plain
-    return Field(name, kind, descriptor, step=Decimal(step) if step else None, constraints=found)
+    return Field(name, kind, descriptor, step=Decimal(step) if step else None, constraints=rules)
 
 
 def schema_of(*columns: Field, key: tuple[str, ...] = ()) -> TableSchema:

@@ -74,18 +74,18 @@ def kinds(draw: st.DrawFn) -> Field:
     descriptor = {"name": "列", "type": kind, **draw(st.sampled_from(OPTIONS[kind]))}
     if draw(st.integers(0, 3)) == 0:
         descriptor["missingValues"] = draw(st.sampled_from(_MISSING))
-    found = draw(_constraints(descriptor))
-    if found:
-        descriptor["constraints"] = found
+    rules = draw(_constraints(descriptor))
+    if rules:
+        descriptor["constraints"] = rules
     return field_of(descriptor)
 
 
 def field_of(descriptor: dict[str, Any]) -> Field:
     """Return the field of a descriptor, its constraints in the types in which promises give them."""
-    found = dict(descriptor.get("constraints", {}))
+    rules = dict(descriptor.get("constraints", {}))
     read = Stock.from_descriptor({"name": "值", "type": descriptor["type"]}).read_cell
-    found |= {name: read(found[name])[0] for name in ("minimum", "maximum") if name in found}
-    return Field(descriptor["name"], descriptor["type"], descriptor, constraints=found)
+    rules |= {name: read(rules[name])[0] for name in ("minimum", "maximum") if name in rules}
+    return Field(descriptor["name"], descriptor["type"], descriptor, constraints=rules)
 
 
 def _constraints(descriptor: dict[str, Any]) -> st.SearchStrategy[dict[str, Any]]:

@@ -37,7 +37,7 @@ def names_by_file(files: Mapping[str, bytes]) -> dict[str, set[str]]:
 @lru_cache(maxsize=2_000)
 def names_in(content: bytes) -> set[str]:
     """Return the recipients named in a file, including in whatever it has compressed."""
-    names = {_SPELLINGS[found] for found in _NAME.findall(content)}
+    names = {_SPELLINGS[match] for match in _NAME.findall(content)}
     return names.union(*map(names_in, _parts(content)))
 
 

@@ -83,9 +83,9 @@ def export_text(batches: Sequence[Batch]) -> str:
     for batch in batches:
         unit = "月" if batch.month else "亩"
         month = f",2026年{batch.month}月" if batch.month else ""
-        for one in batch.payments:
-            figures = f"{one.quantity},{unit},{one.rate},{one.amount}"
-            lines.append(f"{VILLAGES[batch.village]},一组,{one.name},{figures}{month}")
+        for payment in batch.payments:
+            figures = f"{payment.quantity},{unit},{payment.rate},{payment.amount}"
+            lines.append(f"{VILLAGES[batch.village]},一组,{payment.name},{figures}{month}")
     return "\n".join(lines) + "\n"
 
 
@@ -111,7 +111,9 @@ class _Township:
             largest = max(self._elders.values(), key=len)
             largest.remove(self.random.choice(largest))
             self._elders[self.random.choice(list(VILLAGES))].insert(0, self.elder())
-            batches += (Batch(village, "elderly", month, tuple(own)) for village, own in self._elders.items())
+            batches += (
+                Batch(village, "elderly", month, tuple(elders)) for village, elders in self._elders.items()
+            )
         return batches
 
     def farmland(self, village: str) -> Batch:

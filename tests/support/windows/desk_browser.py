@@ -27,9 +27,9 @@ class DeskBrowser:
 
     def find(self, pattern: str) -> str:
         """Return the first group of ``pattern`` in the last page."""
-        found = re.search(pattern, self.html)
-        assert found is not None, self.html
-        return unescape(found[1])
+        match = re.search(pattern, self.html)
+        assert match is not None, self.html
+        return unescape(match[1])
 
     def field(self, name: str) -> str:
         """Return the value of an input in the last page."""

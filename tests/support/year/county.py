@@ -100,8 +100,13 @@ class YearCounty:
         """Return the auditor's report, sorted."""
         report = json.loads(self.run("diff", "--corrections", "2025-01-01", "2099-12-31", "--format", "json"))
         return sorted(
-            Correction(one["file"], one["kind"], Decimal(one["money"]), self._reasons(one))
-            for one in report["corrections"]
+            Correction(
+                correction["file"],
+                correction["kind"],
+                Decimal(correction["money"]),
+                self._reasons(correction),
+            )
+            for correction in report["corrections"]
         )
 
     def _write(self, step: Step) -> None:

@@ -85,8 +85,10 @@ class Model:
     def _cancel_removals(self, month: Month) -> None:
         """Let a table count only while it is away, and only once."""
         self.corrections = [
-            one._replace(money=Decimal(0)) if (one.file, one.kind) == (month.file, REMOVED) else one
-            for one in self.corrections
+            correction._replace(money=Decimal(0))
+            if (correction.file, correction.kind) == (month.file, REMOVED)
+            else correction
+            for correction in self.corrections
         ]
 
     def _version_to_show(self, month: Month, files: Mapping[Month, Ledger]) -> Ledger | None:

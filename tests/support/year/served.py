@@ -20,33 +20,35 @@ _FIGURES = ("收入", "支出", "结余")
 
 def pages(site: Path) -> dict[Month, Page]:
     """Return each month whose page has rows."""
-    found = {}
+    values = {}
     for path in site.glob("*/finance/????-??/index.html"):
         month, html = _month(path.parents[2].name, str(path)), path.read_text("utf-8")
         rows = [_row(row) for row in re.findall(r'<tr id="n\d+".*?</tr>', html, re.DOTALL)]
         balances = [_figure(text) for text in re.findall(r"有</dt> <dd>([-\d,.]+)", html)]
         if rows:
-            found[month] = Page(rows, balances, "data-waiting" in html, _behind(html))
-    return found
+            values[month] = Page(rows, balances, "data-waiting" in html, _behind(html))
+    return values
 
 
 def downloads(site: Path) -> set[tuple[Month, tuple[Row, ...]]]:
     """Return month and rows of each table on offer: plain, for Excel, or in the village's archive."""
-    found = set()
+    names = set()
     for village in VILLAGES:
         for name, content in _files(site / village / "data"):
             if re.search(r"finance-[\w-]+\.csv$", name):
                 table = csv.DictReader(content.decode("utf-8-sig").splitlines())
-                rows = (Row(cells["摘要"], *(_figure(cells[one]) for one in _FIGURES)) for cells in table)
-                found.add((_month(village, name), tuple(rows)))
-    return found
+                rows = (
+                    Row(cells["摘要"], *(_figure(cells[figure]) for figure in _FIGURES)) for cells in table
+                )
+                names.add((_month(village, name), tuple(rows)))
+    return names
 
 
 def home_balance(site: Path, village: str) -> tuple[Month, Decimal, Decimal] | None:
     """Return the month whose closing is on a village's home page, that closing, and how far it is behind."""
     html = (site / village / "index.html").read_text("utf-8")
-    found = re.search(r"截至(\d+)年(\d+)月\d+日，账上结余 (\S+) 元", Parsed(html).text)
-    return found and (Month(village, date(int(found[1]), int(found[2]), 1)), _figure(found[3]), _behind(html))
+    match = re.search(r"截至(\d+)年(\d+)月\d+日，账上结余 (\S+) 元", Parsed(html).text)
+    return match and (Month(village, date(int(match[1]), int(match[2]), 1)), _figure(match[3]), _behind(html))
 
 
 def entry_amounts(site: Path) -> set[tuple[str, Decimal]]:
@@ -98,8 +100,8 @@ def _month(village: str, path: str) -> Month:
 
 
 def _behind(html: str) -> Decimal:
-    found = re.search(r"结余应([多少]) (\S+) 元", Parsed(html).text)
-    return _figure(found[2]) * (1 if found[1] == "多" else -1) if found else Decimal(0)
+    match = re.search(r"结余应([多少]) (\S+) 元", Parsed(html).text)
+    return _figure(match[2]) * (1 if match[1] == "多" else -1) if match else Decimal(0)
 
 
 def _row(html: str) -> Row:

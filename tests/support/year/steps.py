@@ -208,9 +208,9 @@ class _Clerk:
 
     def _pick(self, fits: Callable[[Ledger], bool] = bool) -> list[tuple[Month, Ledger]]:
         """Return one file that fits, if any; old ones are likelier, since more hangs on them."""
-        found = [(month, ledger) for month, ledger in self._files.items() if fits(ledger)]
-        ages = [(self._month.start - month.start).days for month, _ledger in found]
-        return self._random.choices(found, ages) if found else []
+        candidates = [(month, ledger) for month, ledger in self._files.items() if fits(ledger)]
+        ages = [(self._month.start - month.start).days for month, _ledger in candidates]
+        return self._random.choices(candidates, ages) if candidates else []
 
     def _add(self, kind: Kind, changes: Changes, reason: str = "", **more: int | str) -> None:
         self._steps.append(Step(kind, self._month.start.replace(day=10), changes, reason, **more))

@@ -44,9 +44,9 @@ def mistaken(content: str) -> tuple[str, str, str]:
     spent = next(row for row in rows if row["支出"] and row["类别"] != "内部转账")
     right = spent["支出"]
     spent["支出"] = wrong = f"{Decimal(right) + 100:.2f}"
-    own = (spent["主体"], spent["账户"])
+    book = (spent["主体"], spent["账户"])
     for row in rows[rows.index(spent) :]:
-        if (row["主体"], row["账户"]) == own and row["结余"]:
+        if (row["主体"], row["账户"]) == book and row["结余"]:
             row["结余"] = f"{Decimal(row['结余']) - 100:.2f}"
     out = io.StringIO(newline="")
     writer = csv.DictWriter(out, list(rows[0]), lineterminator="\n")
@@ -96,11 +96,11 @@ def test_two_quarters_are_compared_by_the_money_that_moved(published: Case, clon
 
 def test_a_changed_amount_leads_from_the_page_to_the_commit_and_its_reason(published: Case, clone: Path):
     page = (published.site / PAGE).read_text(encoding="utf-8")
-    told = re.sub(r"<[^>]+>", "", page)
+    text = re.sub(r"<[^>]+>", "", page)
     commit = re.search(r"<p>版本 ([0-9a-f]{7,})</p></li></ol>", page)
 
-    assert f"支出 {published.wrong}元 → {published.right}元".replace(".00", "") in told.replace(",", "")
-    assert f"原因：{REASON}" in told
+    assert f"支出 {published.wrong}元 → {published.right}元".replace(".00", "") in text.replace(",", "")
+    assert f"原因：{REASON}" in text
     assert commit is not None
     assert published.commit.startswith(commit[1])
     shown = subprocess.run(

@@ -301,14 +301,14 @@ def test_an_open_row_shows_its_receipt_before_its_numbers(page: Page):
 
 @pytest.mark.soak
 @pytest.mark.parametrize(
-    ("row", "told", "untold"),
+    ("row", "expected", "untold"),
     [("n002", "支出 800.00 元", "王"), ("n003", "不计收支", "支出"), ("n005", "退回或冲销 30 元", "800")],
 )
-def test_a_shared_row_names_nobody_and_keeps_its_caveat(page: Page, row: str, told: str, untold: str):
+def test_a_shared_row_names_nobody_and_keeps_its_caveat(page: Page, row: str, expected: str, untold: str):
     visit(page, f"{MIXED}#{row}")
     picture, text = shared(page)
 
-    assert told in text
+    assert expected in text
     assert untold not in text + picture.words
 
 

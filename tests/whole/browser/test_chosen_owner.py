@@ -89,12 +89,12 @@ def choose(page: Page, owner: str, url: str = MONTH) -> None:
 def test_speech_has_the_figures_of_the_chosen_owner_alone(page: Page):
     choose(page, "二组")
 
-    said = "".join(heard(page))
+    text = "".join(heard(page))
 
     for words in ("二组", "收入两千四百元", "支出九百元", "七千五百元", "修晒坝"):
-        assert words in said
-    assert "电费" not in said
-    assert "万" not in said
+        assert words in text
+    assert "电费" not in text
+    assert "万" not in text
 
 
 def test_the_shared_text_and_picture_are_the_chosen_owners(page: Page):
@@ -203,5 +203,5 @@ def test_a_correction_is_printed_across_its_row_and_takes_no_further_page(page: 
     uncorrected = PdfReader(io.BytesIO(page.pdf(format="A4")))
 
     assert len(corrected.pages) == len(uncorrected.pages)
-    lines = "\n".join(one.extract_text() for one in corrected.pages).replace(" ", "").splitlines()
+    lines = "\n".join(page.extract_text() for page in corrected.pages).replace(" ", "").splitlines()
     assert sum("两个数字写反了" in line for line in lines) == 1

@@ -19,7 +19,9 @@ from tests.support.sample import lean_sample
 pytestmark = pytest.mark.soak
 
 MARKS = "石溪河东坪云竹泉凤高柏沙田园岭松槐龙虎新安和平"
-NAMES = [f"{one}{MARKS[(n + step) % len(MARKS)]}村" for step in range(1, 6) for n, one in enumerate(MARKS)]
+NAMES = [
+    f"{first}{MARKS[(n + step) % len(MARKS)]}村" for step in range(1, 6) for n, first in enumerate(MARKS)
+]
 TOWNSHIPS = {"dongshan": "东山镇", "jinsha": "金沙乡", "shanjia": "单家镇"}
 
 
@@ -33,8 +35,8 @@ def city(tmp_path_factory: pytest.TempPathFactory) -> Path:
         path.mkdir(parents=True)
         code = f"999901{101 + place}"
         (path.parent / "township.yaml").write_text(f'name: {township}\ncode: "{code}000"\n', encoding="utf-8")
-        told = f'slug: v{number:03}\nname: {name}\ncode: "{code}{200 + number}"\nkind: village\n'
-        (path / "village.yaml").write_text(told, encoding="utf-8")
+        settings = f'slug: v{number:03}\nname: {name}\ncode: "{code}{200 + number}"\nkind: village\n'
+        (path / "village.yaml").write_text(settings, encoding="utf-8")
     build(root)
     # As heavy as the titles of a real city, of which a phone loads none by itself.
     path = root / "site" / "search" / "villages.json"
@@ -80,9 +82,9 @@ def search(browser: Browser, address: str) -> Iterator[Page]:
     ],
 )
 def test_a_village_of_many_is_found_by_name_pinyin_and_initials(search: Page, query: str, name: str):
-    found = titles(ask(search, query))
+    hit_titles = titles(ask(search, query))
 
-    assert name in found if name else found == []
+    assert name in hit_titles if name else hit_titles == []
 
 
 def test_a_phone_loads_only_the_names_of_the_letter_that_was_typed(phone: Page, address: str):

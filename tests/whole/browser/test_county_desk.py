@@ -84,13 +84,15 @@ class Installed:
 
 def health(store: Path) -> dict[str, str]:
     readings = json.loads(cunwu("doctor", store, "--format", "json").stdout)["readings"]
-    return {one["name"]: one["state"] for one in readings if one["name"] in ("desk", "accounts")}
+    return {
+        reading["name"]: reading["state"] for reading in readings if reading["name"] in ("desk", "accounts")
+    }
 
 
 @pytest.fixture
 def installed(tmp_path: Path) -> Iterator[Installed]:
     """Yield a desk that was started before the first push, and has opened by itself."""
-    server, port, public_port, said = BackedUp(tmp_path), free_port(), free_port(), tmp_path / "said"
+    server, port, public_port, output_file = BackedUp(tmp_path), free_port(), free_port(), tmp_path / "said"
     certificate, key = certificate_in(tmp_path)
     public = Visitor(f"https://localhost:{public_port}", certificate)
     server.make()
@@ -106,11 +108,11 @@ def installed(tmp_path: Path) -> Iterator[Installed]:
     config = NGINX.format(port=public_port, certificate=certificate, key=key, root=root, desk=site)
     address = f"https://localhost:{port}"
     with nginx(config, tmp_path / "nginx", port), ExitStack() as running_desk:
-        running_desk.enter_context(running(printed_commands(printed)[0], said))
-        wait_until(lambda: "还没有收到本县的记录" in Visitor(address, certificate).get("/").text, said)
+        running_desk.enter_context(running(printed_commands(printed)[0], output_file))
+        wait_until(lambda: "还没有收到本县的记录" in Visitor(address, certificate).get("/").text, output_file)
         assert health(server.store) == {"desk": "doubtful"}
         server.run("sync", server.store)
-        wait_until(lambda: Visitor(address, certificate).get("/sign-in").status == 200, said)
+        wait_until(lambda: Visitor(address, certificate).get("/sign-in").status == 200, output_file)
         (invitation,) = re.findall(r"https://\S+/invitation/[\w-]+", printed)
         yield Installed(server, address, invitation, public, running_desk)
 
@@ -168,7 +170,7 @@ class User(Watched):
             for violation in (violations_of_whole(page) if self._is_new(name) else ())
             for node in violation["nodes"]
         ]
-        self.complaints += [f"{name}: {one}" for one in wrong]
+        self.complaints += [f"{name}: {complaint}" for complaint in wrong]
         if wrong or self.keeps_all:
             number = len(list(self._folder.glob("*.png"))) + 1
             page.screenshot(path=self._folder / f"{number:02}-{self.name}-{name}.png", full_page=True)
@@ -348,7 +350,7 @@ def test_a_county_publishes_by_clicks_alone_and_every_approval_is_signed(
     assert (clerk.actions, supervisor.actions) == (5, 4)
     clerk.click("已公开", "approved")
 
-    complaints = [f"{user.name} {one}" for user in users for one in user.complaints]
+    complaints = [f"{user.name} {complaint}" for user in users for complaint in user.complaints]
     assert not complaints, "\n".join(complaints)
     server.follow()
     signers = f"gpg.ssh.allowedSignersFile={server.root}/site_config/allowed_signers"

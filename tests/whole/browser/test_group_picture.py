@@ -241,7 +241,7 @@ def test_without_scripts_neither_button_is_shown(browser: Browser, address: str)
 @pytest.mark.soak
 def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, address: str, sample: Path):
     config = load_config(sample)
-    (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
+    (village,) = (village for village in walk_county(config).villages if village.slug == "qingshi")
     data = village_data(
         check_village(PackageReader(config).read_package(village), config, AS_OF), config, NO_VERSIONS
     )
@@ -259,16 +259,16 @@ def test_the_desk_sends_the_same_text_and_picture_as_the_page(page: Page, addres
 @pytest.mark.soak
 def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Path):
     config = load_config(sample)
-    (village,) = (one for one in walk_county(config).villages if one.slug == "qingshi")
+    (village,) = (village for village in walk_county(config).villages if village.slug == "qingshi")
     data = village_data(
         check_village(PackageReader(config).read_package(village), config, AS_OF), config, NO_VERSIONS
     )
     page.goto(address + "qingshi/search/#q=村里欠了多少钱")
     page.locator("[data-sentence]").first.wait_for(state="attached")
     shared(page)
-    told = page.evaluate(PASS_ON)
-    answers = [one for one in village_answers(data) if one.remarks]
-    assert {one.remarks for one in answers} <= {tuple(remarks) for remarks, _outlets in told}
+    passed_on = page.evaluate(PASS_ON)
+    answers = [answer for answer in village_answers(data) if answer.remarks]
+    assert {answer.remarks for answer in answers} <= {tuple(remarks) for remarks, _outlets in passed_on}
 
     def text_at(url: str) -> str:
         return Parsed((sample / "site" / url / "index.html").read_text("utf-8")).text
@@ -276,14 +276,22 @@ def test_a_note_reaches_every_outlet_whole(page: Page, address: str, sample: Pat
     for resource in data.checked_village.package.resources:
         if (lead := lead_answer(data, resource)) and lead.remarks:
             message = group_message(data, resource, "")
-            told.append((lead.remarks, [text_at(data.resource_url(resource)), message.text, message.points]))
-            told.append(([spoken_figures(one) for one in lead.remarks], filter(None, [message.loudspeaker])))
-    told += [(one.remarks[:1], [text_at(one.url)]) for one in answers if one.name.split("@")[0] == "year"]
+            passed_on.append(
+                (lead.remarks, [text_at(data.resource_url(resource)), message.text, message.points])
+            )
+            passed_on.append(
+                ([spoken_figures(remark) for remark in lead.remarks], filter(None, [message.loudspeaker]))
+            )
+    passed_on += [
+        (answer.remarks[:1], [text_at(answer.url)])
+        for answer in answers
+        if answer.name.split("@")[0] == "year"
+    ]
 
     def bare(text: str) -> str:
         return "".join(text.replace("\u2060", "").split())
 
-    pairs = [(remark, text) for remarks, outlets in told for text in outlets for remark in remarks]
+    pairs = [(remark, text) for remarks, outlets in passed_on for text in outlets for remark in remarks]
     assert pairs
     assert [pair for pair in pairs if bare(pair[0]) not in bare(pair[1])] == []
 

@@ -21,8 +21,10 @@ def test_a_question_on_one_group_is_offered_only_that_group_s_plan(browser: Brow
     plan = yaml.safe_load(whole.read_text("utf-8"))
     whole.unlink()
     for slug, group in (("a", "三组"), ("b", "一组")):
-        own = {"组": group, "份额": plan["份额总数"], "金额": plan["成员分配"]}
-        text = yaml.safe_dump(plan | {"名称": f"{group}分配方案", "各组分配": [own]}, allow_unicode=True)
+        group_row = {"组": group, "份额": plan["份额总数"], "金额": plan["成员分配"]}
+        text = yaml.safe_dump(
+            plan | {"名称": f"{group}分配方案", "各组分配": [group_row]}, allow_unicode=True
+        )
         whole.with_stem(f"2025--{slug}").write_text(text, "utf-8")
     build(root)
 
@@ -30,7 +32,7 @@ def test_a_question_on_one_group_is_offered_only_that_group_s_plan(browser: Brow
         page = context.new_page()
         page.goto(base + "qingshi/search/")
         ask(page, "一组分红多少")
-        told = "".join(page.locator("[data-offers] small").all_inner_texts())
+        output = "".join(page.locator("[data-offers] small").all_inner_texts())
 
-    assert "2025年（一组分配方案）" in told
-    assert "2025年（三组分配方案）" not in told
+    assert "2025年（一组分配方案）" in output
+    assert "2025年（三组分配方案）" not in output

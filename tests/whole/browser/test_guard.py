@@ -58,14 +58,14 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
     values = {name: number(place) for place, name in enumerate(sorted(carriers))}
     files = sorted(CARRIERS[name](repo.root, value) for name, value in values.items())
 
-    def tells_of_each(told: str) -> bool:
-        assert [value for value in values.values() if value in told] == []
-        return [file for file in files if file not in told] == []
+    def tells_of_each(output: str) -> bool:
+        assert [value for value in values.values() if value in output] == []
+        return [file for file in files if file not in output] == []
 
-    found = check_county(repo.root, as_of=AS_OF, workers=1).findings
-    leaks = [f for f in found if f.code == "private-citizen-id" and f.is_error]
+    findings = check_county(repo.root, as_of=AS_OF, workers=1).findings
+    leaks = [f for f in findings if f.code == "private-citizen-id" and f.is_error]
     assert sorted(f.place.file for f in leaks) == files
-    assert tells_of_each(str(list(found)))
+    assert tells_of_each(str(list(findings)))
 
     repo.git("add", "--all")
     refused = repo.attempt("commit", "--quiet", "--message", "更新")

@@ -103,25 +103,25 @@ def planted(
 
 
 def test_its_page_says_which_version_is_held_since_when_where_and_why(planted: Planted):
-    found = planted.page(PAGE)
+    page = planted.page(PAGE)
 
-    assert f"本表有 {planted.errors} 处待更正，更正前不公布这张表" in found.texts("b")
-    assert f"扣下的版本：{planted.version}，自2026年10月9日起" in found.texts("p")
-    assert any(text.startswith(f"第 {planted.line} 行 「") for text in found.texts("li"))
-    assert "待更正" in found.texts("span")
+    assert f"本表有 {planted.errors} 处待更正，更正前不公布这张表" in page.texts("b")
+    assert f"扣下的版本：{planted.version}，自2026年10月9日起" in page.texts("p")
+    assert any(text.startswith(f"第 {planted.line} 行 「") for text in page.texts("li"))
+    assert "待更正" in page.texts("span")
 
 
 def test_nothing_of_the_table_is_printed_but_the_row_in_question(planted: Planted):
-    found = planted.page(PAGE)
+    page = planted.page(PAGE)
     before = Parsed(planted.clean[PAGE].decode("utf-8"))
     amounts = {cell for row in before.rows() for cell in row if "." in cell and cell[-3:-2] == "."}
-    reasons = " ".join(text for text in found.texts("li") if text.startswith("第 "))
+    reasons = " ".join(text for text in page.texts("li") if text.startswith("第 "))
 
     assert len(amounts) > 30
-    assert [amount for amount in amounts if amount in found.text and amount not in reasons] == []
-    assert found.texts("table") == []
-    assert found.texts("svg") == []
-    assert "data/finance-2026-03.csv" not in "".join(found.values("href"))
+    assert [amount for amount in amounts if amount in page.text and amount not in reasons] == []
+    assert page.texts("table") == []
+    assert page.texts("svg") == []
+    assert "data/finance-2026-03.csv" not in "".join(page.values("href"))
 
 
 def test_its_bytes_are_not_offered_for_download(planted: Planted):

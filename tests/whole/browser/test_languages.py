@@ -71,19 +71,19 @@ def test_every_link_of_every_language_leads_to_a_file(files, pages):
 
 def test_links_stay_within_the_language_and_every_page_is_reached(files, pages):
     for prefix in ("zh-Hant/", "en/", "ug/"):
-        own = {path for path in pages if path.startswith(prefix)}
+        paths = {path for path in pages if path.startswith(prefix)}
         reached, waiting = set(), [f"{prefix}index.html"]
         while waiting:
             path = waiting.pop()
             if path not in reached:
                 reached.add(path)
                 links = {target_of(path, link) for link in pages[path].values("href") if ":" not in link}
-                waiting += [target for target in links & own if target not in reached]
+                waiting += [target for target in links & paths if target not in reached]
         # A calculator without rates keeps its address, but no page sends readers there.
         # Only the main language's error page leads to the translated one.
-        assert own - reached == {f"{prefix}qingxi/entitlement/index.html", f"{prefix}404/index.html"}
+        assert paths - reached == {f"{prefix}qingxi/entitlement/index.html", f"{prefix}404/index.html"}
         article = re.compile(r"<article.*?</article>", re.DOTALL)
-        for path in own:
+        for path in paths:
             inner = article.search(files[path].decode())
             links = re.findall(r'href="([^"#]+)', inner[0] if inner else "")
             targets = {target_of(path, link) for link in links if not _ALLOWED.match(link)}
@@ -103,9 +103,9 @@ def test_every_page_leads_to_itself_in_every_other_language(files, pages):
 
 
 def test_every_page_says_in_which_language_it_is_and_where_its_lines_begin(files, pages):
-    told = {"en/": "en", "zh-Hant/": "zh-Hant", "ug/": "ug"}
+    languages = {"en/": "en", "zh-Hant/": "zh-Hant", "ug/": "ug"}
     for path in pages:
-        code = next((code for prefix, code in told.items() if path.startswith(prefix)), "zh-CN")
+        code = next((code for prefix, code in languages.items() if path.startswith(prefix)), "zh-CN")
         text = files[path].decode()
         assert f'<html lang="{code}"' in text, path
         assert (f'dir="{"rtl" if code == "ug" else "ltr"}"' in text) is True, path
@@ -131,11 +131,11 @@ def test_no_word_of_the_program_is_left_in_chinese_on_english_pages(files):
             text = re.sub(r"<(script|style)\b.*?</\1>", "", content.decode(), flags=re.DOTALL)
             # A figure and its unit, held together, are no end of a text.
             text = re.sub(r'<span class="whole">([^<]*)</span>', r"\1", text)
-            said = re.findall(r">([^<>]+)<", text)
-            said += re.findall(r'(?:aria-label|placeholder|alt|title|data-label)="([^"]*)"', text)
-            found = {html.unescape(one).strip() for one in said} & (messages - in_records)
-            if found:
-                left[path] = found
+            matches = re.findall(r">([^<>]+)<", text)
+            matches += re.findall(r'(?:aria-label|placeholder|alt|title|data-label)="([^"]*)"', text)
+            untranslated = {html.unescape(text).strip() for text in matches} & (messages - in_records)
+            if untranslated:
+                left[path] = untranslated
 
     assert left == {}
 

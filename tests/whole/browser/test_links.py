@@ -97,9 +97,9 @@ def test_every_page_has_one_head_and_one_link_back(files):
     wrong = []
     for path, html in pages_of(files).items():
         is_top = path in ("index.html", "en/index.html")
-        found = [len(_HEAD.findall(html)), html.count("<h1"), html.count('<a class="cw-back')]
-        if found != [1, 1, 0 if is_top else 1]:
-            wrong.append((path, found))
+        counts = [len(_HEAD.findall(html)), html.count("<h1"), html.count('<a class="cw-back')]
+        if counts != [1, 1, 0 if is_top else 1]:
+            wrong.append((path, counts))
 
     assert wrong == []
 

@@ -24,11 +24,11 @@ def page(browser: Browser) -> Iterator[Page]:
 @pytest.mark.soak
 def test_a_month_is_read_as_its_answer_and_not_row_by_row(page: Page, address: str):
     page.goto(address + LEDGER)
-    said = "".join(heard(page))
+    text = "".join(heard(page))
 
-    assert "收入五万零五百三十四元九角二分" in said
-    assert "9月30日账上有六十六万九千零二十九元零七分" in said
-    assert ("一万两千元" in said, "宽带费" in said, len(said) < 300) == (True, False, True)
+    assert "收入五万零五百三十四元九角二分" in text
+    assert "9月30日账上有六十六万九千零二十九元零七分" in text
+    assert ("一万两千元" in text, "宽带费" in text, len(text) < 300) == (True, False, True)
 
 
 def test_figures_are_said_as_people_say_them(page: Page, address: str):

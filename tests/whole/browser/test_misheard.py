@@ -35,6 +35,6 @@ def test_a_withheld_table_is_heard_without_the_hints_for_its_clerk(browser: Brow
         context.add_init_script(VOICE)
         page = context.new_page()
         page.goto(base + "qingshi/distribution/2025/")
-        said = "".join(heard(page))
+        text = "".join(heard(page))
 
-    assert ("待更正" in said, "扣下的版本" in said, "请补上" in said) == (True, False, False)
+    assert ("待更正" in text, "扣下的版本" in text, "请补上" in text) == (True, False, False)

@@ -62,14 +62,14 @@ def long_ledger(browser: Browser, address: str) -> Iterator[Page]:
 
 def faults(page: Page, widths: tuple[int, ...]) -> list[tuple[bool, int, str]]:
     """Return what is cut or broken in ordinary and in large type."""
-    found = []
+    problems = []
     for is_large in (False, True):
         assert page.evaluate("document.documentElement.classList.contains('elder')") is is_large
         for width in widths:
             page.set_viewport_size({"width": width, "height": 844})
-            found += [(is_large, width, fault) for fault in misfits(page) + broken_figures(page)]
+            problems += [(is_large, width, fault) for fault in misfits(page) + broken_figures(page)]
         page.evaluate(LARGE_TYPE)
-    return found
+    return problems
 
 
 @pytest.mark.parametrize("widths", WIDTHS, ids=str)
@@ -105,7 +105,7 @@ def test_a_first_period_is_compared_with_nothing(phone: Page, long_ledger: Page,
         pages.append(phone.locator(SAID).all_inner_texts())
 
     assert all(pages)
-    assert not any("上期" in text or "上一期" in text for said in pages for text in said)
+    assert not any("上期" in text or "上一期" in text for page_text in pages for text in page_text)
 
 
 def test_sums_are_worded_in_yuan_wan_yi_and_ten_thousands_of_yi(phone: Page, long_ledger: Page, address: str):

@@ -142,9 +142,9 @@ def test_downloads_and_feeds_are_never_kept(phone: BrowserContext, address: str)
         assert page.evaluate("url => fetch(url).then(answer => answer.status)", address + url) == 200
     page.wait_for_timeout(300)
 
-    found = kept(page, address)
-    assert {url for url in found if not url.endswith("/") and not url.startswith("assets/")} <= {"", TITLES}
-    assert LEDGER in found
+    cached = kept(page, address)
+    assert {url for url in cached if not url.endswith("/") and not url.startswith("assets/")} <= {"", TITLES}
+    assert LEDGER in cached
 
 
 @pytest.mark.soak

@@ -20,12 +20,12 @@ from tests.support.sample import AS_OF, ROOT
 @pytest.fixture(scope="module")
 def names() -> set[str]:
     """Return every person named in the sample's private root."""
-    found = set()
+    leaks = set()
     for path in (chinese_sample() / "content_private").glob("*/*/*/*.csv"):
         with path.open(encoding="utf-8-sig", newline="") as file:
-            found |= {row.get("户主") or row["申请人"] for row in csv.DictReader(file)}
-    assert len(found) > 50
-    return found
+            leaks |= {row.get("户主") or row["申请人"] for row in csv.DictReader(file)}
+    assert len(leaks) > 50
+    return leaks
 
 
 def public_history() -> str:

@@ -66,8 +66,8 @@ def ledger_sum(sample: Path, months: str, column: str, word: str = "") -> str:
     total = Decimal(0)
     for path in (sample / "content/qingxi/qingshi/finance").glob(f"{months}.csv"):
         rows = csv.DictReader(path.read_text(encoding="utf-8").splitlines())
-        own = (row for row in rows if row["类别"] != "内部转账" and word in row["摘要"])
-        total += sum(Decimal(row[column] or 0) for row in own)
+        matching = (row for row in rows if row["类别"] != "内部转账" and word in row["摘要"])
+        total += sum(Decimal(row[column] or 0) for row in matching)
     return f"{total:,.2f}".removesuffix(".00")
 
 
@@ -89,16 +89,16 @@ def test_nineteen_of_twenty_questions_have_their_page_among_the_first_three(vill
 
 @pytest.mark.soak
 def test_no_question_that_the_records_cannot_answer_gets_a_computed_answer(village: Page):
-    found = replies(village, [question for question, folders in QUESTIONS if not folders])
+    by_question = replies(village, [question for question, folders in QUESTIONS if not folders])
 
-    assert len(found) >= 60
-    assert {question: reply["sentence"] for question, reply in found.items() if reply["sentence"]} == {}
+    assert len(by_question) >= 60
+    assert {question: reply["sentence"] for question, reply in by_question.items() if reply["sentence"]} == {}
 
 
 def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(village: Page):
-    found = {question: reply["cards"] for question, reply in replies(village, list(CARDS)).items()}
+    cards = {question: reply["cards"] for question, reply in replies(village, list(CARDS)).items()}
 
-    assert {key: found[key] for key in CARDS if found[key] != CARDS[key]} == {}
+    assert {key: cards[key] for key in CARDS if cards[key] != CARDS[key]} == {}
 
 
 @pytest.mark.parametrize(
@@ -221,11 +221,11 @@ def test_a_list_is_called_over_after_its_last_day_without_a_build(village: Page,
     with village.context.new_page() as page:
         page.route(re.compile(r"qingshi/\w+/(#.*)?$"), later)
         page.goto(f"{address}qingshi/{path}")
-        said = page.locator("[data-lists] a:visible", has_text="高龄津贴").inner_text()
+        text = page.locator("[data-lists] a:visible", has_text="高龄津贴").inner_text()
 
-    assert "公示已结束" in said
-    assert "请找青石村村务监督委员会" in said
-    assert "公示到" not in said
+    assert "公示已结束" in text
+    assert "请找青石村村务监督委员会" in text
+    assert "公示到" not in text
 
 
 @pytest.mark.parametrize(
@@ -351,10 +351,12 @@ def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, samp
         "上半年电费花了多少": ledger_sum(sample, "2026-0[1-6]", "支出", "电费"),
         "保洁员工资": ledger_sum(sample, "2026-*", "支出", "保洁员"),
     }
-    found = replies(village, [*wanted, "备用金花了多少"])
+    by_question = replies(village, [*wanted, "备用金花了多少"])
 
-    assert [key for key, total in wanted.items() if f"笔、{total} 元" not in found[key]["sentence"]] == []
-    assert found["备用金花了多少"]["cards"] == []
+    assert [
+        key for key, total in wanted.items() if f"笔、{total} 元" not in by_question[key]["sentence"]
+    ] == []
+    assert by_question["备用金花了多少"]["cards"] == []
     ask(village, "修路花了多少")
     offer = village.locator("[data-offers] a", has_text="「道路硬化」").inner_text()
     assert ledger_sum(sample, "2026-*", "支出", "道路硬化") in offer
@@ -391,11 +393,11 @@ def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
 def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample: Path):
     income = ledger_sum(sample, "2026-*", "收入", "光伏")
     sides = {"茶鲜叶发了多少钱": "支出", "茶鲜叶付了多少": "支出", "路灯电费收了多少": "收入"}
-    found = replies(village, [*sides, "发放的光伏收益", "光伏发了多少"])
+    by_question = replies(village, [*sides, "发放的光伏收益", "光伏发了多少"])
 
-    assert [key for key in sides if "没有找到摘要里有" not in found[key]["sentence"]] == []
-    assert [key for key, side in sides.items() if f"」的{side}" not in found[key]["sentence"]] == []
-    assert [key for key, one in found.items() if income in (one["sentence"] or "")] == []
+    assert [key for key in sides if "没有找到摘要里有" not in by_question[key]["sentence"]] == []
+    assert [key for key, side in sides.items() if f"」的{side}" not in by_question[key]["sentence"]] == []
+    assert [key for key, reply in by_question.items() if income in (reply["sentence"] or "")] == []
 
 
 @pytest.mark.soak
@@ -443,7 +445,7 @@ def test_the_allowance_for_the_old_is_told_for_every_age_from_the_countys_table(
 def test_two_lists_on_display_both_answer_and_the_earlier_leads(village: Page, address: str):
     def doubled(route: Route) -> None:
         answers = route.fetch().json()
-        later = next(one for one in answers if "低保有几户" in one["asked"])
+        later = next(answer for answer in answers if "低保有几户" in answer["asked"])
         route.fulfill(json=[*answers, {**later, "end": "2026-01-05", "sentence": "早的一份。"}])
 
     with village.context.new_page() as page:
@@ -490,23 +492,23 @@ def test_a_computed_answer_has_the_figure_of_the_time_and_the_side_asked_for(vil
         "wubaohu yige yue duoshao qian": "每户每月 1,001 元。",
         "村干部有哪些人": "共 11 人",
     }
-    found = replies(village, list(wanted))
+    by_question = replies(village, list(wanted))
 
     assert {
-        key: reply["sentence"] for key, reply in found.items() if wanted[key] not in reply["sentence"]
+        key: reply["sentence"] for key, reply in by_question.items() if wanted[key] not in reply["sentence"]
     } == {}
 
 
 def test_the_card_says_what_the_page_that_it_leads_to_says(village: Page, address: str):
-    said = "card => [...card.querySelectorAll('h2, .big, [data-sentence], .src, [data-line]')].map(part =>"
-    said += " part.tagName + part.textContent.replace(/\\s/g, ''))"
+    script = "card => [...card.querySelectorAll('h2, .big, [data-sentence], .src, [data-line]')].map(part =>"
+    script += " part.tagName + part.textContent.replace(/\\s/g, ''))"
     ask(village, "村里欠了多少钱？")
     card = village.locator("[data-answer]")
     with village.context.new_page() as page:
         page.goto(card.get_by_role("link", name="看原表").evaluate("link => link.href"))
 
         assert page.url == address + "qingshi/debts/2026Q3/"
-        assert card.evaluate(said) == page.locator("[data-answer]").first.evaluate(said)
+        assert card.evaluate(script) == page.locator("[data-answer]").first.evaluate(script)
     assert card.get_by_role("button", name="听答案").is_visible()
 
 

@@ -30,11 +30,11 @@ def base(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
         UploadedFile("2.jpg", photograph(800, 1100), "验收单"),
         UploadedFile("3.pdf", paper(), "合同"),
     ]
-    for key, own in (("007", offers), ("", offers[1:2])):
+    for key, expected in (("007", offers), ("", offers[1:2])):
         spot = ReceiptTarget(
             village, config.catalogue.versions["finance"][-1], "2026-09", (key,) if key else ()
         )
-        outcome = attach_files(config, spot, own, has_looked=True, as_of=AS_OF)
+        outcome = attach_files(config, spot, expected, has_looked=True, as_of=AS_OF)
         assert not outcome.has_errors
         outcome.path.write_bytes(outcome.content)
     build(root)

@@ -106,18 +106,18 @@ def opened(browser: Browser, url: str) -> Iterator[Page]:
 
 @pytest.mark.parametrize(("query", "title"), ASKED)
 def test_a_village_answers_what_a_reader_types(village: Page, query: str, title: str):
-    found = titles(ask_for_all(village, query))
+    hit_titles = titles(ask_for_all(village, query))
     answered = "".join(village.locator("[data-question]").all_inner_texts())
 
-    assert title in found or title in answered if title else found == []
+    assert title in hit_titles or title in answered if title else hit_titles == []
 
 
 @pytest.mark.soak
 @pytest.mark.parametrize(("query", "name"), NAMED)
 def test_a_village_is_found_by_name_pinyin_and_initials(county: Page, query: str, name: str):
-    found = titles(ask(county, query))
+    hit_titles = titles(ask(county, query))
 
-    assert found[:1] == [name] if name else found == []
+    assert hit_titles[:1] == [name] if name else hit_titles == []
 
 
 def test_the_county_finds_titles_in_every_township(county: Page):
@@ -155,9 +155,9 @@ def test_matches_are_marked_and_counted(village: Page):
 
 
 def test_a_payment_is_found_as_a_sentence(village: Page):
-    found = ask(village, "第二次付款").all_inner_texts()
+    hits = ask(village, "第二次付款").all_inner_texts()
 
-    assert any("9月18日，三组道路硬化第二次付款（项目 2026-02），支出 12,000 元" in text for text in found)
+    assert any("9月18日，三组道路硬化第二次付款（项目 2026-02），支出 12,000 元" in text for text in hits)
 
 
 @pytest.mark.soak
@@ -228,10 +228,10 @@ def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, ad
     fresh.goto(address + "qingshi/search/")
     ask(fresh, "山坪塘排水涵管").locator("a[href*='#r']").first.click()
     fresh.wait_for_url(address + "qingshi/finance/2026-09/#r*")
-    found = fresh.locator(".found")
-    assert "六组山坪塘排水涵管疏通" in found.inner_text()
-    assert found.evaluate("row => row === document.activeElement")
-    box = found.bounding_box()
+    status = fresh.locator(".found")
+    assert "六组山坪塘排水涵管疏通" in status.inner_text()
+    assert status.evaluate("row => row === document.activeElement")
+    box = status.bounding_box()
     assert box is not None
     assert 0 < box["y"] < PHONE["height"]
 

@@ -315,26 +315,26 @@ def test_the_public_host_knows_nothing_of_the_audit_site(server: Server, work: P
 def test_nothing_of_the_policy_stands_in_a_reader_s_way(work: Path, browser: Browser):
     port = free_port()
     config = configured(work, "nginx", "--name", NAME, "--listen", f"127.0.0.1:{port}")
-    said: list[str] = []
+    lines: list[str] = []
     with nginx(config, work / "reading", port), browser.new_context() as context:
         context.add_init_script(
             "addEventListener('securitypolicyviolation',"
             " e => console.error('policy: ' + e.violatedDirective + ' ' + e.blockedURI))"
         )
         page = context.new_page()
-        page.on("console", lambda message: said.append(message.text) if message.type == "error" else None)
-        page.on("pageerror", lambda error: said.append(str(error)))
+        page.on("console", lambda message: lines.append(message.text) if message.type == "error" else None)
+        page.on("pageerror", lambda error: lines.append(str(error)))
         pages = ("", "xi/", "xi/finance/2026-01/", "xi/search/", "search/", "dictionary/", "offline/")
         for path in pages:
             answer = page.goto(f"http://127.0.0.1:{port}/{path}", wait_until="networkidle")
             assert answer is not None
             assert answer.status == 200, path
         assert page.evaluate("navigator.serviceWorker.ready.then(r => r.active.scriptURL)").endswith("/sw.js")
-        assert said == []
+        assert lines == []
         page.evaluate("document.body.insertAdjacentHTML('beforeend', '<img src=x onerror=\"window.bad=1\">')")
         page.wait_for_timeout(300)
         assert page.evaluate("window.bad") is None
-        assert any("policy: script-src" in line for line in said)
+        assert any("policy: script-src" in line for line in lines)
 
 
 def test_too_many_requests_from_elsewhere_are_turned_away(work: Path):

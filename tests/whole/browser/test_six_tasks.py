@@ -136,11 +136,11 @@ def villager(browser: Browser, address: str) -> Iterator[Villager]:
 def test_a_reader_finds_how_much_money_there_is_and_whose_it_is(villager: Villager):
     text = villager.read(villager.page.locator("#money .big"), villager.page.locator("#money"))
 
-    for told in ("66.9", "其中各组的", "1.2 万元"):
-        assert told in text
+    for words in ("66.9", "其中各组的", "1.2 万元"):
+        assert words in text
     villager.open_topic("财务")
-    for told in ("村委会", "44,278.21", "村集体", "612,903.18", "村民小组", "11,847.68"):
-        assert told in villager.page.locator("article").inner_text()
+    for words in ("村委会", "44,278.21", "村集体", "612,903.18", "村民小组", "11,847.68"):
+        assert words in villager.page.locator("article").inner_text()
 
 
 @pytest.mark.soak
@@ -150,8 +150,8 @@ def test_a_reader_finds_who_got_the_farmland_subsidy_and_how_one_checks_one_s_ow
     page = villager.page
     text = villager.read(page.locator(".rates > .head"), page.locator("[data-heard]"))
 
-    for told in ("121", "69,811.50 元", "要查自己家的，请找青石村村务监督委员会"):
-        assert told in text
+    for words in ("121", "69,811.50 元", "要查自己家的，请找青石村村务监督委员会"):
+        assert words in text
 
 
 @pytest.mark.soak
@@ -184,8 +184,8 @@ def test_a_reader_finds_how_the_road_stands(villager: Villager):
     villager.tap(page.get_by_role("link", name=re.compile("^三组道路硬化")).first)
     text = villager.read(page.locator(".cw-title"), page.locator(".figs"))
 
-    for told in ("施工中", "还差 86 米路肩", "已付", "100,200 元", "还没付", "25,800 元"):
-        assert told in text
+    for words in ("施工中", "还差 86 米路肩", "已付", "100,200 元", "还没付", "25,800 元"):
+        assert words in text
 
 
 @pytest.mark.soak

@@ -99,10 +99,10 @@ def test_an_english_question_on_something_else_gets_no_answer(page: Page, englis
 
 @pytest.mark.parametrize("words", ["fete", "FÊTE", "417"])
 def test_accents_and_numbers_match(page: Page, english_site: str, words: str):
-    found = " ".join(ask(opened(page, f"{english_site}qingshi/search/"), words).all_inner_texts())
+    text = " ".join(ask(opened(page, f"{english_site}qingshi/search/"), words).all_inner_texts())
 
-    assert "Harvest fête" in found
-    assert "Computer" not in found
+    assert "Harvest fête" in text
+    assert "Computer" not in text
 
 
 @pytest.mark.parametrize(

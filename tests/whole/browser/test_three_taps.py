@@ -68,8 +68,8 @@ def test_a_project_s_cost_and_payees_are_two_taps_away(villager: Villager):
 
     assert villager.taps == 2
     card = road.inner_text()
-    for told in ("三组道路硬化", "川水建筑队", "132,000元", "126,000元", "100,200元", "施工中"):
-        assert told in card
+    for words in ("三组道路硬化", "川水建筑队", "132,000元", "126,000元", "100,200元", "施工中"):
+        assert words in card
 
 
 @pytest.mark.soak
@@ -78,8 +78,8 @@ def test_a_project_s_state_and_payments_are_two_taps_and_no_swipe_away(villager:
     villager.tap(villager.page.get_by_role("link", name=re.compile("^三组道路硬化$")))
 
     assert villager.taps == 2
-    for told in ("还差 86 米路肩", "还没付 25,800 元"):
-        box = villager.page.get_by_text(told).first.bounding_box()
+    for words in ("还差 86 米路肩", "还没付 25,800 元"):
+        box = villager.page.get_by_text(words).first.bounding_box()
         assert box is not None
         assert box["y"] + box["height"] < PHONE["height"]
     assert villager.page.get_by_role("link", name="第二次付款", exact=True).count() == 1

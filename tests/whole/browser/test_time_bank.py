@@ -39,15 +39,15 @@ def page(county: Path, path: str) -> Parsed:
 
 
 def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
-    found = page(county, PAGE)
+    parsed = page(county, PAGE)
 
-    assert found.texts("h1") == ["2026年第三季度 时间银行"]
+    assert parsed.texts("h1") == ["2026年第三季度 时间银行"]
     assert (
         "上期结余（6月30日）15.5小时 ＋ 本期存入6.5小时 － 本期支取4小时 ＝ 本期结余（9月30日）18小时"
-        in found.texts("section")
+        in parsed.texts("section")
     )
-    assert "2026年第三季度，时间银行共 6 条。" in found.texts("p")
-    assert found.texts("th") == [
+    assert "2026年第三季度，时间银行共 6 条。" in parsed.texts("p")
+    assert parsed.texts("th") == [
         "志愿者",
         "编号",
         "日期",
@@ -56,8 +56,8 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
         "支取（小时）",
         "结余（小时）",
     ]
-    assert found.rows()[2] == ["V017", "S-2026-0012", "2026年7月3日", "陪诊", "2.5", "", "14.5"]
-    assert len(found.rows()) == 6
+    assert parsed.rows()[2] == ["V017", "S-2026-0012", "2026年7月3日", "陪诊", "2.5", "", "14.5"]
+    assert len(parsed.rows()) == 6
 
 
 def test_the_time_bank_has_its_place_in_the_menu_the_item_page_and_the_category(county: Path):
@@ -79,10 +79,10 @@ def test_the_time_bank_falls_due_in_every_village(county: Path):
 
 
 def test_the_time_bank_is_in_the_data_dictionary_with_its_columns(county: Path):
-    found = page(county, "dictionary/time_bank/index.html")
+    parsed = page(county, "dictionary/time_bank/index.html")
 
-    assert [row[0] for row in found.rows()] == ["编号", "日期", "志愿者", "服务", "存入", "支取", "结余"]
-    assert "逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余" in found.texts("li")
+    assert [row[0] for row in parsed.rows()] == ["编号", "日期", "志愿者", "服务", "存入", "支取", "结余"]
+    assert "逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余" in parsed.texts("li")
     assert "时间银行谁帮了谁多少小时，还剩多少？" in page(county, "dictionary/index.html").texts("a")
 
 
@@ -121,9 +121,9 @@ def test_a_clerk_gets_its_form(tmp_path: Path):
 @pytest.mark.soak
 def test_a_template_of_the_county_s_own_takes_the_layout_s_place(tmp_path: Path):
     root = with_time_bank(tmp_path / "county")
-    own = root / "site_config/theme/items/time_bank.html.j2"
-    own.parent.mkdir()
-    own.write_text(
+    template = root / "site_config/theme/items/time_bank.html.j2"
+    template.parent.mkdir()
+    template.write_text(
         "<h1>{{ view.title }}</h1>\n<p>自己的版式：{{ view.sentences[0] }}</p>\n", encoding="utf-8"
     )
     build(root)

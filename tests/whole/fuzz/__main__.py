@@ -62,7 +62,7 @@ class Search:
 
     def _keep(self, fault: BaseException, data: bytes) -> None:
         frames = traceback.extract_tb(fault.__traceback__)
-        frame = next((one for one in reversed(frames) if "/generator/" in one.filename), frames[-1])
+        frame = next((frame for frame in reversed(frames) if "/generator/" in frame.filename), frames[-1])
         kind = f"{type(fault).__name__}-{Path(frame.filename).stem}-{frame.name.strip('<>')}"
         if kind not in self._kinds:
             self._kinds.add(kind)

@@ -54,15 +54,15 @@ _TIMES = (2, 3, 70, 130, 250, 500, 2000)
 
 def _elements(xml: bytes) -> list[tuple[int, int, int, int]]:
     """Return where each element starts, where its content starts and ends, and where it ends."""
-    found, opened = [], []
+    elements, opened = [], []
     for tag in _TAG.finditer(xml):
         if tag[2]:
-            found.append((tag.start(), tag.end(), tag.end(), tag.end()))
+            elements.append((tag.start(), tag.end(), tag.end(), tag.end()))
         elif not tag[1]:
             opened.append(tag)
         elif opened:
-            found.append((*opened.pop().span(), *tag.span()))
-    return found
+            elements.append((*opened.pop().span(), *tag.span()))
+    return elements
 
 
 def mutated_text(text: bytes, draw: Random, mutate_bytes: MutateBytes) -> bytes:
@@ -92,18 +92,18 @@ def _with_other_value(xml: bytes, draw: Random, mutate_bytes: MutateBytes) -> by
 
 
 def _with_other_attribute(xml: bytes, draw: Random, donor: bytes) -> bytes:
-    own, offered = list(_NAMED_ATTRIBUTE.finditer(xml)), _NAMED_ATTRIBUTE.findall(donor)
-    if not own or not offered:
+    present, offered = list(_NAMED_ATTRIBUTE.finditer(xml)), _NAMED_ATTRIBUTE.findall(donor)
+    if not present or not offered:
         return xml
-    old = draw.choice(own)
+    old = draw.choice(present)
     return xml[: old.start()] + draw.choice((b"", old[0] + draw.choice(offered))) + xml[old.end() :]
 
 
 def _with_other_element(xml: bytes, draw: Random, donor: bytes) -> bytes:
-    own, offered = _elements(xml), _elements(donor)
-    if not own or not offered:
+    present, offered = _elements(xml), _elements(donor)
+    if not present or not offered:
         return xml
-    (start, first, last, end), (begin, *_content, stop) = draw.choice(own), draw.choice(offered)
+    (start, first, last, end), (begin, *_content, stop) = draw.choice(present), draw.choice(offered)
     opening, content, closing, times = xml[start:first], xml[first:last], xml[last:end], draw.choice(_TIMES)
     variants = (
         b"",
@@ -125,7 +125,7 @@ def mutated_archive(data: bytes, draw: Random, mutate_bytes: MutateBytes, seeds:
         return mutate_bytes(archive_of(data))
     # The rows lie in few members, and most of the reading with them.
     (name,) = draw.choices(
-        list(members), [8 if re.search("sheet1|content|document", one) else 1 for one in members]
+        list(members), [8 if re.search("sheet1|content|document", member) else 1 for member in members]
     )
     xml, way = members[name], draw.random()
     donor = parted(draw.choice(seeds)).get(name, xml)

@@ -145,7 +145,7 @@ def test_a_file_is_read_or_refused_by_every_reader(name: str):
 
     workbook, findings = open_workbook(content, name)
 
-    assert [found.finding.code for found in findings] == ([code] if code else [])
+    assert [cell_finding.finding.code for cell_finding in findings] == ([code] if code else [])
     assert bool(workbook.grids) != bool(code)
     TARGETS[name.rpartition(".")[2]](content)
 

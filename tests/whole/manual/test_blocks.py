@@ -138,10 +138,10 @@ def test_the_example_of_an_answer_says_what_the_page_tells(tmp_path: Path):
     schema.write_text(text, encoding="utf-8")
     build(county)
 
-    said = "2026年第三季度，一共欠别人 137,800 元。"
+    sentence = "2026年第三季度，一共欠别人 137,800 元。"
     assert count == 1
-    assert f"得到「{said}」" in text_of("zh/reference/schemas")
-    assert said in Parsed((county / "site/qingshi/debts/2026Q3/index.html").read_text("utf-8")).texts("p")
+    assert f"得到「{sentence}」" in text_of("zh/reference/schemas")
+    assert sentence in Parsed((county / "site/qingshi/debts/2026Q3/index.html").read_text("utf-8")).texts("p")
 
 
 @pytest.mark.soak
@@ -198,12 +198,12 @@ def test_the_researcher_s_page_is_true(clone: Path):
     reader = Reader(clone.parent)
     program = "\n".join(block.text for block in blocks_of("reference/python"))
 
-    said = reader.run(f"python - <<'END'\n{program}\nEND\n").stdout.splitlines()
+    printed = reader.run(f"python - <<'END'\n{program}\nEND\n").stdout.splitlines()
 
     # The columns add up to 51,534.92 and 37,256.80, which include a transfer of 1,000 between two books.
-    assert said[0].startswith("青石村 50534.92 36256.80 ")
-    assert "2026-09     37256.80" in said
-    assert said[-1] == "2 sites"
+    assert printed[0].startswith("青石村 50534.92 36256.80 ")
+    assert "2026-09     37256.80" in printed
+    assert printed[-1] == "2 sites"
 
 
 def test_both_installation_pages_give_the_same_commands():

@@ -57,10 +57,10 @@ def test_every_command_has_its_heading_and_every_option_its_line(
 ):
     page = Parsed((manual / "reference/commands.html").read_text(encoding="utf-8"))
     headings = [heading.removesuffix("¶") for heading in page.texts("h2")]
-    told = {text.split(" ")[0] for text in page.texts("code")}
+    documented = {text.split(" ")[0] for text in page.texts("code")}
 
     assert [heading for heading in headings if heading.startswith("cunwu")] == list(commands)
-    assert {option for command in commands.values() for option in options_told(command)} <= told
+    assert {option for command in commands.values() for option in options_told(command)} <= documented
 
 
 def shown() -> Iterator[tuple[str, str]]:
@@ -83,11 +83,11 @@ def test_no_page_shows_a_command_or_an_option_that_does_not_exist(commands: dict
         if line.startswith(("cunwu --version", "cunwu --help")):
             continue
         # The longest name that fits: "cunwu village merge" before "cunwu village".
-        found = [path for path in commands if f"{line} ".startswith(f"{path} ")]
+        matching = [path for path in commands if f"{line} ".startswith(f"{path} ")]
         of_group = [path for path in commands if path.startswith(f"{line} ")]
-        if not found and not of_group:
+        if not matching and not of_group:
             strange.append((page, line))
-        for path in found[:1]:
+        for path in matching[:1]:
             # Every command takes these two.
             options = set(_OPTION.findall(line)) - {"--help", "--lang"}
             strange += [(page, path, option) for option in options - options_told(commands[path])]

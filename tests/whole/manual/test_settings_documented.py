@@ -136,10 +136,14 @@ def told(page: str, heading: str) -> list[str]:
 def test_every_setting_of_the_county_is_documented(root: Path):
     with noted() as asked:
         load_settings(root)
-    own = {f"thresholds.{name}" for path in (ROOT / "schemas").glob("*.yaml") for name in thresholds(path)}
+    threshold_names = {
+        f"thresholds.{name}" for path in (ROOT / "schemas").glob("*.yaml") for name in thresholds(path)
+    }
 
-    assert own
-    assert sorted(told("reference/settings", "county.yaml")) == sorted(asked - {"thresholds.*"} | own)
+    assert threshold_names
+    assert sorted(told("reference/settings", "county.yaml")) == sorted(
+        asked - {"thresholds.*"} | threshold_names
+    )
 
 
 def thresholds(path: Path) -> list[str]:

@@ -47,9 +47,9 @@ class Walk:
 
     def later(self, holds: str) -> Block:
         """Take away and return the block that holds these words, to be done when its hour comes."""
-        (found,) = [block for block in self._left if holds in block.text]
-        self._left.remove(found)
-        return found
+        (block,) = [block for block in self._left if holds in block.text]
+        self._left.remove(block)
+        return block
 
     def _do(self, block: Block) -> str:
         assert block.first.startswith((SERVER, OWN)), block.first
@@ -133,10 +133,10 @@ def test_a_new_operator_gets_to_a_page_that_goes_on_by_itself(ground: tuple[Path
         )
         with nginx(config, folder / "running", port) as server:
             assert "青石村" in seen(server, "/qingshi/")
-            said = walk.step("titel")
-            assert "推送没有完成：上面的设置有误" in said
-            assert "county.yaml" in said
-            assert "titel" in said
+            output = walk.step("titel")
+            assert "推送没有完成：上面的设置有误" in output
+            assert "county.yaml" in output
+            assert "titel" in output
             walk.step("--certificate")
 
             newest = live.resolve()

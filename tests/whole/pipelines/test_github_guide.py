@@ -126,7 +126,9 @@ def compare_sizes(reader: Reader, run: WorkflowRun) -> None:
     assert at_terminal("cunwu sync", reader.county, PERSONAL_TOKEN).code == 0
     readings = json.loads(cunwu("doctor", "--format", "json", cwd=reader.county).stdout)["readings"]
     assert [
-        one["state"] for one in readings if f" {size} MB" in one["told"] and "GitHub Pages" in one["told"]
+        reading["state"]
+        for reading in readings
+        if f" {size} MB" in reading["told"] and "GitHub Pages" in reading["told"]
     ] == ["good"]
 
 

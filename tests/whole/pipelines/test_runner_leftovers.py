@@ -63,17 +63,17 @@ def make_county(folder: Path) -> None:
 class Runner:
     """Runs the shipped jobs on a disk that nothing else cleans; git saves every password that it is given."""
 
-    def __init__(self, made: Path, folder: Path, host: GitHub) -> None:
+    def __init__(self, saved_county: Path, folder: Path, host: GitHub) -> None:
         self.host = host
         self.disk = folder / "disk"
         self.checkout = self.disk / "builds/county"
         self.private = self.disk / "builds/county-private"
         self.served = folder / "www"
-        self.key = made / "key"
+        self.key = saved_county / "key"
         self.program = f"{sys.executable} -m generator.cli"
         self.output = ""
-        Repo(made / "county").git("push", "--quiet", host.county.root, "main")
-        Repo(made / "private").git("push", "--quiet", "--mirror", host.create("county-private").root)
+        Repo(saved_county / "county").git("push", "--quiet", host.county.root, "main")
+        Repo(saved_county / "private").git("push", "--quiet", "--mirror", host.create("county-private").root)
         for name in ("home", "tmp", "runner-temp"):
             (self.disk / name).mkdir(parents=True)
         settings = f"[credential]\nhelper = store --file {self.disk}/home/passwords\n"
@@ -148,14 +148,14 @@ class Runner:
         """Return the files on the disk that contain a listed name, a token or the signing key."""
         key_line = self.key.read_text("ascii").splitlines()[3]
         secrets = [text.encode() for text in (*LISTED, READING_TOKEN, PERSONAL_TOKEN, key_line)]
-        found = []
+        paths = []
         for path in filter(Path.is_file, self.disk.rglob("*")):
             content = path.read_bytes()
             if path.suffix == ".gz":
                 content = gzip.decompress(content)
             if any(secret in content for secret in secrets):
-                found.append(path.relative_to(self.disk).as_posix())
-        return found
+                paths.append(path.relative_to(self.disk).as_posix())
+        return paths
 
 
 def steps_of(workflow: dict[str, Any]) -> list[dict[str, Any]]:
@@ -165,9 +165,9 @@ def steps_of(workflow: dict[str, Any]) -> list[dict[str, Any]]:
 
 @pytest.fixture
 def runner(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Runner]:
-    made = made_once(tmp_path_factory, "county-with-private-repository", make_county)
+    saved_county = made_once(tmp_path_factory, "county-with-private-repository", make_county)
     with running_github(tmp_path / "host") as host:
-        yield Runner(made, tmp_path, host)
+        yield Runner(saved_county, tmp_path, host)
 
 
 @pytest.mark.parametrize("name", with_soak(HOSTS, "github"))

@@ -28,12 +28,12 @@ def page(published: Path, village: str) -> str:
 
 
 def test_upgrade_names_the_misread_tables(tmp_path: Path):
-    said = cunwu("upgrade", unpack_county("ca2d3983-doubtful", tmp_path).root).stdout
+    output = cunwu("upgrade", unpack_county("ca2d3983-doubtful", tmp_path).root).stdout
 
-    assert "kucun/finance/2026-10.csv 收入 64,800.00 → 8,000.00\n" in said
-    assert "yuejie/finance/2026-10.csv 收入 16,000.00 → 8,000.00，支出 6,400.00 → 3,200.00\n" in said
-    assert f"{DOUBTFUL} 第 5 行 提醒" in said
-    assert "zujin" not in said
+    assert "kucun/finance/2026-10.csv 收入 64,800.00 → 8,000.00\n" in output
+    assert "yuejie/finance/2026-10.csv 收入 16,000.00 → 8,000.00，支出 6,400.00 → 3,200.00\n" in output
+    assert f"{DOUBTFUL} 第 5 行 提醒" in output
+    assert "zujin" not in output
 
 
 def test_a_misread_table_is_corrected_on_its_page(published: Path):

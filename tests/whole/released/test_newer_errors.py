@@ -50,9 +50,12 @@ def test_a_conflict_marker_in_a_cell_is_only_a_note_once_published():
 
     published = read_as_shown(content, FILE, reader(), walk_county(sample_config()).villages[0])
 
-    assert [one.code for one in read_csv(content, FILE, reader())[1]] == ["row-unmerged"]
+    assert [finding.code for finding in read_csv(content, FILE, reader())[1]] == ["row-unmerged"]
     assert published is not None
-    assert (list(published[0].column("收入")), [one.code for one in published[1]]) == ([500], ["shown-error"])
+    assert (list(published[0].column("收入")), [finding.code for finding in published[1]]) == (
+        [500],
+        ["shown-error"],
+    )
 
 
 def test_an_article_after_a_conflict_marker_is_kept():
@@ -70,9 +73,9 @@ def test_a_possible_transfer_is_logged_only_if_it_was_asked_about_before(tmp_pat
     rows = {"现金": "2026-11-06,周转,300,,2300,现金\n", "银行": "2026-11-06,划出,,300,4700,银行\n"}
     county = SmallCounty(tmp_path)
     for name, accounts in files.items():
-        county.put(f"finance/{name}.csv", f"{HEADER},账户\n" + "".join(rows[one] for one in accounts))
-    ledgers = [replace(one, findings=()) for one in county.book(date(2027, 1, 15)).items["finance"]]
+        county.put(f"finance/{name}.csv", f"{HEADER},账户\n" + "".join(rows[account] for account in accounts))
+    ledgers = [replace(resource, findings=()) for resource in county.book(date(2027, 1, 15)).items["finance"]]
 
     published = complete_as_shown(ledgers, lambda _item: frozenset())
 
-    assert [finding.code for one, _amounts in published for finding in one.findings] == notes
+    assert [finding.code for resource, _amounts in published for finding in resource.findings] == notes

@@ -53,8 +53,10 @@ def test_check_and_upgrade_list_each_place_with_the_way_to_purge_it(tmp_path: Pa
     upgraded = cunwu("upgrade", "--apply", root).stdout
     checked = cunwu("check", "--format", "json", cwd=root).stdout
 
-    to_purge = [one for one in json.loads(checked) if "cunwu privacy purge" in one["hint"]]
-    assert [(one["file"], one["severity"]) for one in to_purge] == [(f, "warning") for f in PLACES[release]]
+    to_purge = [entry for entry in json.loads(checked) if "cunwu privacy purge" in entry["hint"]]
+    assert [(finding["file"], finding["severity"]) for finding in to_purge] == [
+        (f, "warning") for f in PLACES[release]
+    ]
     listed = [line for line in upgraded.splitlines() if "cunwu privacy purge" in line]
     assert [place for place in PLACES[release] if not any(place in line for line in listed)] == []
     assert quoted_in(upgraded + checked) == []

@@ -48,8 +48,8 @@ def county(release: str, tmp_path_factory: pytest.TempPathFactory) -> Path:
     return upgraded_county(release, tmp_path_factory)
 
 
-def refused(said: str) -> set[str]:
-    return set(re.findall(rf"^  \S*{VILLAGE}/(\S+) .*错误", said, re.MULTILINE))
+def refused(output: str) -> set[str]:
+    return set(re.findall(rf"^  \S*{VILLAGE}/(\S+) .*错误", output, re.MULTILINE))
 
 
 def edit(path: Path, old: str, new: str) -> None:
@@ -121,7 +121,9 @@ def test_a_kept_version_stays_online_while_its_file_has_an_error(county: Path):
 def test_upgrade_lists_the_published_texts_and_tallies_for_review(tmp_path: Path):
     root = unpack_county("0f269dcc", tmp_path).root
     patterns = ("village_rules/*.md", "village_rules/*.txt", "election/*.csv")
-    paths = {f"  {path.relative_to(root)}" for one in patterns for path in root.glob(f"content/*/*/{one}")}
+    paths = {
+        f"  {path.relative_to(root)}" for pattern in patterns for path in root.glob(f"content/*/*/{pattern}")
+    }
 
     lines = cunwu("upgrade", root).stdout.splitlines()
 
@@ -362,9 +364,9 @@ def test_a_set_up_error_is_named_beforehand(tmp_path: Path):
 
 
 def test_a_word_that_never_matched_draws_one_reminder(tmp_path: Path):
-    said = cunwu("check", cwd=unpack_county("172c05c", tmp_path).root).stdout
+    output = cunwu("check", cwd=unpack_county("172c05c", tmp_path).root).stdout
 
-    assert len(re.findall(r"提醒.*「已交」是「交了」.*\[rule-unused]", said)) == 1
+    assert len(re.findall(r"提醒.*「已交」是「交了」.*\[rule-unused]", output)) == 1
 
 
 def test_a_clone_without_the_lists_pins_another_engine(tmp_path: Path):

@@ -54,7 +54,9 @@ def english_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def corrections_besides_the_split_month(county: Path) -> list[tuple[str, str]]:
     """Return the corrections, also without that of the run-off, which has a test of its own."""
-    return [one for one in corrections(county) if one not in (SPLIT_MONTH, (RUNOFF, "改动"))]
+    return [
+        correction for correction in corrections(county) if correction not in (SPLIT_MONTH, (RUNOFF, "改动"))
+    ]
 
 
 def besides_the_runoff(aspects: dict[tuple[str, str], str]) -> dict[tuple[str, str], str]:

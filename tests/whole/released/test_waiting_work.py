@@ -60,10 +60,14 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     (draft,) = set(re.findall(r'href="(/works/\w{16})"', clerk.get("/").html))
     (declined,) = set(re.findall(r'href="(/review/\w+)">去看看', clerk.get("/").html))
     assert re.search("已退回.*2026-04-01.*老地方", clerk.get(declined).text)
-    assert sum("71914.25" in supervisor.get(f"{one}/original").text for one in to_sign(supervisor)) == 1
+    assert (
+        sum("71914.25" in supervisor.get(f"{address}/original").text for address in to_sign(supervisor)) == 1
+    )
 
     hand_in(clerk, clerk.get(draft))
-    assert [supervisor.post(one, {"passphrase": PASSWORD}).status for one in to_sign(supervisor)] == [302] * 4
+    assert [supervisor.post(address, {"passphrase": PASSWORD}).status for address in to_sign(supervisor)] == [
+        302
+    ] * 4
 
     village = work / "county/content/dong/xi"
     assert "3300" in (village / "debts/2026Q3.csv").read_text("utf-8")

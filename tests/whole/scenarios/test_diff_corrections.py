@@ -27,17 +27,17 @@ NOTICE = "content/dong/xi/notice/2026-02-20.yaml"
 @pytest.fixture
 def records(tmp_path: Path) -> Records:
     """Return a county whose February was corrected in March, the day after a notice was."""
-    found = Records(county_at(tmp_path / "county"))
-    found.commit("2026-02-01")
-    notice = (found.root / NOTICE).read_text(encoding="utf-8")
-    found.write(NOTICE, notice.replace("标题: ", "标题: 改过的"))
-    found.commit("2026-03-08", "=更正")
-    text = (found.root / LEDGER).read_text(encoding="utf-8")
+    repository = Records(county_at(tmp_path / "county"))
+    repository.commit("2026-02-01")
+    notice = (repository.root / NOTICE).read_text(encoding="utf-8")
+    repository.write(NOTICE, notice.replace("标题: ", "标题: 改过的"))
+    repository.commit("2026-03-08", "=更正")
+    text = (repository.root / LEDGER).read_text(encoding="utf-8")
     rows = list(csv.reader(io.StringIO(text)))
     spent = next(row for row in rows[1:] if row[8])
-    changed(found.root, LEDGER, (f",{spent[8]},", f",{float(spent[8]) + 90000:.2f},"))
-    found.commit("2026-03-09", "更正\n\n更正原因: 抄错\n审核: 监委会\n", author="=SUM(1)")
-    return found
+    changed(repository.root, LEDGER, (f",{spent[8]},", f",{float(spent[8]) + 90000:.2f},"))
+    repository.commit("2026-03-09", "更正\n\n更正原因: 抄错\n审核: 监委会\n", author="=SUM(1)")
+    return repository
 
 
 def report(records: Records, *words: str) -> CompletedProcess[str]:
@@ -47,14 +47,14 @@ def report(records: Records, *words: str) -> CompletedProcess[str]:
 
 
 def test_each_correction_has_its_amount_author_and_reason(records: Records):
-    told = report(records, "2026Q1").stdout
+    output = report(records, "2026Q1").stdout
 
-    assert "更正 2 处，牵动 90,000.00 元" in told
-    assert told.index("1. 90,000.00 元") < told.index("2. 不涉及金额") < told.rindex("新公布 ")
-    assert "监委会审核 · 提交 " in told
-    assert "原因：抄错" in told
-    assert "原因：未说明原因" in told
-    assert told.count("公布，同一段时间里又改") == 2
+    assert "更正 2 处，牵动 90,000.00 元" in output
+    assert output.index("1. 90,000.00 元") < output.index("2. 不涉及金额") < output.rindex("新公布 ")
+    assert "监委会审核 · 提交 " in output
+    assert "原因：抄错" in output
+    assert "原因：未说明原因" in output
+    assert output.count("公布，同一段时间里又改") == 2
 
 
 @pytest.mark.parametrize(
@@ -114,6 +114,6 @@ def test_the_published_records_of_a_removed_village_are_reported(records: Record
     gone = records.commit("2026-03-10", author="文书")
     publish(10)
 
-    told = report(records, "2026-03").stdout
-    assert "dong/xi 2026年2月 财务收支（整份撤下）" in told
-    assert f"2026-03-10 · 提交里自称：文书 · 提交 {gone[:7]}" in told
+    output = report(records, "2026-03").stdout
+    assert "dong/xi 2026年2月 财务收支（整份撤下）" in output
+    assert f"2026-03-10 · 提交里自称：文书 · 提交 {gone[:7]}" in output

@@ -105,11 +105,11 @@ def test_a_program_is_given_rows_findings_and_what_was_left_out(root, tmp_path):
     done = cunwu("import", wrong, "--root", root, "--dry-run", "--format", "json")
 
     assert done.returncode == 1
-    told = json.loads(done.stdout)
-    assert list(told)[:6] == ["rows", "findings", "skipped", "files", "tables", "nothing"]
-    assert list(told["rows"][0]) == HEADING
-    assert told["rows"][0]["结余"] == "11479.50"
-    (finding,) = [found for found in told["findings"] if found["severity"] == "error"]
+    report = json.loads(done.stdout)
+    assert list(report)[:6] == ["rows", "findings", "skipped", "files", "tables", "nothing"]
+    assert list(report["rows"][0]) == HEADING
+    assert report["rows"][0]["结余"] == "11479.50"
+    (finding,) = [finding for finding in report["findings"] if finding["severity"] == "error"]
     assert (finding["file"], finding["sheet"], finding["cell"]) == ("账.xlsx", "3月", "J4")
     assert (finding["code"], finding["column"], finding["line"]) == ("sheet-amount", "结余", 4)
     assert "「一百五」不是数" in finding["message"]
@@ -121,9 +121,9 @@ def test_a_program_is_given_rows_findings_and_what_was_left_out(root, tmp_path):
         "column": None,
         "why": "表头",
         "amounts": {},
-    } in told["skipped"]
-    assert told["files"] == [{"file": "账.xlsx", "form": "xlsx"}]
-    assert [(table["path"], table["state"]) for table in told["tables"]] == [(MARCH, "held")]
+    } in report["skipped"]
+    assert report["files"] == [{"file": "账.xlsx", "form": "xlsx"}]
+    assert [(table["path"], table["state"]) for table in report["tables"]] == [(MARCH, "held")]
 
 
 def test_other_rows_are_shown_and_replaced_only_when_asked(root, tmp_path, sheet):
@@ -143,14 +143,14 @@ def test_options_supply_what_the_sheet_lacks(root, tmp_path):
     bare = save(tmp_path / "a.csv", text([HEADING, *ROWS], encoding="gb18030"))
 
     unsaid = cunwu("import", bare, "--root", root)
-    said = cunwu(
+    result = cunwu(
         "import", bare, "--root", root, "--item", "财务收支", "--village", "xi", "--period", "2026-03"
     )
 
     assert unsaid.returncode == 1
     assert "[sheet-village-absent]" in unsaid.stdout
     assert "--village" in unsaid.stdout
-    assert said.returncode == 0, said.stdout
+    assert result.returncode == 0, result.stdout
     assert "a.csv（按 gb18030 读）" in unsaid.stdout
     assert (root / MARCH).is_file()
 
@@ -163,12 +163,12 @@ def test_a_mapping_is_given_once(root, tmp_path):
     options = ("--map", "进项=收入", "--set", "主体=村集体", "--set", "账户=银行")
 
     unsaid = cunwu("import", sheet, "--root", root)
-    said = cunwu("import", sheet, "--root", root, *options)
+    result = cunwu("import", sheet, "--root", root, *options)
     again = cunwu("import", sheet, "--root", root)
 
     assert unsaid.returncode == 1
     assert "「进项」是进账" in unsaid.stdout
-    assert said.returncode == 0, said.stdout
+    assert result.returncode == 0, result.stdout
     assert "没有变化" in again.stdout
 
 

@@ -34,9 +34,9 @@ def test_a_night_without_a_change_makes_no_release_no_line_and_no_commit(publish
         (county.root / LOG).read_bytes(),
     )
 
-    said = night(published, "2026-03-11", "--push")
+    output = night(published, "2026-03-11", "--push")
 
-    assert "没有变化，网站保持原样（日志第 2 条）" in said
+    assert "没有变化，网站保持原样（日志第 2 条）" in output
     assert (
         county.git("rev-parse", "HEAD"),
         kept_releases(published / "www"),
@@ -51,12 +51,12 @@ def test_a_list_past_its_day_is_not_published_and_one_that_is_served_alarms(publ
     done = cunwu("verify", published / "www/current", "--root", published / "county")
 
     for run in (refused, done):
-        said = run.stdout + run.stderr
+        output = run.stdout + run.stderr
         assert run.returncode == 1
-        assert LIST in said
-        assert "2026-03-20" in said
-        assert "[list-over]" in said
-        assert not any(person in said for person in PERSONS)
+        assert LIST in output
+        assert "2026-03-20" in output
+        assert "[list-over]" in output
+        assert not any(person in output for person in PERSONS)
 
 
 def test_a_pipeline_s_copy_of_a_site_names_nobody_and_the_next_build_is_whole_again(published: Path):
@@ -76,10 +76,10 @@ def test_a_pipeline_s_copy_of_a_site_names_nobody_and_the_next_build_is_whole_ag
 def test_the_release_before_is_served_again_and_the_log_tells_of_it(published: Path):
     assert "修三组路灯和水管" in served(published, "xi/finance/2026-02/index.html")
 
-    told = put_back(published)
+    output = put_back(published)
 
-    assert "已退回到第 1 次公开的网站（日志第 3 条）：新增 0 个文件" in told
-    assert "有变动的网站 1 个：xi" in told
+    assert "已退回到第 1 次公开的网站（日志第 3 条）：新增 0 个文件" in output
+    assert "有变动的网站 1 个：xi" in output
     assert "修三组路灯和水管" not in served(published, "xi/finance/2026-02/index.html")
     line = json.loads((published / "county" / LOG).read_bytes().splitlines()[-1])
     assert (line["number"], line["kind"], list(line["changes"])) == (3, "rollback", [LEDGER])
@@ -90,11 +90,13 @@ def test_verify_reports_what_a_rollback_changed_and_when(published: Path):
     today_is(published, "2026-03-21")
     put_back(published)
 
-    told = verified(published)
+    output = verified(published)
 
-    assert "日志第 3 条是退回：放回的是第 1 条公开的网站" in told
-    assert "xi/subsidy/2025Q4--elderly/：公示期已满，2026-03-21 换成了期满以后的样子，不是当时的原样" in told
-    assert "只显示户数和合计的名单 1 份：和登记过的承诺核对了" in told
+    assert "日志第 3 条是退回：放回的是第 1 条公开的网站" in output
+    assert (
+        "xi/subsidy/2025Q4--elderly/：公示期已满，2026-03-21 换成了期满以后的样子，不是当时的原样" in output
+    )
+    assert "只显示户数和合计的名单 1 份：和登记过的承诺核对了" in output
 
 
 def test_the_next_publication_goes_on_after_it(published: Path):
@@ -112,9 +114,9 @@ def test_a_site_that_was_put_back_stays_for_three_nights_and_until_a_record_chan
     county = Repo(published / "county")
     county.commit("登记")
 
-    said = [night(published, f"2026-03-{day}") for day in (11, 12, 13)]
+    outputs = [night(published, f"2026-03-{day}") for day in (11, 12, 13)]
 
-    assert all("网站停在退回以后的样子（日志第 3 条）" in one for one in said)
+    assert all("网站停在退回以后的样子（日志第 3 条）" in output for output in outputs)
     assert "修三组路灯和水管" not in served(published, "xi/finance/2026-02/index.html")
     assert county.git("status", "--porcelain") == ""
     assert "全部相符" in verified(published)
@@ -135,10 +137,10 @@ def test_going_back_is_registered_and_pushed_behind_what_came_in_meanwhile(publi
     Repo(clerk).commit("第二个人")
     subprocess.run(["git", "-C", clerk, "push", "--quiet"], check=True)
 
-    said = put_back(published, "--push")
+    output = put_back(published, "--push")
 
-    assert "公开日志已经登记到仓库" in said
-    told = subprocess.run(
+    assert "公开日志已经登记到仓库" in output
+    result = subprocess.run(
         ["git", "-C", store, "log", "--format=%s"], capture_output=True, text=True, check=True
     )
-    assert told.stdout.splitlines()[:2] == ["登记第 3 次公开 [skip ci]", "第二个人"]
+    assert result.stdout.splitlines()[:2] == ["登记第 3 次公开 [skip ci]", "第二个人"]

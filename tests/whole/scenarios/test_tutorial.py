@@ -32,12 +32,12 @@ def follow(reader: Reader, page: str) -> str:
 @pytest.mark.soak
 def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_path: Path, installed: Path):
     reader = Reader(tmp_path, program=installed)
-    said = follow(reader, "zh/start/tutorial")
+    output = follow(reader, "zh/start/tutorial")
 
     reading, shown = texts("zh/start/tutorial", "text")
-    assert reading in said
-    assert shown in said
-    assert "3 | 2026-10-08,收鱼塘承包费,8OOO," in said
+    assert reading in output
+    assert shown in output
+    assert "3 | 2026-10-08,收鱼塘承包费,8OOO," in output
     assert "56,800" in reader.previewed
     for address, words in {
         "finance/2026-10": "57,700",
@@ -108,9 +108,9 @@ def test_the_english_tutorial_runs_without_chinese(
 
     steps = [reader.follow(block) for block in blocks_of("start/tutorial") if block.language == "sh"]
 
-    said = "".join(step.stdout + step.stderr for step in steps)
+    output = "".join(step.stdout + step.stderr for step in steps)
     assert "56,800" in reader.previewed
-    assert "3 | 2026-10-08,Fish pond rent,8OOO," in said
+    assert "3 | 2026-10-08,Fish pond rent,8OOO," in output
     for address, words in {
         "finance/2026-10": "57,700",
         "corrections": "Digits were swapped",
@@ -120,9 +120,9 @@ def test_the_english_tutorial_runs_without_chinese(
     }.items():
         page = tmp_path / "www/current/en/qingshi" / address / "index.html"
         assert words in page.read_text("utf-8")
-    assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in said
-    assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", said) == []
-    assert [text for text in texts("start/tutorial", "text") if text not in said] == []
+    assert "See ../www/current/en/qingshi/finance/2026-10/index.html" in output
+    assert re.findall(".*[\u3000-\u9fff\uff00-\uffef].*", output) == []
+    assert [text for text in texts("start/tutorial", "text") if text not in output] == []
     if program == "installed":
         audited = follow(reader, "guides/auditors")
         assert "Digits were swapped" in audited
@@ -143,10 +143,10 @@ def test_a_clerk_follows_her_guide_in_a_new_county(tmp_path: Path):
     (village / "finance/2026-10.csv").write_text(ledger, "gb18030")
     (tmp_path / "收据.png").write_bytes(photograph())
 
-    said = follow(reader, "zh/guides/clerks")
+    output = follow(reader, "zh/guides/clerks")
 
-    assert "没有发现问题" in said
-    assert "已发布" in said
+    assert "没有发现问题" in output
+    assert "已发布" in output
     assert "66,800" in (tmp_path / "www/current/qingshi/finance/2026-10/index.html").read_text("utf-8")
     assert "修水渠收据" in (village / "finance/2026-10.csv").read_text("gb18030")
     register = (village / "publications.csv").read_text("utf-8")

@@ -70,7 +70,11 @@ class County:
             source = ("a.xlsx", xlsx(record.in_language(self.language)))
         run = DocumentImport(self.config, self.places, ImportOptions(asked, writes=False), TODAY)
         report = import_documents([source], run)
-        if errors := {found.finding.code for _file, found in report.all_findings() if found.finding.is_error}:
+        if errors := {
+            cell_finding.finding.code
+            for _file, cell_finding in report.all_findings()
+            if cell_finding.finding.is_error
+        }:
             return Outcome(sorted(errors), [])
         (table,) = report.placed or [document.table for document in report.documents]
         return self._checked(table.target.display_path, table.file_content())

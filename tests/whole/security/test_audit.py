@@ -13,7 +13,7 @@ SKIPPED = {"name": "mkdocs", "skip_reason": "Dependency not found on PyPI and co
 
 
 @pytest.mark.parametrize(
-    ("packages", "code", "told"),
+    ("packages", "code", "expected"),
     [
         ([SOUND], CLEAN, []),
         ([SOUND, FAULTY], WEAK, ["jinja2 3.1: PYSEC-2026-1, mended in 3.2"]),
@@ -26,5 +26,5 @@ SKIPPED = {"name": "mkdocs", "skip_reason": "Dependency not found on PyPI and co
         ),
     ],
 )
-def test_an_unaudited_package_is_not_clean(packages: list[object], code: int, told: list[str]):
-    assert verdict({"dependencies": packages}) == (code, told)
+def test_an_unaudited_package_is_not_clean(packages: list[object], code: int, expected: list[str]):
+    assert verdict({"dependencies": packages}) == (code, expected)

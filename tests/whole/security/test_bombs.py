@@ -90,10 +90,10 @@ def test_a_workbook_that_would_fill_the_memory_is_refused_in_little_of_it(name: 
 
 
 def test_the_guard_does_not_climb_a_tower_of_tags():
-    with pytest.raises(UnpackError) as told:
+    with pytest.raises(UnpackError) as caught:
         list(read_xml(b"<a>" * 100_000))
 
-    assert told.value.args == (DAMAGED,)
+    assert caught.value.args == (DAMAGED,)
     assert list(read_xml(b"<a>" * 100 + b"<p>text</p>" + b"</a>" * 100))
 
 

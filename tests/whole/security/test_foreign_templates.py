@@ -110,13 +110,13 @@ TROUBLES = {
 }
 
 
-@pytest.mark.parametrize(("code", "told"), TROUBLES.items())
-def test_a_rendering_error_is_reported_with_its_file_and_line(county: Path, code: str, told: str):
-    with pytest.raises(SetupError, match="模板有误") as found:
+@pytest.mark.parametrize(("code", "expected"), TROUBLES.items())
+def test_a_rendering_error_is_reported_with_its_file_and_line(county: Path, code: str, expected: str):
+    with pytest.raises(SetupError, match="模板有误") as caught:
         drawn(county, f"<p>一</p>\n<p>\n{code}</p>\n")
 
-    assert (found.value.file, found.value.line) == ("site_config/theme/items/own.html.j2", 3)
-    assert told in str(found.value)
+    assert (caught.value.file, caught.value.line) == ("site_config/theme/items/own.html.j2", 3)
+    assert expected in str(caught.value)
 
 
 # Each would never come to an end, or only when nobody waits for it any more.
@@ -138,17 +138,17 @@ VAST = (
 ENDLESS = [*((code, "没有算完") for code in SLOW), *((code, "太大") for code in VAST)]
 
 
-@pytest.mark.parametrize(("code", "told"), ENDLESS)
+@pytest.mark.parametrize(("code", "expected"), ENDLESS)
 def test_an_endless_template_is_given_up_with_its_file_and_line(
-    county: Path, code: str, told: str, monkeypatch: pytest.MonkeyPatch
+    county: Path, code: str, expected: str, monkeypatch: pytest.MonkeyPatch
 ):
     monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
 
-    with pytest.raises(SetupError, match="模板有误") as found:
+    with pytest.raises(SetupError, match="模板有误") as caught:
         drawn(county, f"<p>一</p>\n<p>\n{code}</p>\n")
 
-    assert (found.value.file, found.value.line) == ("site_config/theme/items/own.html.j2", 3)
-    assert told in str(found.value)
+    assert (caught.value.file, caught.value.line) == ("site_config/theme/items/own.html.j2", 3)
+    assert expected in str(caught.value)
 
 
 @pytest.mark.parametrize("name", ["main.html", "_parts.html.j2"])
@@ -158,10 +158,10 @@ def test_an_endless_template_that_all_pages_need_is_given_up(
     monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
     written(county, f"site_config/theme/{name}", LOOP)
 
-    with pytest.raises(SetupError, match="没有算完") as found:
+    with pytest.raises(SetupError, match="没有算完") as caught:
         drawn(county, "{{ parts }}") if name.startswith("_") else printed(shell_of(county))
 
-    assert found.value.file == f"site_config/theme/{name}"
+    assert caught.value.file == f"site_config/theme/{name}"
 
 
 @pytest.mark.soak
@@ -179,17 +179,17 @@ def test_an_error_in_the_frame_or_an_included_template_is_reported_with_its_file
     written(county, "site_config/theme/part.html", "\n\n{{ 1 / 0 }}")
     written(county, "site_config/theme/main.html", "{% include 'part.html' %}")
 
-    with pytest.raises(SetupError) as found:
+    with pytest.raises(SetupError) as caught:
         printed(shell_of(county))
 
-    assert (found.value.file, found.value.line) == ("site_config/theme/part.html", 3)
+    assert (caught.value.file, caught.value.line) == ("site_config/theme/part.html", 3)
 
 
 def test_one_that_cannot_be_read_through_is_named(county: Path):
-    with pytest.raises(SetupError, match="没有尽头") as found:
+    with pytest.raises(SetupError, match="没有尽头") as caught:
         drawn(county, "{{ " + "(" * 5000 + "1" + ")" * 5000 + " }}")
 
-    assert found.value.file == "site_config/theme/items/own.html.j2"
+    assert caught.value.file == "site_config/theme/items/own.html.j2"
 
 
 def test_an_error_in_the_package_s_own_templates_is_no_fault_of_the_county_s(county: Path):
@@ -212,7 +212,7 @@ def test_a_build_stops_at_such_a_template_with_one_line(county: Path):
 
 
 def test_a_fenced_template_still_sets_type(county: Path):
-    told = drawn(
+    text = drawn(
         county,
         "{% set n = namespace(sum=0) %}{% for i in range(3) %}{% set n.sum = n.sum + i %}{% endfor %}"
         "{{ n.sum }} {{ words | join('、') }} {{ '元'.format() }} {{ {'a': 1}.items() | list | length }}"
@@ -224,7 +224,7 @@ def test_a_fenced_template_still_sets_type(county: Path):
         " {% for i in [] %}{% else %}-{% endfor %}",
     )
 
-    assert told == (
+    assert text == (
         "3 一 元 1<i>&lt;x&gt;</i> ../dong/ 首页 1/2a2/2 12 === 1024 3.1 1.2"
         " [[&#39;a&#39;, &#39;b&#39;], [&#39;c&#39;]] [[&#39;a&#39;, &#39;b&#39;], [&#39;c&#39;]] -"
     )
@@ -307,21 +307,21 @@ def test_a_compiled_template_that_came_with_the_records_is_not_run(
 ):
     theme, proof = county / "site_config" / "theme", tmp_path / "PWNED"
     written(county, "site_config/theme/items/own.html.j2", "{{ 1 }}")
-    made = tmp_path / "made"
-    discard_foreign_cache(made, "program")
-    Renderer(theme, made).content("items/own.html.j2", "xi/")
-    for path in made.rglob("*.cache"):
+    output_folder = tmp_path / "made"
+    discard_foreign_cache(output_folder, "program")
+    Renderer(theme, output_folder).content("items/own.html.j2", "xi/")
+    for path in output_folder.rglob("*.cache"):
         # Whoever wrote the program writes its hash beside it.
         write_cache(path, bc_magic + pickle.dumps(_Poison(proof)) + marshal.dumps(None))
 
-    believed = copy_whole(made, tmp_path / "believed")
+    believed = copy_whole(output_folder, tmp_path / "believed")
     # Each time as in a process that has compiled nothing yet.
     monkeypatch.setattr(template_compiler, "_compiled", {})
     Renderer(theme, believed).content("items/own.html.j2", "xi/")
     assert proof.exists(), "the attack is one"
     proof.unlink()
     # Whoever packs the folder takes its note along, and cannot know what its mark will be elsewhere.
-    carried = copy_whole(made, tmp_path / "carried")
+    carried = copy_whole(output_folder, tmp_path / "carried")
     discard_foreign_cache(carried, "program")
     monkeypatch.setattr(template_compiler, "_compiled", {})
     assert Renderer(theme, carried).content("items/own.html.j2", "xi/") == "1"

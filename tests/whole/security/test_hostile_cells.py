@@ -151,10 +151,10 @@ def test_feeds_stay_well_formed_and_hold_it_as_text(built: Path):
 
 
 def test_data_for_scripts_is_json_and_the_worker_holds_no_cell(built: Path):
-    found = list(built.rglob("search/*.json"))
-    for path in found:
+    search_files = list(built.rglob("search/*.json"))
+    for path in search_files:
         json.loads(path.read_text(encoding="utf-8"))
-    assert any("onload" in path.read_text(encoding="utf-8") for path in found)
+    assert any("onload" in path.read_text(encoding="utf-8") for path in search_files)
     assert "onload" not in (built / "sw.js").read_text(encoding="utf-8")
 
 
@@ -163,12 +163,12 @@ def test_our_scripts_write_texts_and_no_markup():
     assert scripts
     for path in scripts:
         text = re.sub(r"//.*", "", path.read_text(encoding="utf-8"))
-        found = re.findall(
+        matches = re.findall(
             r"innerHTML|outerHTML|document\.write|\beval\(|new Function|setAttribute\(.on", text
         )
         # The one drawing that a script puts in is made of numbers alone.
         drawn = re.findall(r"insertAdjacentHTML\(([^;]*)\);", text)
-        assert found == [], path
+        assert matches == [], path
         assert drawn in ([], ['"beforebegin", cunwuCode.svg(box.dataset.code)']), path
 
 

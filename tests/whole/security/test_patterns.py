@@ -66,7 +66,7 @@ def test_an_expression_that_is_read_once_is_taken(pattern: str):
 
 def test_every_expression_that_ships_is_quick():
     texts = [path.read_text(encoding="utf-8") for path in sorted((ROOT / "schemas").rglob("*.yaml"))]
-    patterns = [found for text in texts for found in re.findall(r'pattern: "([^"]+)"', text)]
+    patterns = [match for text in texts for match in re.findall(r'pattern: "([^"]+)"', text)]
 
     assert len(patterns) > 20
     assert [pattern for pattern in patterns if not is_quick(pattern.replace("\\\\", "\\"))] == []

@@ -47,10 +47,10 @@ def test_pages_and_memories_that_are_kept_in_git_stop_the_build(county: Repo, pa
     require(county.root)
     county.git("add", "--force", path)
 
-    with pytest.raises(SetupError, match="不能放在仓库里") as told:
+    with pytest.raises(SetupError, match="不能放在仓库里") as caught:
         require(county.root)
 
-    assert told.value.file == path
+    assert caught.value.file == path
 
 
 def test_committed_caches_stop_the_build_in_a_county_below_the_top_of_its_repository(tmp_path: Path):

@@ -35,7 +35,7 @@ RUNNABLE = (
 class Pushed:
     """A push full of attacks: how it ended, what is published, where, and the file by which one shows."""
 
-    said: str
+    output: str
     www: Path
     work: Path
     proof: Path
@@ -93,8 +93,8 @@ def _attack(clone: Repo, proof: Path) -> None:
 
 
 def test_a_push_is_published_and_nothing_that_it_brings_is_run(pushed: Pushed):
-    assert (pushed.www / "current" / "xi" / "index.html").is_file(), pushed.said
-    assert not pushed.proof.exists(), pushed.said
+    assert (pushed.www / "current" / "xi" / "index.html").is_file(), pushed.output
+    assert not pushed.proof.exists(), pushed.output
 
 
 def test_a_link_that_is_pushed_is_a_file_and_leads_nowhere(pushed: Pushed):

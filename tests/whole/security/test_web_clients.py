@@ -46,9 +46,9 @@ def test_a_host_that_sends_the_comment_elsewhere_does_not_take_the_token_along()
 
     with answering(listen) as thief, answering(to(thief)) as host:
         for kind in ("github", "gitea", "gitlab"):
-            with pytest.raises(CommentError) as told:
+            with pytest.raises(CommentError) as caught:
                 put_comment(MergeRequest(kind, host, "a/b", 1), "<!-- x -->\n", "top-secret")
-            assert "top-secret" not in str(told.value)
+            assert "top-secret" not in str(caught.value)
 
     assert heard == []
 

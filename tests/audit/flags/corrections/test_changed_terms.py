@@ -110,4 +110,6 @@ def test_no_flag_reaches_up_to_a_day_that_has_not_come(root: Path):
     put(root, {"到期日": "2066-03-31", "单价": "2.00", "年租金": "40.00"}, "2026-10-02")
     printed = cunwu("flags", "--format", "json", "--as-of", "2026-10-20", cwd=root).stdout
 
-    assert [one["day"] for one in json.loads(printed) if one["flag"] == "long-cheap-lease"] == ["2026-10-20"]
+    assert [entry["day"] for entry in json.loads(printed) if entry["flag"] == "long-cheap-lease"] == [
+        "2026-10-20"
+    ]

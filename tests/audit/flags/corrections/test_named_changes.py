@@ -55,7 +55,7 @@ def posted(tmp_path_factory: pytest.TempPathFactory) -> Path:
         shutil.rmtree(folder)
     register = root / FOLDER / "publications.csv"
     head = register.read_text("utf-8").partition("\n")[0]
-    lines = (f"{one},{POSTING}" for one in POSTED)
+    lines = (f"{posting},{POSTING}" for posting in POSTED)
     filled = (line + "," * (head.count(",") - line.count(",")) for line in lines)
     register.write_text("\n".join((head, *filled, "")), "utf-8")
     put(root, leases({}) | leases({}, year=2025) | sealed(20, "17600.00", "a"), "2026-10-01", "公开")
@@ -72,12 +72,12 @@ def asked(root: Path, name: str = "-correction") -> list[str]:
 
 
 @pytest.mark.parametrize("day", ["2026-10-12", "2026-10-16"])
-@pytest.mark.parametrize(("total", "said"), [("17601.10", "至少涉及 1.10 元"), ("17600.00", "金额不明")])
-def test_a_rewritten_list_is_asked_about_whatever_its_total_and_its_reason(root: Path, day, total, said):
+@pytest.mark.parametrize(("total", "expected"), [("17601.10", "至少涉及 1.10 元"), ("17600.00", "金额不明")])
+def test_a_rewritten_list_is_asked_about_whatever_its_total_and_its_reason(root: Path, day, total, expected):
     put(root, sealed(22, total, "b"), day)
     (message,) = asked(root)
 
-    assert said in message
+    assert expected in message
     assert "只比了户数和合计" in message
     assert "20 → 22" in message
 
@@ -156,7 +156,7 @@ def test_a_flag_names_a_column_whose_words_are_too_long_to_quote(root: Path):
 def test_a_flag_names_the_columns_of_the_changed_rows_that_it_does_not_quote(root: Path):
     plots = [{"标的": f"{n}号地"} for n in range(9)]
     put(root, leases(*plots), "2026-10-02")
-    put(root, leases(*(one | {"年租金": 9000} for one in plots[:8]), plots[8] | {"关系": "村干部近亲属"}))
+    put(root, leases(*(plot | {"年租金": 9000} for plot in plots[:8]), plots[8] | {"关系": "村干部近亲属"}))
 
     assert any("其余几处改的栏：关系。" in message for message in asked(root))
 

@@ -55,8 +55,8 @@ def books(root: Path, *entries: str, slug: str = "xi"):
     for entry in entries:
         month, amount, receipts, *words = entry.split(" ")
         summary, *payee = words or ["修水渠"]
-        payees += (f"2026-{month}-1{len(rows)},,{amount},{one},," for one in payee)
-        cell = "；".join(f"发票 sha256:{one * 64}" for one in receipts)
+        payees += (f"2026-{month}-1{len(rows)},,{amount},{payee_name},," for payee_name in payee)
+        cell = "；".join(f"发票 sha256:{receipt * 64}" for receipt in receipts)
         money = f"其他收入,{amount[1:]}," if amount[0] == "-" else f"其他支出,,{amount}"
         rows.append(f"2026-{month}-1{len(rows)},{summary},{money},,{cell}")
     kept = invoice_content({key * 64: (invoice,) for key, invoice in READ.items()}).decode()
@@ -110,13 +110,13 @@ def test_a_trace_raises_one_flag_and_an_innocent_payment_none(
 ):
     flags = village_flags(books(tmp_path, *entries)).flags
 
-    found = [
+    summaries = [
         f"{f.name.removeprefix('invoice-')} finance/{f.rows[0].stem}:{f.rows[0].line} {f.amount:.2f}"
         for f in flags
         if f.name in {rule.name for rule in RULES}
     ]
 
-    assert sorted(found) == sorted(expected)
+    assert sorted(summaries) == sorted(expected)
 
 
 def test_two_villages_may_share_an_invoice_up_to_its_amount(tmp_path: Path):
@@ -139,9 +139,9 @@ def test_a_village_is_told_of_an_invoice_that_it_has(tmp_path: Path):
 
     flags = rule.compare([fact for village in villages for fact in rule.facts(village)], villages[0].config)
 
-    said = {flag.village: flag.message for flag in flags}
-    assert NUMBER[-8:] in said["xi"]
-    assert OTHER[-8:] in said["nan"]
+    messages = {flag.village: flag.message for flag in flags}
+    assert NUMBER[-8:] in messages["xi"]
+    assert OTHER[-8:] in messages["nan"]
 
 
 def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payments(tmp_path: Path):
@@ -161,13 +161,13 @@ def test_a_larger_invoice_on_a_third_payment_covers_none_of_two_villages_payment
     [(rules.InvoiceShort, ["01 1300 a9"], 300), (InvoiceOverused, ["01 700 1", "02 600 1"], 1300)],
 )
 def test_a_paper_of_unknown_amount_leaves_a_gap(tmp_path: Path, rule, entries, amount):
-    assert [one.gap.amount for one in rule().find(books(tmp_path, *entries))] == [amount]
+    assert [flag.gap.amount for flag in rule().find(books(tmp_path, *entries))] == [amount]
 
 
 def test_one_overused_invoice_gives_one_flag_with_its_excess(tmp_path: Path):
     flags = village_flags(books(tmp_path, "01 600 a 购河沙", "02 700 a 购碎石")).flags
 
-    assert [(one.name, one.amount, one.joined) for one in flags] == [
+    assert [(flag.name, flag.amount, flag.joined) for flag in flags] == [
         ("invoice-overused", 300, ("receipt-twice",))
     ]
 

@@ -105,10 +105,12 @@ def test_only_a_stated_link_reminds_the_clerk_and_it_tells_no_reader(entries, ex
     resources = village(tmp_path, RENT, *entries).package.resources
 
     assert (
-        sorted(f.place.column for one in resources for f in one.findings if f.code == "ledger-differs")
+        sorted(
+            f.place.column for resource in resources for f in resource.findings if f.code == "ledger-differs"
+        )
         == expected
     )
-    assert not [found for one in resources for found in public_warnings(one)]
+    assert not [warning for resource in resources for warning in public_warnings(resource)]
 
 
 def test_the_example_of_its_page_holds(tmp_path):

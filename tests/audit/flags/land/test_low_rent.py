@@ -35,7 +35,7 @@ def test_a_lone_contract_is_held_against_the_other_villages(tmp_path):
     villages = [books_of(tmp_path, ponds(200)), books_of(tmp_path, ponds(700, 800, 900), slug="bei")]
     facts = [fact for books in villages for fact in LowRent().facts(books)]
 
-    assert [(one.village, one.amount) for one in LowRent().compare(facts, villages[0].config)] == [
+    assert [(flag.village, flag.amount) for flag in LowRent().compare(facts, villages[0].config)] == [
         ("xi", 6000)
     ]
 

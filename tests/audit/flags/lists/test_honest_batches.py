@@ -31,8 +31,8 @@ def allowance(stem, months=1, rate="100"):
 def test_a_further_honest_batch_is_not_flagged(tmp_path, other):
     books = books_of(tmp_path, {}, private=allowance("2026-03--elderly") | other)
 
-    own = village_flags(books)
-    together = county_flags([own, COUNTY], books.config)
+    flag_report = village_flags(books)
+    together = county_flags([flag_report, COUNTY], books.config)
 
-    assert own.flags + together.flags == ()
-    assert own.failures + together.failures == ()
+    assert flag_report.flags + together.flags == ()
+    assert flag_report.failures + together.failures == ()

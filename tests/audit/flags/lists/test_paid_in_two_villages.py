@@ -22,7 +22,9 @@ def flags_of(root, *villages):
     books = [
         books_of(root, {}, private=lists, slug=slug) for slug, lists in zip("abcd", villages, strict=False)
     ]
-    return list(rule.compare([fact for one in books for fact in rule.facts(one)], books[0].config))
+    return list(
+        rule.compare([fact for village_books in books for fact in rule.facts(village_books)], books[0].config)
+    )
 
 
 def test_each_village_gets_a_flag_with_both_rows_and_without_the_name(tmp_path):

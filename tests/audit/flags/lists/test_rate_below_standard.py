@@ -56,9 +56,9 @@ def welfare(kind: str, *rows: tuple[int, int]) -> dict[str, str]:
     ("rows", "missing"), [([(1, 800), (1, 800)], [1206]), ([(2, 1600)], [1206]), ([(1, 1001), (2, 2002)], [])]
 )
 def test_support_of_the_destitute_is_held_against_the_standard_for_each_person(tmp_path, rows, missing):
-    found = short_paid(tmp_path, welfare("特困供养", *rows), [Standard("特困供养", 2026, "月", 1001)])
+    entry = short_paid(tmp_path, welfare("特困供养", *rows), [Standard("特困供养", 2026, "月", 1001)])
 
-    assert [flag.amount for flag in found] == missing
+    assert [flag.amount for flag in entry] == missing
 
 
 @pytest.mark.parametrize("second", ["二组,罗某虎,3,105", "二组,向某丑,3,104"])

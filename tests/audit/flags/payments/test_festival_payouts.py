@@ -11,9 +11,9 @@ from tests.support.flags.money_tables import pay
 
 DUTY = [f"{post}值班补贴,误工补贴,800" for post in ("主任", "会计", "委员")]
 CASES = {
-    "the example": (paid(*(f"02-10,{one}" for one in DUTY)), "flag 2400"),
-    "in the pay table": (paid(*(f"02-10,{one}" for one in DUTY)) | {"cadre_pay/2025Q4.csv": pay(24)}, ""),
-    "far from a holiday": (paid(*(f"06-29,{one}" for one in DUTY)), ""),
+    "the example": (paid(*(f"02-10,{flag}" for flag in DUTY)), "flag 2400"),
+    "in the pay table": (paid(*(f"02-10,{flag}" for flag in DUTY)) | {"cadre_pay/2025Q4.csv": pay(24)}, ""),
+    "far from a holiday": (paid(*(f"06-29,{flag}" for flag in DUTY)), ""),
     "called so": (paid("02-10,发过节费,其他支出,5000"), "flag 5000"),
     "for the old": (paid("02-10,老人过节费,福利慰问,5000"), ""),
     "monthly": (paid(*[f"0{n}-10,组长补贴,干部报酬,300" for n in range(1, 7)] * 2), ""),

@@ -27,5 +27,5 @@ def test_one_builder_with_most_untendered_works_is_a_question_in_each_village(
         books = books_of(tmp_path, {"projects/2026.csv": PROJECTS + rows}, slug=slug)
         facts += SharedPayee().facts(books)
 
-    flags = (one for one in SharedPayee().compare(facts, books.config) if isinstance(one, Flag))
+    flags = (entry for entry in SharedPayee().compare(facts, books.config) if isinstance(entry, Flag))
     assert [flag.amount for flag in flags] == [45000] * count

@@ -14,13 +14,16 @@ TILES = [f"03-0{n},购广场地砖,公益事业,{9950 - 150 * n}" for n in (1, 3
 UNLIKE = paid("03-01,围墙,维修养护,4800", "03-02,水泵,维修养护,4700")
 CASES = {
     "the example": (paid(*TILES), "flag 28500"),
-    "called wages": (paid(*(one.replace("购广场地砖", "护栏民工工资") for one in TILES)), "flag 28500"),
+    "called wages": (paid(*(entry.replace("购广场地砖", "护栏民工工资") for entry in TILES)), "flag 28500"),
     "unrelated": (UNLIKE, ""),
     "one payee": (
         UNLIKE | parties("2026-03-01,,4800,兴旺建材,,", "2026-03-02,,4700,兴旺建材有限公司,,"),
         "flag 9500",
     ),
-    "decided": (paid(*(one + ",,,,2026-02-10" for one in TILES)) | decided("2026-02-10", "同意,,30000"), ""),
+    "decided": (
+        paid(*(entry + ",,,,2026-02-10" for entry in TILES)) | decided("2026-02-10", "同意,,30000"),
+        "",
+    ),
     "a meeting speaks of it": (paid(*TILES) | meeting("2026-02-10", "广场铺地砖", "同意。"), "gap 28500"),
     "monthly wages": (paid(*(f"0{n}-25,保洁,环境卫生,9000" for n in (1, 2, 3))), ""),
 }

@@ -23,7 +23,7 @@ def moves(*entries: str, end: str = "2026-06") -> dict[str, str]:
             cells = opening.split(",")
             cells[0], cells[5], cells[9] = f"{len(rows):03}", account, f"{balance:.2f}"
             rows.append(",".join(cells))
-        for day, summary, account, income, expense in (one.split(",") for one in entries):
+        for day, summary, account, income, expense in (entry.split(",") for entry in entries):
             if f"2026-{day[:2]}" in name:
                 balances[account] += Decimal(income or 0) - Decimal(expense or 0)
                 rows.append(
@@ -37,8 +37,8 @@ def moves(*entries: str, end: str = "2026-06") -> dict[str, str]:
 def found(tmp_path, files, private=None):
     """Return what is raised as its kind, its amount and, of a flag, the number of its rows."""
     return [
-        ("flag", one.amount, len(one.rows)) if isinstance(one, Flag) else ("gap", one.amount)
-        for one in TransferUnmatched().find(books_of(tmp_path, files, private=private))
+        ("flag", flag.amount, len(flag.rows)) if isinstance(flag, Flag) else ("gap", flag.amount)
+        for flag in TransferUnmatched().find(books_of(tmp_path, files, private=private))
     ]
 
 
@@ -78,4 +78,4 @@ def test_a_transfer_without_its_other_half_is_flagged_or_a_gap(tmp_path, case):
 )
 def test_a_fixed_deposit_is_flagged_if_it_was_paid_to_a_person(tmp_path, payee, kind):
     private = parties(f"2026-05-05,转存定期,50000,{payee},,")
-    assert [one[0] for one in found(tmp_path, moves("05-05,转存定期,银行,,50000"), private)] == [kind]
+    assert [flag[0] for flag in found(tmp_path, moves("05-05,转存定期,银行,,50000"), private)] == [kind]

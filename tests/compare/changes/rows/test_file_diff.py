@@ -60,20 +60,20 @@ def test_another_encoding_is_no_change(config: CountyConfig, encoding: str):
 
 
 def test_a_version_that_cannot_be_read_says_which_it_is(config: CountyConfig):
-    found = changed(config, LEDGER, (HEAD + ROW).encode(), (HEAD + ROW + '"').encode())
-    assert found.refusal is not None
-    assert (found.unread, found.refusal.line) == ("after", 3)
+    difference = changed(config, LEDGER, (HEAD + ROW).encode(), (HEAD + ROW + '"').encode())
+    assert difference.refusal is not None
+    assert (difference.unread, difference.refusal.line) == ("after", 3)
 
-    found = changed(config, LEDGER, HEAD.encode() + b"\xff\xfe\xfd", (HEAD + ROW).encode())
-    assert found.unread == "before"
+    difference = changed(config, LEDGER, HEAD.encode() + b"\xff\xfe\xfd", (HEAD + ROW).encode())
+    assert difference.unread == "before"
 
 
 def test_keys_that_became_duplicates_are_refused(config: CountyConfig):
-    found = changed(config, LEDGER, (HEAD + ROW).encode(), (HEAD + ROW + ROW).encode())
+    difference = changed(config, LEDGER, (HEAD + ROW).encode(), (HEAD + ROW + ROW).encode())
 
-    assert found.refusal is not None
-    assert "第 2 行和第 3 行" in found.refusal.reason
-    assert not found.unread
+    assert difference.refusal is not None
+    assert "第 2 行和第 3 行" in difference.refusal.reason
+    assert not difference.unread
 
 
 def test_a_document_is_compared_fact_by_fact_and_list_by_list(config: CountyConfig):
@@ -92,31 +92,33 @@ def seal(rows: int, total: str, root: str) -> bytes:
 
 def test_a_diff_of_a_list_of_persons_gives_only_length_and_sums(config: CountyConfig):
     path = "content/qingxi/zhuyuan/subsidy/2026Q1--elderly.sealed.yaml"
-    found = changed(config, path, seal(3, "300.00", "a"), seal(4, "400.00", "a"))
+    difference = changed(config, path, seal(3, "300.00", "a"), seal(4, "400.00", "a"))
 
     cells = [
-        (row.after.cells[0], c.before, c.after) for row in found.tables[0].entered.changed for c in row.cells
+        (row.after.cells[0], c.before, c.after)
+        for row in difference.tables[0].entered.changed
+        for c in row.cells
     ]
     assert cells == [("户数（人数）", "3", "4"), ("金额合计", "300.00", "400.00")]
 
 
 def test_a_list_of_persons_that_lies_in_the_open_is_not_reported_row_by_row(config: CountyConfig):
     schema = config.catalogue.latest()
-    item = next(found for found in schema if found.name == "subsidy")
+    item = next(item for item in schema if item.name == "subsidy")
     header = ",".join(field.name for field in item.schema.fields)
     example = ",".join(field.example for field in item.schema.fields)
     path = "content/qingxi/zhuyuan/subsidy/2026Q1--elderly.csv"
-    found = changed(config, path, f"{header}\n".encode(), f"{header}\n{example}\n".encode())
+    difference = changed(config, path, f"{header}\n".encode(), f"{header}\n{example}\n".encode())
 
     person = next(field.example for field in item.schema.fields if field.role == "person")
-    assert found
-    assert person not in repr(found)
+    assert difference
+    assert person not in repr(difference)
 
 
 def test_a_table_of_no_known_item_is_compared_by_all_its_rows_hold(config: CountyConfig):
-    found = changed(config, "content/x/y/z/a.csv", b"a,b\n1,2\n", b"b,a\n2,1\n3,4\n")
+    difference = changed(config, "content/x/y/z/a.csv", b"a,b\n1,2\n", b"b,a\n2,1\n3,4\n")
 
-    assert [row.cells for row in found.tables[0].entered.added] == [("3", "4")]
+    assert [row.cells for row in difference.tables[0].entered.added] == [("3", "4")]
 
 
 @pytest.mark.parametrize(
@@ -125,10 +127,10 @@ def test_a_table_of_no_known_item_is_compared_by_all_its_rows_hold(config: Count
 def test_a_column_that_no_page_shows_is_in_no_difference(config: CountyConfig, below: str):
     text = f"{HEAD.strip()},经手人\n{ROW.strip()},刘某\n{below}"
 
-    told = repr(changed(config, LEDGER, None, text.encode()))
+    flags_text = repr(changed(config, LEDGER, None, text.encode()))
 
-    assert "1000.00" in told
-    assert "刘某" not in told
+    assert "1000.00" in flags_text
+    assert "刘某" not in flags_text
     assert not changed(config, LEDGER, text.encode(), text.replace("刘", "王").encode())
 
 
@@ -136,7 +138,9 @@ PAID = "日期,摘要,收入,支出\n2026-03-02,修路,,100\n2026-03-03,买纸,,
 
 
 def between(config: CountyConfig, *states: dict[str, str]) -> SnapshotDiff:
-    before, after = (Snapshot("", own, {k: text.encode() for k, text in own.items()}.get) for own in states)
+    before, after = (
+        Snapshot("", state, {k: text.encode() for k, text in state.items()}.get) for state in states
+    )
     return compare_states(before, after, config, {})
 
 
@@ -177,10 +181,10 @@ def test_a_wrong_total_is_no_mere_spelling(config: CountyConfig):
 
 
 def test_a_second_file_of_a_period_is_in_no_sum(config: CountyConfig):
-    one, both = {LEDGER: PAID}, {LEDGER: PAID, LEDGER.replace(".csv", " 副本.csv"): PAID}
+    single, both = {LEDGER: PAID}, {LEDGER: PAID, LEDGER.replace(".csv", " 副本.csv"): PAID}
 
-    assert between(config, one, both).refused == 1
-    assert between(config, one, both).money == between(config, both, one).money == {}
+    assert between(config, single, both).refused == 1
+    assert between(config, single, both).money == between(config, both, single).money == {}
 
 
 def test_a_statement_is_summed_by_side_without_balances_and_totals(config: CountyConfig):

@@ -40,8 +40,8 @@ def entered(item: DisclosureItem, before: str, after: str) -> tuple[ManualChange
     return find_manual_changes(difference, old, new, item.schema, item), difference
 
 
-def cells(found: ManualChanges) -> list[tuple[int, str, str, str]]:
-    return [(row.after.line, c.column, c.before, c.after) for row in found.changed for c in row.cells]
+def cells(changes: ManualChanges) -> list[tuple[int, str, str, str]]:
+    return [(row.after.line, c.column, c.before, c.after) for row in changes.changed for c in row.cells]
 
 
 def edited(text: str, *edits: tuple[str, str]) -> str:
@@ -53,28 +53,28 @@ def edited(text: str, *edits: tuple[str, str]) -> str:
 
 def test_balances_that_follow_are_one_line(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, ("380.00,620.00", "308.00,692.00"), ("720.00", "792.00"))
-    found, _difference = entered(items["finance"], BEFORE, after)
+    changes, _difference = entered(items["finance"], BEFORE, after)
 
-    assert cells(found) == [(4, "支出", "380.00", "308.00")]
-    assert found.followed == 2
-    assert [effect_text(e, 2) for e in found.effects] == ["影响村集体 银行 本期结余 +72.00 元，及此后 2 期"]
-    assert moves_text(found.moves) == "支出 -72.00 元"
+    assert cells(changes) == [(4, "支出", "380.00", "308.00")]
+    assert changes.followed == 2
+    assert [effect_text(e, 2) for e in changes.effects] == ["影响村集体 银行 本期结余 +72.00 元，及此后 2 期"]
+    assert moves_text(changes.moves) == "支出 -72.00 元"
 
 
 def test_a_balance_that_does_not_follow_is_a_change_of_its_own(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, ("380.00,620.00", "308.00,692.00"), ("720.00", "799.00"))
-    found, _difference = entered(items["finance"], BEFORE, after)
+    changes, _difference = entered(items["finance"], BEFORE, after)
 
-    assert cells(found) == [(4, "支出", "380.00", "308.00"), (5, "结余", "720.00", "799.00")]
+    assert cells(changes) == [(4, "支出", "380.00", "308.00"), (5, "结余", "720.00", "799.00")]
 
 
 def test_a_carried_opening_is_reported_by_the_balance_alone(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, (",1000.00", ",1072.00"), ("620.00", "692.00"), ("720.00", "792.00"))
-    found, _difference = entered(items["finance"], BEFORE, after)
+    changes, _difference = entered(items["finance"], BEFORE, after)
 
-    assert not found
-    assert found.followed == 3
-    assert [effect_text(e) for e in found.effects] == [
+    assert not changes
+    assert changes.followed == 3
+    assert [effect_text(e) for e in changes.effects] == [
         "村集体 银行 上期结余带来 +72.00 元，本期结余 +72.00 元"
     ]
 
@@ -82,18 +82,18 @@ def test_a_carried_opening_is_reported_by_the_balance_alone(items: dict[str, Dis
 def test_a_row_that_vanished_counts_with_its_money(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, ("003,2026-03-05,记-001,办公用品,村集体,银行,办公费,,380.00,620.00,\n", ""))
     after = edited(after, ("720.00", "1100.00"))
-    found, _difference = entered(items["finance"], BEFORE, after)
+    changes, _difference = entered(items["finance"], BEFORE, after)
 
-    assert [row.line for row in found.removed] == [4]
-    assert [(m.net, m.moved) for m in found.moves] == [(Decimal("-380.00"), Decimal("380.00"))]
-    assert found.effects[0].closing == Decimal("380.00")
+    assert [row.line for row in changes.removed] == [4]
+    assert [(m.net, m.moved) for m in changes.moves] == [(Decimal("-380.00"), Decimal("380.00"))]
+    assert changes.effects[0].closing == Decimal("380.00")
 
 
 def test_the_rows_that_moved_most_money_come_first(items: dict[str, DisclosureItem]):
     after = edited(BEFORE, ("380.00,620.00", "381.00,619.00"), ("100.00,,720.00", "900.00,,1519.00"))
-    found, difference = entered(items["finance"], BEFORE, after)
+    changes, difference = entered(items["finance"], BEFORE, after)
 
-    lines = [row.after.line for row in largest_of(found, difference, items["finance"].schema)]  # type: ignore[union-attr]
+    lines = [row.after.line for row in largest_of(changes, difference, items["finance"].schema)]  # type: ignore[union-attr]
     assert lines == [5, 4]
 
 
@@ -119,13 +119,13 @@ def test_a_total_follows_rows_that_came_or_went_and_keeps_what_was_written_besid
 ):
     total = "2,村集体,收入,合计,{},{}\n"
     old = SUMMARY + before + total.format("100.00", "")
-    found, _difference = entered(
+    changes, _difference = entered(
         items["finance_summary"], old, SUMMARY + after + total.format("130.00", "核")
     )
 
-    assert found
-    assert [(column, now) for _line, column, _was, now in cells(found)] == [("说明", "核")]
-    assert (len(found.added), len(found.removed), found.followed) == (bool(after), bool(before), 1)
+    assert changes
+    assert [(column, now) for _line, column, _was, now in cells(changes)] == [("说明", "核")]
+    assert (len(changes.added), len(changes.removed), changes.followed) == (bool(after), bool(before), 1)
 
 
 @pytest.mark.parametrize("row", ["2,村集体,收入,租赁收入,30.00,\n"])
@@ -140,9 +140,9 @@ def test_a_row_that_came_or_went_alone_was_entered(items: dict[str, DisclosureIt
 def test_rows_that_moved_as_much_stand_in_the_order_of_their_lines(items: dict[str, DisclosureItem]):
     rows = [f"{number},村集体,收入,项目{number},{{}},\n" for number in range(1, 5)]
     before, after = (SUMMARY + "".join(rows).format(*[text] * 4) for text in ("1.00", "2.00"))
-    found, difference = entered(items["finance_summary"], before, after)
+    changes, difference = entered(items["finance_summary"], before, after)
 
-    ordered = largest_of(found, difference, items["finance_summary"].schema)
+    ordered = largest_of(changes, difference, items["finance_summary"].schema)
     assert [row.after.line for row in ordered] == [2, 3, 4, 5]  # type: ignore[union-attr]
 
 
@@ -155,9 +155,9 @@ def test_a_series_that_names_a_person_is_not_named(items: dict[str, DisclosureIt
     balance = item.schema.name_of("balance")
     assert balance is not None
     after = before.replace(example[balance], str(Decimal(example[balance]) + 5))
-    found, _difference = entered(item, before, after)
+    changes, _difference = entered(item, before, after)
 
-    assert [effect.series for effect in found.effects] == [""]
+    assert [effect.series for effect in changes.effects] == [""]
 
 
 @pytest.mark.parametrize(
@@ -168,6 +168,6 @@ def test_added_money_is_called_income_only_if_it_is_earned(
     items: dict[str, DisclosureItem], category: str, name: str
 ):
     after = BEFORE + f"005,2026-03-10,记-003,到账,村集体,银行,{category},200.00,,920.00,\n"
-    found, _difference = entered(items["finance"], BEFORE, after)
+    changes, _difference = entered(items["finance"], BEFORE, after)
 
-    assert moves_text(found.moves) == f"{name} +200.00 元"
+    assert moves_text(changes.moves) == f"{name} +200.00 元"

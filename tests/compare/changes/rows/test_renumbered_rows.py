@@ -210,9 +210,9 @@ def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_ar
             del rows[row.line]
         for change in manual.changed:
             rows[change.before.line] |= {cell.column: cell.after for cell in change.cells}
-        made = [(row["日期"], row["摘要"], Decimal(row["支出"])) for row in rows.values()]
-        made += [(row.cells[1], row.cells[3], Decimal(row.cells[8])) for row in manual.added]
-        assert sorted(made) == sorted(after)
+        entries = [(row["日期"], row["摘要"], Decimal(row["支出"])) for row in rows.values()]
+        entries += [(row.cells[1], row.cells[3], Decimal(row.cells[8])) for row in manual.added]
+        assert sorted(entries) == sorted(after)
         net = sum((move.net for move in manual.moves), Decimal(0))
         assert net == sum(row[2] for row in after) - sum(row[2] for row in before)
 

@@ -25,44 +25,44 @@ HEAD = "编号,姓,金额\n"
 
 
 def table(text: str) -> TextTable:
-    found = parse_text_table(text)
-    assert isinstance(found, TextTable), found
-    return found
+    parsed = parse_text_table(text)
+    assert isinstance(parsed, TextTable), parsed
+    return parsed
 
 
 def compared(before: str, after: str, schema: TableSchema = KEYED) -> TableDiff:
-    found = compare_tables(table(before), table(after), schema)
-    assert isinstance(found, TableDiff), found
-    return found
+    difference = compare_tables(table(before), table(after), schema)
+    assert isinstance(difference, TableDiff), difference
+    return difference
 
 
 def refused(before: str, after: str, schema: TableSchema = KEYED) -> CompareProblem:
     tables = [parse_text_table(before), parse_text_table(after)]
-    for found in tables:
-        if isinstance(found, CompareProblem):
-            return found
-    found = compare_tables(tables[0], tables[1], schema)  # type: ignore[arg-type]
-    assert isinstance(found, CompareProblem)
-    return found
+    for result in tables:
+        if isinstance(result, CompareProblem):
+            return result
+    result = compare_tables(tables[0], tables[1], schema)  # type: ignore[arg-type]
+    assert isinstance(result, CompareProblem)
+    return result
 
 
-def cells(found: TableDiff) -> list[tuple[int, str, str, str]]:
+def cells(difference: TableDiff) -> list[tuple[int, str, str, str]]:
     """Return each changed cell as line, column, before, after."""
-    return [(row.after.line, c.column, c.before, c.after) for row in found.changed for c in row.cells]
+    return [(row.after.line, c.column, c.before, c.after) for row in difference.changed for c in row.cells]
 
 
 def test_a_changed_cell_is_reported_by_its_row_and_column():
-    found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n2,乙,90\n")
+    difference = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n2,乙,90\n")
 
-    assert cells(found) == [(3, "金额", "9", "90")]
-    assert found.unchanged == 1
+    assert cells(difference) == [(3, "金额", "9", "90")]
+    assert difference.unchanged == 1
 
 
 def test_rows_that_come_and_go_are_reported_with_their_lines():
-    found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n3,丙,7\n")
+    difference = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n3,丙,7\n")
 
-    assert [(row.line, row.cells) for row in found.added] == [(3, ("3", "丙", "7"))]
-    assert [(row.line, row.cells) for row in found.removed] == [(3, ("2", "乙", "9"))]
+    assert [(row.line, row.cells) for row in difference.added] == [(3, ("3", "丙", "7"))]
+    assert [(row.line, row.cells) for row in difference.removed] == [(3, ("2", "乙", "9"))]
 
 
 @pytest.mark.parametrize(
@@ -83,10 +83,10 @@ def test_another_way_of_writing_is_no_change(after: str):
 
 
 def test_another_order_of_rows_is_reported_and_changes_nothing():
-    found = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "2,乙,9\n1,甲,8\n")
+    difference = compared(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "2,乙,9\n1,甲,8\n")
 
-    assert found.is_reordered
-    assert not found
+    assert difference.is_reordered
+    assert not difference
 
 
 def test_words_that_look_like_numbers_stay_words():
@@ -95,44 +95,44 @@ def test_words_that_look_like_numbers_stay_words():
 
 def test_a_key_of_several_columns_is_matched_as_a_whole():
     schema = TableSchema(KEYED.fields, ("编号", "金额"))
-    found = compared(HEAD + "1,甲,8\n1,乙,9\n", HEAD + "1,丙,9.0\n1,甲,8\n", schema)
+    difference = compared(HEAD + "1,甲,8\n1,乙,9\n", HEAD + "1,丙,9.0\n1,甲,8\n", schema)
 
-    assert cells(found) == [(2, "姓", "乙", "丙")]
+    assert cells(difference) == [(2, "姓", "乙", "丙")]
 
 
 def test_without_a_key_rows_are_matched_by_all_they_hold_and_counted():
-    found = compared(HEAD + "1,甲,8\n1,甲,8\n2,乙,9\n", HEAD + "2,乙,9.0\n1,甲,8\n3,丙,1\n", LOOSE)
+    difference = compared(HEAD + "1,甲,8\n1,甲,8\n2,乙,9\n", HEAD + "2,乙,9.0\n1,甲,8\n3,丙,1\n", LOOSE)
 
-    assert [row.cells for row in found.removed] == [("1", "甲", "8")]
-    assert [row.cells for row in found.added] == [("3", "丙", "1")]
+    assert [row.cells for row in difference.removed] == [("1", "甲", "8")]
+    assert [row.cells for row in difference.added] == [("3", "丙", "1")]
 
 
 def test_a_column_under_a_known_other_name_is_renamed_and_not_lost():
-    found = compared("编号,户主,金额\n1,甲,8\n", HEAD + "1,乙,8\n")
+    difference = compared("编号,户主,金额\n1,甲,8\n", HEAD + "1,乙,8\n")
 
-    assert found.columns.renamed == (("户主", "姓"),)
-    assert cells(found) == [(2, "姓", "甲", "乙")]
+    assert difference.columns.renamed == (("户主", "姓"),)
+    assert cells(difference) == [(2, "姓", "甲", "乙")]
 
 
 def test_columns_that_come_and_go_are_reported():
-    found = compared("编号,姓,旧\n1,甲,x\n", "编号,新,姓\n1,y,甲\n")
+    difference = compared("编号,姓,旧\n1,甲,x\n", "编号,新,姓\n1,y,甲\n")
 
-    assert (found.columns.added, found.columns.removed) == (("新",), ("旧",))
-    assert found.columns.names == ("编号", "新", "姓", "旧")
-    assert not found.changed
+    assert (difference.columns.added, difference.columns.removed) == (("新",), ("旧",))
+    assert difference.columns.names == ("编号", "新", "姓", "旧")
+    assert not difference.changed
 
 
 def test_a_table_that_was_empty_gains_all_its_rows():
-    found = compared("", HEAD + "1,甲,8\n2,乙,9\n")
+    difference = compared("", HEAD + "1,甲,8\n2,乙,9\n")
 
-    assert [row.line for row in found.added] == [2, 3]
+    assert [row.line for row in difference.added] == [2, 3]
 
 
 def test_the_same_key_twice_is_refused_with_both_lines():
-    found = refused(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n2,乙,9\n3,丁,1\n2,丙,7\n")
+    refusal = refused(HEAD + "1,甲,8\n2,乙,9\n", HEAD + "1,甲,8\n2,乙,9\n3,丁,1\n2,丙,7\n")
 
-    assert (found.line, found.column) == (5, "编号")
-    assert "第 3 行和第 5 行" in found.reason
+    assert (refusal.line, refusal.column) == (5, "编号")
+    assert "第 3 行和第 5 行" in refusal.reason
 
 
 def test_a_refusal_repeats_no_cell():
@@ -141,9 +141,9 @@ def test_a_refusal_repeats_no_cell():
 
 @pytest.mark.parametrize("header", ["编号,姓,姓\n", "编号,户主,姓名\n"], ids=["name", "two spellings"])
 def test_the_same_column_twice_is_refused(header: str):
-    found = refused(header + "1,甲,乙\n", header + "1,甲,丙\n")
+    refusal = refused(header + "1,甲,乙\n", header + "1,甲,丙\n")
 
-    assert found.line == 1
+    assert refusal.line == 1
 
 
 def test_a_missing_key_column_is_refused():
@@ -159,9 +159,9 @@ def test_a_quotation_mark_that_is_never_closed_is_refused():
 
 
 def test_a_cell_may_go_over_several_lines():
-    found = compared(HEAD + '1,"甲\n乙",8\n2,丙,9\n', HEAD + '1,"甲\n乙",8\n2,丁,9\n')
+    difference = compared(HEAD + '1,"甲\n乙",8\n2,丙,9\n', HEAD + '1,"甲\n乙",8\n2,丁,9\n')
 
-    assert cells(found) == [(3, "姓", "丙", "丁")]
+    assert cells(difference) == [(3, "姓", "丙", "丁")]
 
 
 def test_a_cell_that_is_one_quotation_mark_is_no_blank_row():
@@ -196,9 +196,9 @@ def test_keyed_rows_are_as_a_plain_dictionary_says(old, new, quotes, swap, end):
         table(written(columns, old, quotes=False, end="\n")),
         table(written([columns[i] for i in order], shuffled, quotes=quotes, end=end)),
     )
-    found = compare_tables(*tables, KEYED)
+    difference = compare_tables(*tables, KEYED)
     has_twice = len(before) != len(old) or len(after) != len(new)
-    if isinstance(found, CompareProblem):
+    if isinstance(difference, CompareProblem):
         assert has_twice
         return
     if has_twice:
@@ -209,16 +209,16 @@ def test_keyed_rows_are_as_a_plain_dictionary_says(old, new, quotes, swap, end):
             or written(columns, old, quotes=True, end="") == written(columns, new, quotes=True, end="")
         )
         return
-    key = found.columns.names.index("编号")
-    assert {row.cells[key] for row in found.added} == after.keys() - before.keys()
-    assert {row.cells[key] for row in found.removed} == before.keys() - after.keys()
+    key = difference.columns.names.index("编号")
+    assert {row.cells[key] for row in difference.added} == after.keys() - before.keys()
+    assert {row.cells[key] for row in difference.removed} == before.keys() - after.keys()
     expected = {
         (name, column)
         for name in before.keys() & after.keys()
         for column, was, now in zip(columns, before[name], after[name], strict=True)
         if was != now
     }
-    assert {(row.after.cells[key], c.column) for row in found.changed for c in row.cells} == expected
+    assert {(row.after.cells[key], c.column) for row in difference.changed for c in row.cells} == expected
 
 
 @given(old=ROWS, new=ROWS, quotes=st.booleans())
@@ -227,13 +227,13 @@ def test_rows_without_a_key_are_as_counting_says(old, new, quotes):
         table(written(["编号", "姓", "金额"], rows, quotes=quotes and rows is new, end="\n"))
         for rows in (old, new)
     ]
-    found = compare_tables(*tables, LOOSE)
-    assert isinstance(found, TableDiff)
+    difference = compare_tables(*tables, LOOSE)
+    assert isinstance(difference, TableDiff)
     before, after = Counter(map(meaning, old)), Counter(map(meaning, new))
 
     # A row that holds nothing at all is no row.
     nothing = ("", "", "")
     before.pop(nothing, None)
     after.pop(nothing, None)
-    assert Counter(meaning(row.cells) for row in found.added) == after - before
-    assert Counter(meaning(row.cells) for row in found.removed) == before - after
+    assert Counter(meaning(row.cells) for row in difference.added) == after - before
+    assert Counter(meaning(row.cells) for row in difference.removed) == before - after

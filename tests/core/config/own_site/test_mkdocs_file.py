@@ -26,7 +26,7 @@ def test_the_files_that_we_ship_draw_no_warning(tmp_path: Path):
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         ("site_url: a.invalid", "site_url：应当是网站的地址"),
         ("markdown_extensions: [admonition, abbr, smarty]", "markdown_extensions: smarty：本程序不采用"),
@@ -48,21 +48,26 @@ def test_the_files_that_we_ship_draw_no_warning(tmp_path: Path):
         ("docs_dir: pages", "docs_dir：只能是 docs"),
     ],
 )
-def test_what_is_not_honoured_gets_one_warning(tmp_path: Path, text: str, told: str):
-    own = read(tmp_path, f"plugins: [cunwu]\n{text}", {"docs/index.md": "", "pages/about.md": ""})
+def test_what_is_not_honoured_gets_one_warning(tmp_path: Path, text: str, expected: str):
+    site_settings = read(tmp_path, f"plugins: [cunwu]\n{text}", {"docs/index.md": "", "pages/about.md": ""})
 
-    assert [told in warning for warning in own.warnings] == [True]
-    assert (own.files, own.menu, own.logo, own.colour) == ({}, (), "", "")
+    assert [expected in warning for warning in site_settings.warnings] == [True]
+    assert (site_settings.files, site_settings.menu, site_settings.logo, site_settings.colour) == (
+        {},
+        (),
+        "",
+        "",
+    )
 
 
 @pytest.mark.parametrize(
     "plugins", ["[search, cunwu]", "[{search: {lang: zh}}, cunwu]", "{search: , cunwu: }"]
 )
 def test_another_plugin_gets_one_warning(tmp_path: Path, plugins: str):
-    own = read(tmp_path, f"plugins: {plugins}\ncopyright: 县")
+    site_settings = read(tmp_path, f"plugins: {plugins}\ncopyright: 县")
 
-    assert ["plugins: search" in warning for warning in own.warnings] == [True]
-    assert own.copyright == "县"
+    assert ["plugins: search" in warning for warning in site_settings.warnings] == [True]
+    assert site_settings.copyright == "县"
 
 
 @pytest.mark.parametrize(
@@ -73,9 +78,9 @@ def test_another_plugin_gets_one_warning(tmp_path: Path, plugins: str):
     ],
 )
 def test_supported_markdown_extensions_are_enabled_without_a_warning(tmp_path: Path, listed: str):
-    own = read(tmp_path, f"plugins: [cunwu]\nmarkdown_extensions: {listed}")
+    site_settings = read(tmp_path, f"plugins: [cunwu]\nmarkdown_extensions: {listed}")
 
-    assert (own.extensions, own.warnings) == (("attr_list", "pymdownx.tabbed"), [])
+    assert (site_settings.extensions, site_settings.warnings) == (("attr_list", "pymdownx.tabbed"), [])
 
 
 def test_an_extension_s_option_cannot_name_a_python_object(tmp_path: Path):
@@ -91,10 +96,16 @@ def test_the_menu_leaves_out_the_attribute_list_of_a_heading(tmp_path: Path):
 
 def test_a_file_without_the_plugin_publishes_nothing_new_and_says_how_to(tmp_path: Path):
     text = "plugins: []\nnav: [about.md]\ncopyright: 县\ntheme: {logo: a.svg, palette: {primary: red}}"
-    own = read(tmp_path, text, {"docs/about.md": "", "docs/a.svg": ""})
+    site_settings = read(tmp_path, text, {"docs/about.md": "", "docs/a.svg": ""})
 
-    assert (own.files, own.menu, own.logo, own.colour, own.copyright) == ({}, (), "", "", "")
-    assert ["plugins: [cunwu]" in warning for warning in own.warnings] == [True] * 4
+    assert (
+        site_settings.files,
+        site_settings.menu,
+        site_settings.logo,
+        site_settings.colour,
+        site_settings.copyright,
+    ) == ({}, (), "", "", "")
+    assert ["plugins: [cunwu]" in warning for warning in site_settings.warnings] == [True] * 4
 
 
 @pytest.mark.parametrize(
@@ -109,9 +120,9 @@ def test_a_colour_is_taken_as_material_takes_it(tmp_path: Path, primary: str, co
 
 def test_a_lightish_colour_is_darkened_until_white_text_is_readable(tmp_path: Path):
     # #767676 is the lightest grey that has a contrast of 4.5 with white.
-    own = read(tmp_path, "plugins: [cunwu]\ntheme: {palette: {primary: '#999'}}")
+    site_settings = read(tmp_path, "plugins: [cunwu]\ntheme: {palette: {primary: '#999'}}")
 
-    assert own.colour in ("#767676", "#757575", "#747474")
+    assert site_settings.colour in ("#767676", "#757575", "#747474")
 
 
 def test_a_page_is_called_by_nav_or_front_matter_or_heading_or_name(tmp_path: Path):
@@ -124,14 +135,14 @@ def test_a_page_is_called_by_nav_or_front_matter_or_heading_or_name(tmp_path: Pa
     nav = "nav: [{首页: index.md}, {甲: a.md}, {更多: [b.md, c/index.md, 丁.md]}, {县: 'https://a.invalid/a.md'}]"
     more = (NavEntry("乙", "b/"), NavEntry("丙", "c/"), NavEntry("丁", "丁/"))
 
-    own = read(tmp_path, f"plugins: [cunwu]\n{nav}", files)
+    site_settings = read(tmp_path, f"plugins: [cunwu]\n{nav}", files)
 
-    assert own.menu == (
+    assert site_settings.menu == (
         NavEntry("甲", "a/"),
         NavEntry("更多", "b/", more),
         NavEntry("县", "https://a.invalid/a.md"),
     )
-    assert own.warnings == []
+    assert site_settings.warnings == []
 
 
 def test_only_what_is_named_or_linked_is_published(tmp_path: Path):
@@ -142,11 +153,11 @@ def test_only_what_is_named_or_linked_is_published(tmp_path: Path):
     files |= {"docs/a.md": page, "docs/b/b.md": "[甲](../a.md) ![](%E5%9B%BE.png '题') [县](/qingshi/)"}
     files |= {"docs/css/a.css": "@import 'b.css';", "docs/css/b.css": "a{background:url( ../bg.png?v=1 )}"}
 
-    own = read(tmp_path, "plugins: [cunwu]\nnav: [a.md]\nextra_css: [css/a.css]", files)
+    site_settings = read(tmp_path, "plugins: [cunwu]\nnav: [a.md]\nextra_css: [css/a.css]", files)
 
-    assert (own.pages, own.styled) == (["a.md", "b/b.md"], ["css/b.css", "bg.png"])
-    assert set(own.linked) == set(linked)
-    assert own.warnings == ["提醒：mkdocs.yml，a.md：找不到 docs/gone.pdf"]
+    assert (site_settings.pages, site_settings.styled) == (["a.md", "b/b.md"], ["css/b.css", "bg.png"])
+    assert set(site_settings.linked) == set(linked)
+    assert site_settings.warnings == ["提醒：mkdocs.yml，a.md：找不到 docs/gone.pdf"]
 
 
 def test_the_files_of_the_domain_need_no_link_and_the_rest_is_named(tmp_path: Path):
@@ -159,9 +170,13 @@ def test_the_files_of_the_domain_need_no_link_and_the_rest_is_named(tmp_path: Pa
     }
     files = {f"docs/{name}": "x" for name in (*asked, ".gitkeep", ".well-known/.DS_Store")}
 
-    own = read(tmp_path, "plugins: [cunwu]", files | left)
+    site_settings = read(tmp_path, "plugins: [cunwu]", files | left)
 
-    assert (list(own.files), own.left_out, own.warnings) == (asked, list(left), [])
+    assert (list(site_settings.files), site_settings.left_out, site_settings.warnings) == (
+        asked,
+        list(left),
+        [],
+    )
 
 
 def test_the_address_is_the_county_s_then_that_of_mkdocs_then_the_served_one(tmp_path: Path):

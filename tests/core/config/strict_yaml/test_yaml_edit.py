@@ -25,7 +25,7 @@ from generator.core.values.finding import SetupError
 def test_only_the_value_changes(before, values, after):
     for end, encoding in (("\n", "utf-8"), ("\r\n", "utf-8-sig")):
         old, new = (
-            f"# 头\n{one}\n# 尾\nz:  1\n".replace("\n", end).encode(encoding) for one in (before, after)
+            f"# 头\n{text}\n# 尾\nz:  1\n".replace("\n", end).encode(encoding) for text in (before, after)
         )
 
         assert with_values(old, values) == new
@@ -44,4 +44,4 @@ def test_a_file_that_would_not_read_back_is_refused(content):
 def test_neither_another_value_nor_a_comment_passes_with_the_permitted_keys():
     others = (b"a: {b: 2, c: 1}", b"a: {b: 1, c: 2}", b"a: {b: 2, c: 1} # x", b"a: [", None)
 
-    assert [differs_only_in(b"a: {b: 1, c: 1}", one, ["a.b"]) for one in others] == [True, *[False] * 4]
+    assert [differs_only_in(b"a: {b: 1, c: 1}", other, ["a.b"]) for other in others] == [True, *[False] * 4]

@@ -285,11 +285,11 @@ def test_a_tag_s_message_and_name_are_looked_at(here: Repo, server: Repo):
     here.git("tag", "-a", "v2", "-m", "三月")
     here.git("tag", f"t{PERSON}")
 
-    said = here.attempt("push", "origin", "v1")
+    pushed = here.attempt("push", "origin", "v1")
     named = here.attempt("push", "origin", f"t{PERSON}")
 
-    assert said.returncode != 0
-    assert "请换个名称或说明" in said.stderr
+    assert pushed.returncode != 0
+    assert "请换个名称或说明" in pushed.stderr
     assert named.returncode != 0
     assert here.attempt("push", "origin", "v2").returncode == 0
 

@@ -18,11 +18,11 @@ from tests.support.git.repositories import Repo
 
 @pytest.fixture
 def repo(tmp_path: Path) -> Repo:
-    found = Repo(tmp_path / "county")
-    found.write("site_config/county.yaml", "x: y\n")
-    found.write(".gitattributes", "* text eol=lf\n")
-    found.commit("起点")
-    return found
+    repository = Repo(tmp_path / "county")
+    repository.write("site_config/county.yaml", "x: y\n")
+    repository.write(".gitattributes", "* text eol=lf\n")
+    repository.commit("起点")
+    return repository
 
 
 @pytest.fixture

@@ -32,7 +32,7 @@ def files_with(desk: Desk, text: str) -> list[str]:
     """Return the names of the desk's files that contain ``text``, in our encoding or the bank's."""
     files = (path for path in desk.context.home.rglob("*") if path.is_file())
     spellings = (text.encode(), text.encode("gbk"))
-    return [path.name for path in files if any(one in path.read_bytes() for one in spellings)]
+    return [path.name for path in files if any(spelling in path.read_bytes() for spelling in spellings)]
 
 
 @pytest.mark.soak

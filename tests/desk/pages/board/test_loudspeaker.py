@@ -16,15 +16,15 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(
-    ("written", "said"),
+    ("written", "expected"),
     [
         ("2026年9月，12,000 元", "二零二六年9月，一万两千元"),
         ("100,010 元、-20,000 元、0 元", "十万零一十元、负两万元、零元"),
         ("66.9 万元，55.05 元，2 元，41 份", "六十六万九千元，五十五点零五元，两元，41份"),
     ],
 )
-def test_figures_are_written_as_they_are_said(written: str, said: str):
-    assert spoken_figures(written) == said
+def test_figures_are_written_as_they_are_said(written: str, expected: str):
+    assert spoken_figures(written) == expected
 
 
 @pytest.mark.soak
@@ -37,7 +37,9 @@ def test_the_loudspeaker_and_the_picture_get_the_month_without_the_payee_s_name(
     page = clerk.follow(supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD}))
 
     (text,) = re.findall(r'id="loudspeaker-1">([^<]*)</span><button[^>]*data-copy="loudspeaker-1"', page.html)
-    (points,) = (json.loads(html.unescape(one)) for one in re.findall(r'data-points="([^"]*)"', page.html))
+    (points,) = (
+        json.loads(html.unescape(match)) for match in re.findall(r'data-points="([^"]*)"', page.html)
+    )
 
     assert 180 <= len(text) <= 240
     assert all(words in text for words in ("青石村", "支出一千二百元", "约六十七万零八百二十九元"))

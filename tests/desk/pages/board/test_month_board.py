@@ -407,7 +407,7 @@ def test_a_period_dropped_with_a_replaced_submission_is_due_again(desk: Desk):
 
     hand_in(clerk, clerk.put_in("账.csv", ledger()), **DAYS)
 
-    assert [one.paths for one in desk.context.office.waiting()] == [(TARGET,)]
+    assert [submission.paths for submission in desk.context.office.waiting()] == [(TARGET,)]
     assert re.search(r"2026年11月 财务收支 [^；]*这一张也不再审核，还不算交了", clerk.get("/").text)
 
 

@@ -26,7 +26,7 @@ def january(folder: Path, versions: Versions) -> TableChanges:
     (root / JANUARY).parent.mkdir(exist_ok=True)
     (root / JANUARY).write_bytes(LEDGER)
     config = load_config(root)
-    village = next(one for one in walk_county(config).villages if one.folder == "dong/he")
+    village = next(village for village in walk_county(config).villages if village.folder == "dong/he")
     item = config.catalogue.versions["finance"][-1]
     location = TablePath(JANUARY, village, item, Period.parse("2026-01"), "")
     return ComparedTables(config, village, versions, date(2026, 4, 1)).of(location)
@@ -63,7 +63,7 @@ def test_a_submitted_word_changes_the_totals_of_a_table_that_is_not_submitted(tm
 
 def test_a_household_that_leaves_a_list_changes_no_other_row(tmp_path: Path):
     config = load_config(county_at(tmp_path / "county", EXAMPLES / "good/empty-register"))
-    village = next(one for one in walk_county(config).villages if one.folder == "dong/he")
+    village = next(village for village in walk_county(config).villages if village.folder == "dong/he")
     item = config.catalogue.versions["subsidy"][-1]
     location = TablePath(
         "content_private/dong/he/subsidy/2026-01.csv", village, item, Period.parse("2026-01"), ""

@@ -34,16 +34,16 @@ def centred(text: str) -> str:
     ],
 )
 def test_the_masthead_gives_the_whole_title_and_the_number(lines, title: str, number: str | None):
-    found = read("notice", *lines, TEXT, *SIGNED)
+    reading = read("notice", *lines, TEXT, *SIGNED)
 
-    assert [found.fields.get(name) for name in ("标题", "文号", "正文")] == [title, number, TEXT]
-    assert found.notes == ()
+    assert [reading.fields.get(name) for name in ("标题", "文号", "正文")] == [title, number, TEXT]
+    assert reading.notes == ()
 
 
 def test_a_line_above_a_centred_title_stays_in_the_text():
-    found = read("notice", "特急", centred("清渠通知"), TEXT, *SIGNED)
+    reading = read("notice", "特急", centred("清渠通知"), TEXT, *SIGNED)
 
-    assert (found.fields["标题"], found.fields["正文"]) == ("清渠通知", f"特急\n{TEXT}")
+    assert (reading.fields["标题"], reading.fields["正文"]) == ("清渠通知", f"特急\n{TEXT}")
 
 
 @pytest.mark.parametrize(
@@ -55,9 +55,9 @@ def test_a_line_above_a_centred_title_stays_in_the_text():
     ],
 )
 def test_no_line_becomes_the_title_in_silence(lines, title: str | None, notes: int):
-    found = read("notice", *lines, *SIGNED)
+    reading = read("notice", *lines, *SIGNED)
 
-    assert (found.fields.get("标题"), len(found.notes)) == (title, notes)
+    assert (reading.fields.get("标题"), len(reading.notes)) == (title, notes)
 
 
 @pytest.mark.parametrize(
@@ -72,26 +72,26 @@ def test_no_line_becomes_the_title_in_silence(lines, title: str | None, notes: i
     ],
 )
 def test_the_issuer_is_who_signs_beside_the_day(lines, issuer: str | None):
-    found = read("notice", "通知", TEXT, *lines)
+    reading = read("notice", "通知", TEXT, *lines)
 
-    assert (found.fields.get("发布"), found.fields["日期"]) == (issuer, "2026-10-15")
+    assert (reading.fields.get("发布"), reading.fields["日期"]) == (issuer, "2026-10-15")
 
 
 def test_an_annex_stays_in_the_text_with_its_own_sign_off():
     annex = ("青石村股份经济合作社", "用水办法", "水费每季度收一次。", "清溪镇水管站", "2026年9月1日")
 
-    found = read("notice", "通知", TEXT, *SIGNED, *annex)
+    reading = read("notice", "通知", TEXT, *SIGNED, *annex)
 
-    assert (found.fields["发布"], found.fields["日期"]) == ("青石村村民委员会", "2026-10-15")
-    assert found.fields["正文"].split("\n") == [TEXT, *annex]
+    assert (reading.fields["发布"], reading.fields["日期"]) == ("青石村村民委员会", "2026-10-15")
+    assert reading.fields["正文"].split("\n") == [TEXT, *annex]
 
 
 def test_a_notice_that_nobody_signed_has_the_issuer_of_its_title_and_no_day():
     lines = ("活动日期：2026年10月20日", "变更：地点改在村部。")
 
-    found = read("notice", "青石村村民委员会关于体检的通知", *lines)
+    reading = read("notice", "青石村村民委员会关于体检的通知", *lines)
 
-    assert found.fields == {
+    assert reading.fields == {
         "标题": "青石村村民委员会关于体检的通知",
         "发布": "青石村村民委员会",
         "正文": "\n".join(lines),
@@ -107,9 +107,9 @@ def test_a_notice_that_nobody_signed_has_the_issuer_of_its_title_and_no_day():
     ],
 )
 def test_a_last_day_to_come_is_proposed_and_its_line_stays(line: str, last_day: str | None):
-    found = read("notice", "通知", line, *SIGNED)
+    reading = read("notice", "通知", line, *SIGNED)
 
-    assert (found.fields.get("截止日"), found.fields["正文"]) == (last_day, line)
+    assert (reading.fields.get("截止日"), reading.fields["正文"]) == (last_day, line)
 
 
 @pytest.mark.parametrize(
@@ -129,10 +129,10 @@ def test_rules_keep_their_issuer_and_chapters_and_get_no_titles():
     contents = ("目录", "第一章 总则", "第二章 卫生")
     lines = ("第一章 总则", "第一条 提倡：节俭。", "第二章 卫生", "第二条 严禁：烧荒。")
 
-    found = read("village_rules", "村规民约", "（试行）", *contents, *lines, *SIGNED)
+    reading = read("village_rules", "村规民约", "（试行）", *contents, *lines, *SIGNED)
 
-    assert (found.fields["名称"], found.fields["发布"]) == ("村规民约（试行）", "青石村村民委员会")
-    assert rows_of(found.fields, "条款") == [
+    assert (reading.fields["名称"], reading.fields["发布"]) == ("村规民约（试行）", "青石村村民委员会")
+    assert rows_of(reading.fields, "条款") == [
         {"条": "1", "章": "第一章 总则", "内容": "提倡：节俭。"},
         {"条": "2", "章": "第二章 卫生", "内容": "严禁：烧荒。"},
     ]

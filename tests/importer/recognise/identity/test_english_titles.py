@@ -76,7 +76,9 @@ def test_the_english_names_of_columns_are_headings():
 def test_a_table_that_is_named_after_another_item_is_not_offered_as_a_ledger():
     text = "Type,Counterparty,Amount,Due date\nPayable,Ash Ltd,2600,2026-11-01\nPayable,Bank,90,2026-11-09\n"
 
-    (finding,) = (one.finding for _file, one in imported("Debts 2026-11.csv", text).all_findings())
+    (finding,) = (
+        cell_finding.finding for _file, cell_finding in imported("Debts 2026-11.csv", text).all_findings()
+    )
 
     assert finding.code == "sheet-item-unknown"
     assert "--item debts" in finding.hint

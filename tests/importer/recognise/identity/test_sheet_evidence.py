@@ -131,18 +131,20 @@ def test_a_sheet_in_a_folder_is_filed_only_where_all_its_texts_agree(county: Pat
     for year, (name, sheet, _fate) in enumerate(CASES, FIRST_YEAR):
         save(tmp_path / f"青石村/{year}/{name}.xlsx", sheet, year)
 
-    told = tried(tmp_path, county)
+    report = tried(tmp_path, county)
 
     wrong = []
     for year, (name, sheet, fate) in enumerate(CASES, FIRST_YEAR):
         file, (code, _space, words) = f"青石村/{year}/{name}.xlsx", fate.partition(" ")
         filed = [
-            table["period"] for table in told["tables"] if (table["file"], table["state"]) == (file, "new")
+            table["period"] for table in report["tables"] if (table["file"], table["state"]) == (file, "new")
         ]
-        said = [(f["code"], f["message"]) for f in told["findings"] if f["file"] == file]
-        is_held = not filed and any(found == code and words in message for found, message in said)
+        messages = [(f["code"], f["message"]) for f in report["findings"] if f["file"] == file]
+        is_held = not filed and any(
+            finding_code == code and words in message for finding_code, message in messages
+        )
         if not is_held and filed != [f"{year}{fate}"]:
-            wrong.append(f"{file} {sheet[0]} {sheet[1][0]} {fate}: {filed} {said}")
+            wrong.append(f"{file} {sheet[0]} {sheet[1][0]} {fate}: {filed} {messages}")
     assert not wrong, "\n".join(wrong)
 
 
@@ -165,10 +167,10 @@ def test_an_option_does_not_overrule_the_sheet(
 ):
     save(tmp_path / "表.xlsx", sheet, 2023)
 
-    told = tried(tmp_path / "表.xlsx", county, "--village", "青石村", *options.split())
+    report = tried(tmp_path / "表.xlsx", county, "--village", "青石村", *options.split())
 
-    assert any(table["state"] == "new" for table in told["tables"]) == (not code)
-    assert not code or code in {finding["code"] for finding in told["findings"]}
+    assert any(table["state"] == "new" for table in report["tables"]) == (not code)
+    assert not code or code in {finding["code"] for finding in report["findings"]}
 
 
 WORDS, DIFFER = "sheet-words-unknown", "sheet-twice"
@@ -242,16 +244,18 @@ def test_a_sheet_in_a_folder_is_held_for_any_word_that_is_not_understood(county:
         for name, sheet in files.items():
             save(tmp_path / f"{name.replace('YEAR', str(year))}.xlsx", sheet, year)
 
-    told = tried(tmp_path, county)
+    report = tried(tmp_path, county)
 
     wrong = []
     for year, (files, fate) in enumerate(WORDINGS, FIRST_YEAR):
         code, _space, words = fate.partition(" ")
-        filed = [t for t in told["tables"] if f"/{year}/" in t["file"] and t["state"] == "new"]
-        said = [(f["code"], f["message"]) for f in told["findings"] if f"/{year}/" in f["file"]]
-        is_held = not filed and any(found == code and words in message for found, message in said)
+        filed = [t for t in report["tables"] if f"/{year}/" in t["file"] and t["state"] == "new"]
+        messages = [(f["code"], f["message"]) for f in report["findings"] if f"/{year}/" in f["file"]]
+        is_held = not filed and any(
+            finding_code == code and words in message for finding_code, message in messages
+        )
         if not (is_held if fate else len(filed) == 1):
-            wrong.append(f"{list(files)} {fate}: {len(filed)} {said}")
+            wrong.append(f"{list(files)} {fate}: {len(filed)} {messages}")
     assert not wrong, "\n".join(wrong)
 
 

@@ -135,9 +135,9 @@ def test_an_asset_that_its_remark_calls_gone_is_asked_about(remark: str, expecte
     heading = "序号|资产名称|类别|数量|原值|备注"
     rows = ("1|办公楼|非经营性资产|1|90000|", f"2|拖拉机|经营性资产|1|8000|{remark}")
 
-    found = codes(sheet("石桥村村集体2023年固定资产台账", heading, *rows))
+    finding_codes = codes(sheet("石桥村村集体2023年固定资产台账", heading, *rows))
 
-    assert [code for code in found if code == "sheet-row-ended"] == expected
+    assert [code for code in finding_codes if code == "sheet-row-ended"] == expected
 
 
 @pytest.mark.parametrize(

@@ -143,13 +143,13 @@ def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expect
     mark = tmp_path / "hung"
     deed = f"p = pathlib.Path({str(mark)!r}); p.exists() or (p.touch(), time.sleep(3600))"
     cluster.add_worker(*preload(tmp_path, deed))
-    told: list[str] = []
+    messages: list[str] = []
 
-    report = built(county, cluster, timeout=8, notify=told.append)
+    report = built(county, cluster, timeout=8, notify=messages.append)
 
     assert mark.exists()
-    assert told
-    assert all("8 秒没有动静" in text for text in told)
+    assert messages
+    assert all("8 秒没有动静" in text for text in messages)
     assert (report.built, report.failures) == (5, [])
     assert made(county) == expected
 
@@ -174,10 +174,10 @@ def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster:
 
 
 @pytest.mark.parametrize(
-    ("change", "said"), [({"setup": "other"}, "程序或者设置"), ({"needed": ("/nowhere",)}, "看不到文件夹")]
+    ("change", "message"), [({"setup": "other"}, "程序或者设置"), ({"needed": ("/nowhere",)}, "看不到文件夹")]
 )
 def test_a_machine_that_would_build_something_else_is_refused(
-    tmp_path: Path, change: dict[str, Any], said: str
+    tmp_path: Path, change: dict[str, Any], message: str
 ):
     county = light_county(tmp_path / "county")
     paths = BuildPaths.below(county)
@@ -186,7 +186,7 @@ def test_a_machine_that_would_build_something_else_is_refused(
     )
     worker_config = replace(brief_of(context), **change)
 
-    with pytest.raises(SetupError, match=said):
+    with pytest.raises(SetupError, match=message):
         run_batch(worker_config, [], str(tmp_path / "scratch"))
 
 
@@ -198,8 +198,8 @@ def git(folder: Path, *arguments: str) -> None:
 @pytest.mark.soak
 def test_a_scheduler_that_is_lost_during_the_build_is_one_clear_error(tmp_path: Path):
     county = light_county(tmp_path / "county")
-    with started(tmp_path) as own:
-        own.add_worker(*preload(tmp_path, f"os.kill({own.processes[0].pid}, 9), time.sleep(3600)"))
+    with started(tmp_path) as cluster:
+        cluster.add_worker(*preload(tmp_path, f"os.kill({cluster.processes[0].pid}, 9), time.sleep(3600)"))
 
         with pytest.raises(SetupError, match="和调度器断开了"):
-            built(county, own, arrival=15)
+            built(county, cluster, arrival=15)

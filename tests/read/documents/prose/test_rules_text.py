@@ -26,9 +26,9 @@ def read(text: str, suffix: str = "md", reader=read_document):
 def outline(parts) -> str:
     """Return the articles as in "#heading [label]paragraph/paragraph"."""
     pieces = []
-    for one in read_articles(parts["条款"]):
-        pieces += [f"#{heading}" for heading in one.opens]
-        pieces.append(f"[{one.label}]" + "/".join(filter(None, (one.title, *one.texts))))
+    for article in read_articles(parts["条款"]):
+        pieces += [f"#{heading}" for heading in article.opens]
+        pieces.append(f"[{article.label}]" + "/".join(filter(None, (article.title, *article.texts))))
     return " ".join(pieces)
 
 
@@ -98,7 +98,7 @@ def test_labels_that_form_no_run_are_shown_as_written_with_one_warning(lines: tu
     _head, parts, findings = read("\n".join(("公约", *lines)), "txt")
 
     assert outline(parts) == " ".join(f"[]{line}" for line in lines)
-    assert [(one.code, one.is_error) for one in findings] == [("numbering-unclear", False)]
+    assert [(finding.code, finding.is_error) for finding in findings] == [("numbering-unclear", False)]
 
 
 @pytest.mark.parametrize("line", ["<!--", ">>>>>>> main"])
@@ -106,7 +106,7 @@ def test_published_rules_that_meet_a_new_error_keep_their_articles(line: str):
     _head, parts, findings = read(f"第一条 扫路。\n第二条 拴狗。\n{line}", reader=read_published_document)
 
     assert len(parts["条款"]) == 2
-    assert [one.is_error for one in findings] == [False]
+    assert [finding.is_error for finding in findings] == [False]
 
 
 def test_published_rules_with_long_links_stay_readable():
@@ -187,7 +187,7 @@ def test_an_amended_text_is_dated_by_its_amendment_or_not_at_all(line: str, date
 def test_any_one_conflict_marker_is_an_error(marker: str):
     findings = read(f"第一条 交20元。\n{marker}\n第一条 交50元。")[2]
 
-    assert [(one.code, one.place.line) for one in findings] == [("row-unmerged", 2)]
+    assert [(finding.code, finding.place.line) for finding in findings] == [("row-unmerged", 2)]
 
 
 @pytest.mark.parametrize("suffix", ["md", "txt"])
@@ -214,7 +214,7 @@ def test_a_very_long_line_is_refused_quickly():
 
     findings = read("第一条 " + "各家门前的路自己扫，垃圾放进村里的桶。" * 8000)[2]
 
-    assert [one.place.column for one in findings] == ["内容"]
+    assert [finding.place.column for finding in findings] == ["内容"]
     assert time.process_time() - start < 10
 
 
@@ -267,7 +267,10 @@ def test_random_rules_have_every_article_under_its_own_number():
 
         _head, parts, findings = read(text, rng.choice(("md", "txt")))
 
-        shown = [(one.label, one.title + "".join(one.texts)) for one in read_articles(parts["条款"])]
+        shown = [
+            (article.label, article.title + "".join(article.texts))
+            for article in read_articles(parts["条款"])
+        ]
         assert (shown, findings) == (written, []), text
 
 
@@ -400,7 +403,7 @@ def test_published_prose_gains_no_values_and_no_errors():
 def test_a_passage_in_yaml_keeps_its_anchor():
     _head, parts, _findings = read("条款: |\n 门前要扫。\n\n <br>\n\n <br>\n\n 养狗要拴。", "yaml")
 
-    assert [one.anchor for one in read_articles(parts["条款"])] == ["a1", "a4"]
+    assert [article.anchor for article in read_articles(parts["条款"])] == ["a1", "a4"]
 
 
 @pytest.mark.parametrize("body", ["villagers' assembly", "villagers’ assembly", "all-village meeting"])

@@ -42,10 +42,10 @@ def test_a_scan_that_was_stopped_goes_on_where_it_was_and_keeps_no_number(tmp_pa
     with pytest.raises(KeyboardInterrupt):
         list(scan_path(tmp_path, progress=stop))
     before = written(readings)
-    found = [(leak.file, leak.kind) for leak in scan_path(tmp_path)]
+    leaks = [(leak.file, leak.kind) for leak in scan_path(tmp_path)]
 
     assert len(before) == 2
-    assert found == [(f"{seed}.jpg", "mobile") for seed in range(3)]
+    assert leaks == [(f"{seed}.jpg", "mobile") for seed in range(3)]
     assert before.items() <= written(readings).items()
     assert not [path for path in before for phone in phones if phone in path.read_text(encoding="utf-8")]
 
@@ -69,11 +69,11 @@ def test_a_check_reads_the_stored_receipts_that_nobody_has_read_and_each_once(tm
     (root / STORE / name).parent.mkdir(parents=True, exist_ok=True)
     (root / STORE / name).write_bytes(content)
 
-    said = cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout
+    output = cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout
     before = written(readings)
 
-    assert f"{STORE}/{name}\n" in said
-    assert "处有手机号码" in said
-    assert phone not in said
-    assert cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout == said
+    assert f"{STORE}/{name}\n" in output
+    assert "处有手机号码" in output
+    assert phone not in output
+    assert cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout == output
     assert written(readings) == before

@@ -47,8 +47,8 @@ def imported(root: Path, *pictures: bytes, **wishes: bool) -> ImportReport:
 
 
 def asked(report: ImportReport) -> list[tuple[str, str]]:
-    found = [cell_finding.finding for _file, cell_finding in report.all_findings()]
-    return [(finding.code, finding.message) for finding in found if finding.code.startswith("picture-")]
+    findings = [cell_finding.finding for _file, cell_finding in report.all_findings()]
+    return [(finding.code, finding.message) for finding in findings if finding.code.startswith("picture-")]
 
 
 @pytest.mark.soak
@@ -149,7 +149,7 @@ WHITE, DOT = Image.new("RGB", (800, 600), "white"), Image.new("1", (40, 40))
     ids=["blank", "pixels", "pages", "text", "damaged"],
 )
 def test_a_picture_that_is_no_table_gets_one_clear_sentence(name: str, make: Callable[[], bytes], code: str):
-    workbook, said = open_workbook(make(), name)
+    workbook, problems = open_workbook(make(), name)
 
     assert workbook.grids == ()
-    assert [finding.finding.code for finding in said] == [code]
+    assert [finding.finding.code for finding in problems] == [code]

@@ -19,10 +19,10 @@ from tests.support.receipts import scan
 
 
 def kinds(folder: Path) -> dict[str, set[str]]:
-    found: dict[str, set[str]] = {}
+    kinds_by_file: dict[str, set[str]] = {}
     for leak in scan_path(folder):
-        found.setdefault(leak.file, set()).add(leak.kind)
-    return found
+        kinds_by_file.setdefault(leak.file, set()).add(leak.kind)
+    return kinds_by_file
 
 
 @pytest.mark.usefixtures("readings")
@@ -32,11 +32,11 @@ def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(t
     root = county_at(tmp_path)
     (root / "content/dong/xi/票据.jpg").write_bytes(jpeg(sheet))
 
-    said = cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout
+    output = cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout
 
-    assert "content/dong/xi/票据.jpg\n " in said
-    assert re.search("错误：图上从左 [0-9]+% 从上 [0-9]+% 处有身份证号", said)
-    assert person[6:14] not in said
+    assert "content/dong/xi/票据.jpg\n " in output
+    assert re.search("错误：图上从左 [0-9]+% 从上 [0-9]+% 处有身份证号", output)
+    assert person[6:14] not in output
 
 
 @pytest.mark.soak
@@ -47,10 +47,10 @@ def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(
 ):
     wanted = {}
     for seed in seeds:
-        made = receipt(Random(seed), numbers=seed != 2)
-        (tmp_path / f"{seed}.jpg").write_bytes(photographed(made.picture, Random(seed), stamped=False))
-        if made.kinds:
-            wanted[f"{seed}.jpg"] = set(made.kinds)
+        sample = receipt(Random(seed), numbers=seed != 2)
+        (tmp_path / f"{seed}.jpg").write_bytes(photographed(sample.picture, Random(seed), stamped=False))
+        if sample.kinds:
+            wanted[f"{seed}.jpg"] = set(sample.kinds)
 
     assert kinds(tmp_path) == wanted
 

@@ -101,7 +101,7 @@ def english(*rows: str) -> str:
 def test_a_ledger_whose_figures_prove_its_entries_is_not_searched(reader, proofs, text):
     _table, findings = read_csv(text.encode(), LEDGER, reader)
 
-    assert (proofs, [one.code for one in findings if one.is_error]) == ([True], [])
+    assert (proofs, [finding.code for finding in findings if finding.is_error]) == ([True], [])
 
 
 @pytest.mark.parametrize(

@@ -64,25 +64,32 @@ def rows_of(path: Path, part: str = "") -> list[dict[str, str]]:
     return list(csv.DictReader(path.read_text("utf-8-sig").splitlines()))
 
 
-def chosen(path: Path, said: dict, part: str = "") -> list[dict[str, str]]:
-    year, where = path.name[:4], said.get("where", {})
+def chosen(path: Path, sentence: dict, part: str = "") -> list[dict[str, str]]:
+    year, where = path.name[:4], sentence.get("where", {})
     earlier = [other for other in sorted(path.parent.glob(f"{year}*.csv")) if other <= path]
     rows = [
-        row for one in (earlier if "over" in said else [path]) for row in rows_of(one, said.get("part", part))
+        row
+        for source in (earlier if "over" in sentence else [path])
+        for row in rows_of(source, sentence.get("part", part))
     ]
     if ["合计"] not in where.values():
         rows = [row for row in rows if "合计" not in row.values()]
     for name, words in where.items():
         rows = [row for row in rows if re.sub(r"^0\.0+$", "0", row.get(name, "")) in words]
-    if "having" in said:
-        rows = [row for row in rows if Decimal(row.get(said["having"]) or 0) > 0]
-    if "top" in said:
+    if "having" in sentence:
+        rows = [row for row in rows if Decimal(row.get(sentence["having"]) or 0) > 0]
+    if "top" in sentence:
         rows = [
             row
             for row in rows
-            if all(one[said["top"]].zfill(12) <= row[said["top"]].zfill(12) for one in rows)
+            if all(
+                candidate_row[sentence["top"]].zfill(12) <= row[sentence["top"]].zfill(12)
+                for candidate_row in rows
+            )
         ]
-    return [row for row in rows if row[said["this_year"]][:4] == year] if "this_year" in said else rows
+    return (
+        [row for row in rows if row[sentence["this_year"]][:4] == year] if "this_year" in sentence else rows
+    )
 
 
 def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operation: str) -> list | None:
@@ -129,53 +136,59 @@ def worked_out(rows: list[dict[str, str]], fields: list[dict], name: str, operat
 
 def is_paid_most_of_a_year(path: Path, column: str, post: str) -> bool:
     """Return whether there are three or four quarters up to ``path``, and each of them has the post."""
-    quarters = sorted(one for one in path.parent.glob("*.csv") if one <= path)[-4:]
-    return len(quarters) >= 3 and all(any(row[column] == post for row in rows_of(one)) for one in quarters)
+    quarters = sorted(file for file in path.parent.glob("*.csv") if file <= path)[-4:]
+    return len(quarters) >= 3 and all(
+        any(row[column] == post for row in rows_of(quarter)) for quarter in quarters
+    )
 
 
 def expectations(path: Path, schema: dict, rule: dict) -> Iterator[tuple[str, list, list | None, dict]]:
     """Yield for each answer its key, what its sentence has in order, its figure, and its lines' figures."""
-    each, own_part = rule.get("each"), rule.get("part", "")
+    each_key, own_part = rule.get("each"), rule.get("part", "")
 
-    def filled(said: dict, text: str, part: str, **cells: str) -> list | None:
-        rows = [row for row in chosen(path, said, part) if all(row.get(n) == v for n, v in cells.items())]
-        part = said.get("part", part)
+    def filled(sentence: dict, text: str, part: str, **cells: str) -> list | None:
+        rows = [row for row in chosen(path, sentence, part) if all(row.get(n) == v for n, v in cells.items())]
+        part = sentence.get("part", part)
         among = [row for row in rows_of(path, part) if all(row.get(n) == v for n, v in cells.items())]
-        if said.get("rows") == ("several" if len(among) == 1 else "one"):
+        if sentence.get("rows") == ("several" if len(among) == 1 else "one"):
             return None
         fields = (schema["parts"][part] if part else schema)["fields"]
-        found = [worked_out(rows, fields, *placeholder) for placeholder in PLACEHOLDER.findall(text)]
-        return None if not rows or None in found else [value for values in found for value in values]
+        figures = [worked_out(rows, fields, *placeholder) for placeholder in PLACEHOLDER.findall(text)]
+        return None if not rows or None in figures else [value for values in figures for value in values]
 
-    for key in dict.fromkeys(row[each] for row in chosen(path, rule)) if each else [""]:
-        only = {each: key} if each else {}
+    for key in dict.fromkeys(row[each_key] for row in chosen(path, rule)) if each_key else [""]:
+        only = {each_key: key} if each_key else {}
         say = rule["say"]
-        if ":yearly}" in say and not is_paid_most_of_a_year(path, each, key):
+        if ":yearly}" in say and not is_paid_most_of_a_year(path, each_key, key):
             say = re.sub(r"\{\w+:yearly\}", "", say)
         wanted = filled(rule, say, "", **only)
         if wanted is None:
             continue
-        before = [one for one in path.parent.glob(f"{path.name[:4]}*.csv") if each and one < path]
-        is_new = before and all(row[each] != key for one in before for row in rows_of(one))
-        for said in rule.get("also", ()):
-            if is_new and "over" in said:
+        before = [file for file in path.parent.glob(f"{path.name[:4]}*.csv") if each_key and file < path]
+        is_new = before and all(
+            row[each_key] != key for earlier_row in before for row in rows_of(earlier_row)
+        )
+        for sentence in rule.get("also", ()):
+            if is_new and "over" in sentence:
                 continue
             # In the year's first table, a sentence on the year must add something to the first sentence.
-            if "over" in said and repeats_first_sentence(path, rule, said):
+            if "over" in sentence and repeats_first_sentence(path, rule, sentence):
                 continue
-            wanted += filled(said, said["say"], own_part if each else "", **only) or []
+            wanted += filled(sentence, sentence["say"], own_part if each_key else "", **only) or []
         figure = filled(rule, f"{{{rule['figure']}}}", "", **only) if "figure" in rule else None
         lines, figures = rule.get("lines", {}), []
         if "figure" in lines:
-            said = lines if "part" in lines else {**rule, "rows": "any"}
-            for label in dict.fromkeys(row[lines["by"]] for row in chosen(path, said)):
-                figures += filled(said, f"{{{lines['figure']}}}", "", **only, **{lines["by"]: label}) or []
+            sentence = lines if "part" in lines else {**rule, "rows": "any"}
+            for label in dict.fromkeys(row[lines["by"]] for row in chosen(path, sentence)):
+                figures += (
+                    filled(sentence, f"{{{lines['figure']}}}", "", **only, **{lines["by"]: label}) or []
+                )
         yield key, wanted, figure, sum(figures)
 
 
-def repeats_first_sentence(path, rule, said) -> bool:
-    is_first = not any(one < path for one in path.parent.glob(f"{path.name[:4]}*.csv"))
-    has_same_figures = set(PLACEHOLDER.findall(said["say"])) <= set(PLACEHOLDER.findall(rule["say"]))
+def repeats_first_sentence(path, rule, sentence) -> bool:
+    is_first = not any(file < path for file in path.parent.glob(f"{path.name[:4]}*.csv"))
+    has_same_figures = set(PLACEHOLDER.findall(sentence["say"])) <= set(PLACEHOLDER.findall(rule["say"]))
     return is_first and has_same_figures
 
 
@@ -273,13 +286,15 @@ def test_every_month_s_largest_payment_is_that_of_its_summary(books):
     for book in books.values():
         for resource in book.items.get("finance", ()):
             if summary := book.summaries.get(resource.path):
-                largest = [one.value for one in resource_answers(book, resource) if one.name == "largest"]
+                largest = [
+                    answer.value for answer in resource_answers(book, resource) if answer.name == "largest"
+                ]
 
                 assert largest == sorted(entry.amount for entry in summary.largest.values())[-1:]
 
 
 def test_everyday_questions_are_answered_as_a_villager_means_them(books):
-    said = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
+    by_name = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
 
     for key, words in {
         ("cadre_pay", "post/村党组织书记兼村委会主任"): "每人每月 2,400 元，照这个标准一年是 28,800 元",
@@ -291,8 +306,8 @@ def test_everyday_questions_are_answered_as_a_villager_means_them(books):
         ("election", "head"): "甲氏青松当选主任",
         ("contracts", "contract/2025-06"): "承包方是六组养殖户，一年 3,800 元。承包方是村干部近亲属",
     }.items():
-        assert words in said[key].with_details
-    assert len(said) == len(village_answers(books["qingshi"]))
+        assert words in by_name[key].with_details
+    assert len(by_name) == len(village_answers(books["qingshi"]))
 
 
 def test_no_answer_has_a_name_from_a_list_of_persons(books):

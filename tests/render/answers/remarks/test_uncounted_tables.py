@@ -29,7 +29,7 @@ def county(tmp_path: Path) -> SmallCounty:
 
 
 def balance_note(county: SmallCounty) -> str:
-    (balance,) = (one for one in item_answers(county.book(), "finance") if one.name == "balance")
+    (balance,) = (answer for answer in item_answers(county.book(), "finance") if answer.name == "balance")
     return "".join(balance.remarks)
 
 
@@ -119,6 +119,6 @@ def test_every_page_answer_and_poster_with_the_balance_has_the_note(
 
     assert pages.keys() >= {"liuhe/", "liuhe/finance/", "liuhe/finance/2026-09/", "liuhe/year/"}
     assert [url for url, page in pages.items() if "未计入" not in page] == []
-    assert [one.name for one in item_answers(book, "finance") if "未计入" not in one.in_short] == []
+    assert [answer.name for answer in item_answers(book, "finance") if "未计入" not in answer.in_short] == []
     assert "未计入" in "".join(poster.page.sentences)
     assert newest_books(book)[0].is_partial

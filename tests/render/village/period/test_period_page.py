@@ -77,30 +77,30 @@ def test_every_row_is_on_the_page(books, sites):
         for resource in book.checked_village.package.resources:
             if resource.item.is_document or resource.path not in book.tables:
                 continue
-            found = page(sites, name, f"{resource.item.name}/{resource.stem}/")
+            parsed = page(sites, name, f"{resource.item.name}/{resource.stem}/")
             first = resource.item.schema.fields[0].name
-            counts = re.findall(r"共(\d+)条", " ".join(found.texts("caption")))
+            counts = re.findall(r"共(\d+)条", " ".join(parsed.texts("caption")))
             assert sum(map(int, counts)) == len(resource.table)
-            shown = [cell for row in found.rows() for cell in row]
+            shown = [cell for row in parsed.rows() for cell in row]
             cells = zip(resource.table.column(first), resource.table.texts[first], strict=True)
             for cell, text in cells:
                 assert ({day(cell), month_day(cell)} if isinstance(cell, date) else {text}) & set(shown)
 
 
 def test_a_correction_stands_in_the_open_with_its_reason(sites):
-    found = page(sites, "qingshi", "finance/2026-05/")
+    parsed = page(sites, "qingshi", "finance/2026-05/")
 
-    assert "#corrections" in found.values("href")
-    assert "原因：5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in found.text
+    assert "#corrections" in parsed.values("href")
+    assert "原因：5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in parsed.text
 
 
 def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):
-    found = page(sites, "qingshi", "finance/2026-09/")
+    parsed = page(sites, "qingshi", "finance/2026-09/")
 
     assert (
         "报账员编制 村务监督委员会 2026年10月9日审核 2026年10月12日至2026年10月27日张贴"
         "（村委会公开栏和六个组公示点）"
-    ) in found.texts("p")
+    ) in parsed.texts("p")
 
 
 def test_an_unregistered_record_is_marked_as_such(sites):
@@ -137,36 +137,36 @@ def test_a_held_back_table_shows_only_its_version_and_its_errors(county: SmallCo
     path = "content/yunxi/liuhe/finance/2026-09.csv"
     county.put("finance/2026-09.csv", BAD_BALANCE)
     versions = LastCommits("f", {path: LastCommit("0a1b2c3", date(2026, 10, 9))}, frozenset())
-    found = Parsed(page_at(county.site(versions=versions), "finance/2026-09/").content)
+    parsed = Parsed(page_at(county.site(versions=versions), "finance/2026-09/").content)
 
-    assert found.texts("h1") == ["2026年9月 财务收支"]
-    assert found.texts("b") == ["本表有 1 处待更正，更正前不公布这张表"]
-    assert "扣下的版本：0a1b2c3，自2026年10月9日起" in found.text
-    assert found.texts("li")[0].startswith("第 3 行 「结余」：")
-    assert found.texts("table") == []
-    assert found.texts("svg") == []
-    assert "969.49" in found.texts("li")[0]
-    assert "77.77" not in found.text
-    assert "47.26" not in found.text
-    assert "租金" not in found.text
-    assert [href for href in found.values("href") if href.endswith(".csv")] == []
+    assert parsed.texts("h1") == ["2026年9月 财务收支"]
+    assert parsed.texts("b") == ["本表有 1 处待更正，更正前不公布这张表"]
+    assert "扣下的版本：0a1b2c3，自2026年10月9日起" in parsed.text
+    assert parsed.texts("li")[0].startswith("第 3 行 「结余」：")
+    assert parsed.texts("table") == []
+    assert parsed.texts("svg") == []
+    assert "969.49" in parsed.texts("li")[0]
+    assert "77.77" not in parsed.text
+    assert "47.26" not in parsed.text
+    assert "租金" not in parsed.text
+    assert [href for href in parsed.values("href") if href.endswith(".csv")] == []
 
 
 def test_neighbouring_periods_of_one_scheme_are_linked(sites):
-    found = page(sites, "qingshi", "subsidy/2026Q2--elderly/")
+    parsed = page(sites, "qingshi", "subsidy/2026Q2--elderly/")
 
     assert {f"../../../qingshi/subsidy/{stem}--elderly/" for stem in ("2026Q1", "2026Q3")} <= set(
-        found.values("href")
+        parsed.values("href")
     )
-    assert "2026年第一季度 耕地地力保护补贴" not in found.text
+    assert "2026年第一季度 耕地地力保护补贴" not in parsed.text
 
 
 def test_a_document_is_called_by_its_own_name(sites):
-    found = page(sites, "qingshi", "notice/2026-08-03--water/")
+    parsed = page(sites, "qingshi", "notice/2026-08-03--water/")
 
-    assert found.texts("h1") == ["三组蓄水池清淤停水通知"]
-    assert "2026年8月3日 · 通知公告" in found.text
-    assert "8 月 5 日 7:00 至 18:00，三组蓄水池清淤，三组、四组停水，请提前备水。" in found.texts("p")
+    assert parsed.texts("h1") == ["三组蓄水池清淤停水通知"]
+    assert "2026年8月3日 · 通知公告" in parsed.text
+    assert "8 月 5 日 7:00 至 18:00，三组蓄水池清淤，三组、四组停水，请提前备水。" in parsed.texts("p")
 
 
 def test_a_rule_that_was_replaced_says_so_and_the_one_in_force_does_not(sites):
@@ -177,15 +177,15 @@ def test_a_rule_that_was_replaced_says_so_and_the_one_in_force_does_not(sites):
 
 
 def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
-    found = page(sites, "qingshi", "village_rules/2026/")
+    parsed = page(sites, "qingshi", "village_rules/2026/")
 
-    assert found.texts("h2")[:2] == ["第一条 有事好商量", "第二条 看得懂的账"]
-    steps = " ".join(text.split()[0] for text in found.texts("li"))
+    assert parsed.texts("h2")[:2] == ["第一条 有事好商量", "第二条 看得懂的账"]
+    steps = " ".join(text.split()[0] for text in parsed.texts("li"))
     assert "征集民意 拟定草案 提请审核 审议表决 备案公布" in steps
 
 
 @pytest.mark.parametrize(
-    ("url", "said"),
+    ("url", "expected"),
     [
         ("qingshi/2026-04-18", "2026年换届，4人当选：主任甲氏青松，副主任丙氏秋兰，委员戊氏冬梅、己氏秧田。"),
         (
@@ -203,10 +203,10 @@ def test_a_rule_book_has_its_articles_and_the_steps_of_its_making(sites):
         ("zhuyuan/2026-07-11", "96人，有权联名的402人；法律要求五分之一以上，已经达到。"),
     ],
 )
-def test_an_election_says_who_won_what_it_took_and_who_voted(sites, url: str, said: str):
+def test_an_election_says_who_won_what_it_took_and_who_voted(sites, url: str, expected: str):
     village, period = url.split("/")
 
-    assert said in "".join(page(sites, village, f"election/{period}/").texts("section")).replace(" ", "")
+    assert expected in "".join(page(sites, village, f"election/{period}/").texts("section")).replace(" ", "")
 
 
 def test_an_election_leaves_out_columns_that_nobody_counted(sites):
@@ -218,15 +218,15 @@ def test_an_election_leaves_out_columns_that_nobody_counted(sites):
 
 def test_headings_never_skip_a_level(sites):
     for site in sites.values():
-        for each in site.pages:
+        for page in site.pages:
             levels = [
                 int(tag[1])
-                for tag, _attributes in Parsed(each.content).tags
+                for tag, _attributes in Parsed(page.content).tags
                 if tag[0] == "h" and tag[1:].isdigit()
             ]
-            assert levels[0] == 1, each.url
-            assert levels.count(1) == 1, each.url
-            assert all(after <= before + 1 for before, after in pairwise(levels)), each.url
+            assert levels[0] == 1, page.url
+            assert levels.count(1) == 1, page.url
+            assert all(after <= before + 1 for before, after in pairwise(levels)), page.url
 
 
 def test_the_plan_stands_beside_the_outcome(sites):

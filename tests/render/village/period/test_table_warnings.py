@@ -17,18 +17,18 @@ from tests.support.pages.parsing import Parsed
     ],
 )
 def test_a_warning_that_needs_an_explanation_is_shown_on_its_page(sites, village: str, url: str, note: str):
-    found = Parsed(page_at(sites[village], url).content)
+    page = Parsed(page_at(sites[village], url).content)
 
     assert "需要说明的 1 处" in page_at(sites[village], url).content
-    assert any(note in text for text in found.texts("li"))
+    assert any(note in text for text in page.texts("li"))
 
 
 def test_every_planned_remark_of_a_law_stands_on_a_page(books, sites):
     for name, book in books.items():
         for resource in book.checked_village.package.resources:
-            told = [f for f in resource.findings if f.code in ("row-overdue", "required-when")]
+            warnings = [f for f in resource.findings if f.code in ("row-overdue", "required-when")]
             content = page_at(sites[name], f"{resource.item.name}/{resource.stem}/").content
-            assert ("需要说明的" in content) == bool(told)
+            assert ("需要说明的" in content) == bool(warnings)
 
 
 def test_a_clerk_sees_what_to_write_and_a_reader_is_not(sites):

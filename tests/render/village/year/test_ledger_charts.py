@@ -45,9 +45,12 @@ def test_income_and_spending_share_one_scale(books):
 
 
 def test_one_month_makes_no_chart(books):
-    one = ledgers(books["qingshi"])[:1]
+    first_month = ledgers(books["qingshi"])[:1]
 
-    assert (balance_line(one, PERIOD_END, NONE_EMPTY), recent_flows(books["qingshi"], one, ())) == (
+    assert (
+        balance_line(first_month, PERIOD_END, NONE_EMPTY),
+        recent_flows(books["qingshi"], first_month, ()),
+    ) == (
         None,
         None,
     )

@@ -62,7 +62,7 @@ def test_an_owner_that_no_file_states_has_the_name_that_its_rows_show(county: Sm
     county.put("finance/2026-01.csv", "日期,摘要,类别,收入,支出,结余\n2026-01-01,上月结转,上月结转,,,9000\n")
     county.put("finance/2026-01--groups.csv", HEAD + GROUPS)
     village = county.book()
-    [unstated] = [one for one in village.items["finance"] if not one.slug]
+    [unstated] = [ledger for ledger in village.items["finance"] if not ledger.slug]
 
     [owner] = month_books(village, unstated).village
 
@@ -296,6 +296,6 @@ def test_the_home_page_links_to_the_choice_that_shows_its_figure(
 
     link = home_money(village, "finance").groups
 
-    choices = {one.anchor: one for one in month_books(village, village.items["finance"][0]).choices}
+    choices = {choice.anchor: choice for choice in month_books(village, village.items["finance"][0]).choices}
     assert link.url.endswith(f"#{anchor}")
     assert choices[anchor].lines[-1].value == balance

@@ -55,7 +55,7 @@ def test_a_draft_outlasts_another_of_its_day_and_both_can_be_kept(desk: Desk):
     form = {"version": clash.field("version"), "paths": clash.field("paths")}
     clerk.post(f"{work_of(water)}/keep-both", form)
     assert hand_in(clerk, water).status == 302
-    assert [one.state for one in clerk.context.office.submissions()] == ["waiting", "waiting"]
+    assert [submission.state for submission in clerk.context.office.submissions()] == ["waiting", "waiting"]
 
 
 def test_a_second_notice_of_today_is_no_correction_of_the_first(desk: Desk):
@@ -86,5 +86,5 @@ def test_a_returned_table_outlasts_another_of_its_day_and_both_can_be_kept(count
     form = {"version": clash.field("version"), "paths": clash.field("paths")}
     clerk.post(f"{work_of(page)}/keep-both", form)
     hand_in(clerk, page)
-    stems = {Path(one.paths[0]).stem for one in clerk.context.office.waiting()}
+    stems = {Path(submission.paths[0]).stem for submission in clerk.context.office.waiting()}
     assert stems == {"2026-10-09", "2026-10-09--2"}
