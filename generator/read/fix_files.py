@@ -38,11 +38,10 @@ def canonical_files(config: CountyConfig, below: Sequence[str] = ()) -> Iterator
     reader = PackageReader(config)
     for village in walk_county(config).villages:
         listing = list_files(village, config)
-        files = [
-            file
-            for file in (*listing.files, listing.publications)
-            if file and (not below or any(f"{file.display_path}/".startswith(f"{path}/") for path in below))
-        ]
+        files = [file for file in (*listing.files, listing.publications) if file]
+        if below:
+            prefixes = tuple(f"{path}/" for path in below)
+            files = [file for file in files if f"{file.display_path}/".startswith(prefixes)]
         if not files:
             continue
         package = reader.read_package(village, listing)

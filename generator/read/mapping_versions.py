@@ -132,11 +132,9 @@ def as_published(subject: RecordPath, path: str, line: float = inf) -> RecordPat
 def _read_with(subject: RecordPath, mappings: Sequence[ColumnMapping]) -> RecordPath:
     """Return ``subject`` with ``mappings``, and with their currency in place of today's."""
     is_affected = mappings or subject.schema.currency
-    if (
-        is_affected
-        and subject.config
-        and (item := subject.config.catalogue.governing(subject.name, subject.period))
-    ):
-        item = mapped_item(item, mappings)
-        subject = replace(subject, item=item, schema=item.schema)
+    if is_affected and subject.config:
+        item = subject.config.catalogue.governing(subject.name, subject.period)
+        if item:
+            item = mapped_item(item, mappings)
+            subject = replace(subject, item=item, schema=item.schema)
     return replace(subject, mappings=mappings)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, cast
 
@@ -67,7 +68,8 @@ class PackageReader:
     """
 
     def __init__(self, config: CountyConfig, *, reads_tables: bool = True) -> None:
-        self._config, self._reads_tables = config, reads_tables
+        self._config = config
+        self._reads_tables = reads_tables
         self._shown = ShownFiles(config.root / LOG)
         self._register = TableReader(config.catalogue.register.schema)
         self._readers: dict[int, tuple[TableReader, dict[str, TableReader]]] = {}
@@ -121,35 +123,28 @@ class PackageReader:
         resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
         resources = [self._with_meaning(record, listing) for record in resources]
         resources = [self._with_questions(record, resources, mapping_errors) for record in resources]
-        publications, wrong, register = self._read_register(listing)
-        findings.extend(wrong)
-        # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest table
-        # comes last.
-        resources.sort(
-            key=lambda r: (
-                r.item.name,
-                r.period.end if r.item.also_covers else r.period.start,
-                r.period,
-                r.slug,
-            )
-        )
-        path = listing.publications.display_path if listing.publications else ""
-        apart = tuple(told_apart(with_books(self.with_stored_books(resources))))
+        publications, register_findings, register = self._read_register(listing)
+        findings += register_findings
+        resources.sort(key=_display_order)
+        with_book_names = tuple(told_apart(with_books(self.with_stored_books(resources))))
         parties = tuple(map(_party_file, listing.parties))
         marks = b""
         for file in (file for file in listing.bank if not file.is_private):
             marks = self._supporting_content(file, findings)
             findings += mark_findings(marks, file.display_path)
         bank = {file.name: _content(file) for file in listing.bank if file.is_private}
-        links = self._supporting_content(listing.links, findings) if listing.links else b""
-        findings += link_findings(links, listing.links.display_path) if listing.links else ()
+        links = b""
+        if listing.links:
+            links = self._supporting_content(listing.links, findings)
+            findings += link_findings(links, listing.links.display_path)
         words = self._read_words(listing.words, findings) if listing.words else ()
+        skipped = self._skipped(listing, resources) if findings and self._reads_tables else ()
         return Package(
             village=village,
-            resources=apart,
+            resources=with_book_names,
             publications=publications,
             findings=tuple(findings),
-            publications_path=path,
+            publications_path=listing.publications.display_path if listing.publications else "",
             register=register,
             parties=parties,
             marks=marks,
@@ -157,7 +152,7 @@ class PackageReader:
             links=links,
             shown=self._shown,
             words=words,
-            skipped=self._skipped(listing, resources) if findings and self._reads_tables else (),
+            skipped=skipped,
         )
 
     def with_stored_books(self, resources: list[Resource]) -> list[Resource]:
@@ -286,9 +281,10 @@ class PackageReader:
         """
         for index, resource in enumerate(resources):
             has_earlier_units = resource.table.has_scale_word and self._may_have_earlier_units(resource)
-            if not (resource.is_held_back or has_earlier_units) or not (
-                resource.commitment or resource in self._shown
-            ):
+            if not resource.is_held_back and not has_earlier_units:
+                continue
+            was_published = resource.commitment or resource in self._shown
+            if not was_published:
                 continue
             file = next(file for file in files if file.display_path == resource.path)
             content = _content(file)
@@ -309,13 +305,14 @@ class PackageReader:
             as_published = read_as_shown(content, resource.path, reader, resource.village)
             if as_published is None and has_earlier_units:
                 as_published = read_csv(content, resource.path, reader, resource.village)
+            if as_published is None:
+                continue
+            table, findings = as_published
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
-            if as_published and (
-                resource.commitment is None
-                or (resource.salt and resource.commitment.binds(as_published[0], resource.salt))
-            ):
-                resources[index] = replace(resource, table=as_published[0], findings=tuple(as_published[1]))
+            commitment = resource.commitment
+            if commitment is None or (resource.salt and commitment.binds(table, resource.salt)):
+                resources[index] = replace(resource, table=table, findings=tuple(findings))
         return resources
 
     def _may_have_earlier_units(self, resource: Resource) -> bool:
@@ -373,8 +370,10 @@ class PackageReader:
             return content
         if file.is_private:
             salt = read_salt(content, file.display_path)
+            if isinstance(salt, Finding):
+                return salt
             # The salt of a deleted list is ignored; expiry removes both files.
-            return salt if isinstance(salt, Finding) else resource and replace(resource, salt=salt)
+            return None if resource is None else replace(resource, salt=salt)
         commitment = read_commitment(content, file.display_path, file.parse_yaml)
         if isinstance(commitment, Finding):
             return commitment
@@ -433,8 +432,8 @@ class PackageReader:
             return Finding.of("schema-not-valid", place, item=title, period=period.title)
         if file.mappings:
             item = mapped_item(item, file.mappings)
-        wrong = next(_path_findings(item, village, period, file, suffix), None)
-        return wrong or Resource(
+        path_error = next(_path_findings(item, village, period, file, suffix), None)
+        return path_error or Resource(
             village=village,
             item=item,
             period=period,
@@ -452,7 +451,7 @@ class PackageReader:
         content = file.read()
         if isinstance(content, Finding):
             # The file exists but is unreadable, so treat the record as held back rather than missing.
-            table, parts, findings = self._unreadable_result(item, content)
+            table, parts, findings = Table.empty(item.schema), {}, [content]
             content = b""
         else:
             table, parts, findings = self._read_tables(village, item, content, file)
@@ -483,12 +482,6 @@ class PackageReader:
         table, findings = read_csv(content, file.display_path, reader, village)
         return replace(resource, table=table, findings=tuple(findings))
 
-    @staticmethod
-    def _unreadable_result(
-        item: DisclosureItem, finding: Finding
-    ) -> tuple[Table, dict[str, Table], list[Finding]]:
-        return Table.empty(item.schema), {}, [finding]
-
     def _read_tables(
         self, village: Village, item: DisclosureItem, content: bytes, file: SourceFile
     ) -> tuple[Table, dict[str, Table], list[Finding]]:
@@ -504,7 +497,7 @@ class PackageReader:
             from generator.read.tables.misnamed_files import income_statement_finding
 
             if statement := income_statement_finding(file, village, self._config):
-                return self._unreadable_result(item, statement)
+                return Table.empty(item.schema), {}, [statement]
         return table, {}, findings
 
     def _table_reader(self, item: DisclosureItem, file: SourceFile) -> TableReader:
@@ -530,6 +523,13 @@ class PackageReader:
             }
             readers = self._readers[id(item)] = (head, parts)
         return readers
+
+
+def _display_order(resource: Resource) -> tuple[str, date, Period, str]:
+    # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest comes last.
+    period = resource.period
+    day = period.end if resource.item.also_covers else period.start
+    return resource.item.name, day, period, resource.slug
 
 
 def _has_own_words(resource: Resource) -> bool:

@@ -146,7 +146,8 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
     if item is not None and item.is_ledger:
         item = _village_ledger(item, _village_in(folders), config)
     schema = item.schema if item is not None else _NO_SCHEMA
-    county = config if item and not (item.is_private or item.is_document) else None
+    may_be_mapped = item is not None and not item.is_private and not item.is_document
+    county = config if may_be_mapped else None
     record_path = RecordPath(
         path, _village_in(folders), item_folder if item else "", file_stem, item, schema, config=county
     )

@@ -45,9 +45,11 @@ def receipts_of(table: Table) -> dict[int, tuple[Receipt, ...]]:
 def named_receipts(resource: Resource, lines: Sequence[Publication], digests: Iterable[str]) -> list[str]:
     """Return, sorted, the ``digests`` that a table or its ``lines`` in publications.csv refer to."""
     named = {receipt.sha256 for receipts in receipts_of(resource.table).values() for receipt in receipts}
-    return sorted(
-        digest for digest in digests if digest in named or any(digest in line.receipts for line in lines)
-    )
+    return sorted(digest for digest in digests if digest in named or _is_in_register(digest, lines))
+
+
+def _is_in_register(digest: str, lines: Sequence[Publication]) -> bool:
+    return any(digest in line.receipts for line in lines)
 
 
 def check_receipts(
@@ -59,7 +61,7 @@ def check_receipts(
     """
     stored: dict[str, Stored] = {}
 
-    def wrong(receipts: tuple[Receipt, ...], place: Place) -> Iterator[Finding]:
+    def receipt_findings(receipts: tuple[Receipt, ...], place: Place) -> Iterator[Finding]:
         for receipt in receipts:
             if receipt.sha256 not in stored:
                 stored[receipt.sha256] = ask(receipt.sha256)
@@ -71,23 +73,19 @@ def check_receipts(
     register = config.catalogue.register.schema
     resources = []
     for resource in package.resources:
-        findings = [
-            finding
-            for index, receipts in receipts_of(resource.table).items()
-            for finding in wrong(
-                receipts,
-                Place(resource.path, resource.table.lines[index], resource.table.schema.name_of(ROLE)),
-            )
-        ]
+        table = resource.table
+        findings: list[Finding] = []
+        for index, receipts in receipts_of(table).items():
+            place = Place(resource.path, table.lines[index], table.schema.name_of(ROLE))
+            findings += receipt_findings(receipts, place)
         resources.append(
             replace(resource, findings=(*resource.findings, *findings)) if findings else resource
         )
-    register_findings = [
-        finding
-        for line in package.publications
-        if line.receipts and not why_receipts_refused(line, config)
-        for finding in wrong(receipts_in(line.receipts), place_of_receipts(package, line, register))
-    ]
+    register_findings: list[Finding] = []
+    for line in package.publications:
+        if line.receipts and not why_receipts_refused(line, config):
+            place = place_of_receipts(package, line, register)
+            register_findings += receipt_findings(receipts_in(line.receipts), place)
     if not stored:
         return package, {}
     all_findings = (*package.findings, *register_findings)
@@ -98,11 +96,9 @@ def why_receipts_refused(line: Publication, config: CountyConfig) -> str:
     """Return why a row of publications.csv may have no receipts, or "" if it may."""
     if config.catalogue.versions[line.item][-1].is_private:
         return _("this item lists people's names, and names in an image cannot be masked")
-    return (
-        _("this period is registered as “nothing this period”")
-        if line.kind == RegisterKind.NOTHING_TO_REPORT
-        else ""
-    )
+    if line.kind == RegisterKind.NOTHING_TO_REPORT:
+        return _("this period is registered as “nothing this period”")
+    return ""
 
 
 def place_of_receipts(package: Package, line: Publication, schema: TableSchema) -> Place:

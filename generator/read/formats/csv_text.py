@@ -94,13 +94,13 @@ def cells_under_headings(rows: Sequence[Sequence[str]], position: int | None = N
     headings = rows[position] if position >= 0 else ()
     for number, row in enumerate(rows):
         names = () if number <= position else headings
-        pieces = tuple(
-            Piece(cell, number + 1, (names[column] or None) if column < len(names) else None)
-            for column, cell in enumerate(row)
-            if cell
-        )
+        pieces = []
+        for column, cell in enumerate(row):
+            if cell:
+                heading = names[column] if column < len(names) else ""
+                pieces.append(Piece(cell, number + 1, heading or None))
         if pieces:
-            yield PieceRow(pieces)
+            yield PieceRow(tuple(pieces))
 
 
 def heading_row(rows: Sequence[Sequence[str]]) -> int:

@@ -24,7 +24,7 @@ _PARTY = "对方|对手|对手方|交易对方|交易对手|交易对手方|收�
 _OTHER = f"{_PARTY}|收付款人|收付款方|收/付款人|收/付款方"
 _FLAG = "借贷|借/贷|收支|收/支|收付|收/付|收入/支出 |标志|标识|标记|方向|类型|状态"
 # Name, role and headings. A heading takes one of the choices between bars from each group, in this order.
-# Of two columns in one role the earlier counts.
+# If a statement has two columns with one role, the one that is listed first here is used.
 _COLUMNS = (
     ("记账日期", "date", "记账|入账|账务|会计 日|日期"),
     ("日期", "date", "|交易|发生|业务 日|日期 |时间|/时间|及时间|和时间"),
@@ -67,7 +67,7 @@ _YUAN = ("yuan", "cny", "rmb", "¥")
 
 
 class StatementVocabulary(Vocabulary):
-    """Knows a heading also by its parts: with a translation, a unit or a side beside its words."""
+    """A vocabulary that also recognises a heading with a translation, a unit or a side added to it."""
 
     def field_called(self, label: str) -> Field | None:
         """Return the column that a heading of one row means, or None."""
@@ -118,9 +118,8 @@ def _spelt(groups: str) -> list[str]:
 
 @cache
 def _schema() -> TableSchema:
-    return TableSchema(
-        tuple(
-            Field(name, "string", {}, role, aliases=tuple(x for groups in headings for x in _spelt(groups)))
-            for name, role, *headings in _COLUMNS
-        )
-    )
+    fields = []
+    for name, role, *headings in _COLUMNS:
+        aliases = tuple(alias for groups in headings for alias in _spelt(groups))
+        fields.append(Field(name, "string", {}, role, aliases=aliases))
+    return TableSchema(tuple(fields))

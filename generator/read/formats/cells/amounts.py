@@ -64,7 +64,9 @@ def read_amount(text: str) -> Amount | None:
     number = Decimal(match["whole"].replace(",", "") + (match["fraction"] or ""))
     number *= _UNITS[match["unit"]]
     has_unit = match["unit"] or "元" in match[0] or "块" in match[0]
-    return Amount(-number if signs and signs != ["+"] else number, f"{match['unit']}元" if has_unit else "")
+    if signs and signs != ["+"]:
+        number = -number
+    return Amount(number, f"{match['unit']}元" if has_unit else "")
 
 
 def _with_exponent(normalised: str) -> Amount | None:

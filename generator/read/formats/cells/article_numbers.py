@@ -150,7 +150,9 @@ def entry_labels(texts: Sequence[str]) -> list[Label | None]:
     styles = {style_of(text) for text in texts}
     if len(texts) > 1 and len(styles) == 1 and all(styles):
         return labels
-    return [
-        label if label and label.style == NAMED and label.is_set_apart and label.rest else None
-        for label in labels
-    ]
+    return [label if _names_an_article(label) else None for label in labels]
+
+
+def _names_an_article(label: Label | None) -> bool:
+    """Return whether a label such as 第一条 is separated from a text that follows it."""
+    return label is not None and label.style == NAMED and label.is_set_apart and bool(label.rest)

@@ -72,20 +72,21 @@ class CellProblem:
 
 @dataclass(frozen=True, slots=True)
 class ParseOptions:
-    """How to read a sheet: its money factor, the year of its title, its date epoch and its spellings.
+    """The properties of a sheet that decide how its cells are parsed."""
 
-    ``first_day`` starts the period, if the title states it. ``suggested`` maps words within a clerk's own
-    categories to those of a closed list. ``keeps_plain`` leaves the plain numbers of a text file unchanged.
-    A file that ``has_semicolons`` may be from a country that writes 1.234,50.
-    """
-
+    # Converts the sheet's amounts to yuan.
     factor: Decimal = _ONE
+    # The year that the title states, and the first day of its period.
     year: int | None = None
     first_day: date | None = None
     counts_from_1904: bool = False
+    # Whether the plain numbers of a text file are left unchanged.
     keeps_plain: bool = False
+    # The standard word for another spelling, by column name and spelling.
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
+    # Maps words within a clerk's own categories to the categories of a closed list.
     suggested: Mapping[str, str] = field(default_factory=dict)
+    # A file with semicolons may be from a country that writes 1.234,50.
     has_semicolons: bool = False
     last_day: date | None = None
 
@@ -164,8 +165,10 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
     if is_money(column) and not has_unit:
         scale = options.factor if factor is None else factor
     # Without a unit beside it, the displayed number must equal the stored number.
-    if cell.stored and (not number or (not has_unit and number * scale != cell.stored)):
-        return CellProblem("sheet-shown-otherwise", cell.text)
+    if cell.stored:
+        differs = not has_unit and number * scale != cell.stored
+        if differs or not number:
+            return CellProblem("sheet-shown-otherwise", cell.text)
     if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
     result = written(number * scale, column)
@@ -296,9 +299,9 @@ def _read_boolean(cell: Cell, column: Field, options: ParseOptions, factor: Deci
 def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
     text = cell.text if options.keeps_plain else tidy(cell.text)
     if normalise_label(text) in _TOTALS:
-        text = normalise_label(text)  # 合 计 is spread only to look well
+        text = normalise_label(text)  # the spaces in 合 计 (total) are only for alignment
     if column.role in ("person", "group"):
-        text = _SPACE_BETWEEN_HAN.sub("", text)  # so is 王 五
+        text = _SPACE_BETWEEN_HAN.sub("", text)  # clerks pad a short name, as in 王 五
     if column.names_books:
         return _read_book(text, column, options)
     if "enum" in column.constraints:
@@ -359,7 +362,8 @@ def _read_enum(text: str, column: Field, options: ParseOptions) -> Answer:
     if column.role == "category":
         # 慰问费 is not an allowed category, but can mean only one.
         categories = {word for part, word in options.suggested.items() if part in words}
-        # 工资 does not say whose, and 工资福利 is no welfare: the cell stays empty, and the summary decides.
+        # A word such as 工资 (wages) fits several categories, and suggests "". The cell then stays empty, and
+        # the row's description decides.
         if "" in categories or len(categories) == 1:
             return min(categories)
     if column.role == "entity":

@@ -20,13 +20,14 @@ def fields_meant(text: str, schema: TableSchema) -> list[Field]:
     """Return the fields of which ``text`` is a name; else those with the longest name among fillers."""
     word = folded(text)
     name, _bracket, unit = word.removesuffix(")").rpartition("(")
-    matches = [
-        (extra, field)
-        for field in schema.fields
-        for form in ((name, word) if unit in (folded(field.unit), *COUNTERS.get(field.unit, ())) else (word,))
-        for core, extra in cores(form, field.fillers).items()
-        if core in _folded(keys_of(field, schema))
-    ]
+    matches = []
+    for field in schema.fields:
+        ends_in_unit = unit in (folded(field.unit), *COUNTERS.get(field.unit, ()))
+        forms = (name, word) if ends_in_unit else (word,)
+        for form in forms:
+            for core, extra in cores(form, field.fillers).items():
+                if core in _folded(keys_of(field, schema)):
+                    matches.append((extra, field))
     fewest = min((extra for extra, _field in matches), default=0)
     return list({field.name: field for extra, field in matches if extra == fewest}.values())
 

@@ -33,7 +33,9 @@ def counted_units(heading: str) -> set[str]:
     units.update(unit for unit in in_brackets if unit in MEASURES or unit in _AREA_UNITS)
     has_area_unit = not units.isdisjoint(_AREA_UNITS)
     for word, unit in _COUNTING_WORDS.items():
-        if any(part.endswith(word) for part in parts) and not (word == _AREA and has_area_unit):
+        if word == _AREA and has_area_unit:
+            continue
+        if any(part.endswith(word) for part in parts):
             units.add(unit)
     if len(units) > 1:
         # 个 (items) counts anything, as in 月数(个).

@@ -15,7 +15,7 @@ OF_SPLIT_TABLES = lazy_regex(
     r"|sheet|book|page|[村居]?民?委员?会|名单|花?名册|清[册单]|明细|发放|的|(?:金额)?单位|[百千万亿]*元"
     rf"|(?<![^\W_])[一二三四五六七八九十]+(?![^\W_])|(?<![a-z])[a-z](?![a-z])|[0-9]+"
 )
-# What says nothing against one table, but may tell two versions of it apart.
+# Words that fit any table, although they may distinguish two versions of it.
 OF_ANY_TABLE = lazy_regex(
     r"(?i)已?(?:公[开示布告]|[归存]档|上报|打印)[版稿栏]?|最终版?|[定终]稿|电子版|副本|备份|copy|[盖公]章|关于"
     r"|[和及与]|(?<!截)至"

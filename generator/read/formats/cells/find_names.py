@@ -115,16 +115,14 @@ _PERSON_WORD_WEIGHT = 4
 
 
 def find_names(text: str, fact_spans: Sequence[Span] = ()) -> list[Span]:
-    """Return the names in a normalised text; 张某 and 张** are masked already, and are none.
+    """Return the names in a normalised text; 张某 and 张** are already masked, and are skipped.
 
     ``fact_spans`` are the spans of sensitive keywords: a name is likelier beside one, and never overlaps it.
     """
     starts = {start for start, _end in fact_spans}
     ends = {end for _start, end in fact_spans}
     weighed = sorted(_candidates(text, starts, ends), key=lambda pair: (-pair[0], pair[1][0] - pair[1][1]))
-    accepted: list[Span] = [
-        _trim_dotted_name(text, m.span(), starts, ends) for m in _DOTTED_NAME.finditer(text)
-    ]
+    accepted = [_trim_dotted_name(text, match.span(), starts, ends) for match in _DOTTED_NAME.finditer(text)]
     used = {index for start, end in (*accepted, *fact_spans) for index in range(start, end)}
     for _weight, (start, end) in weighed:
         if used.isdisjoint(range(start, end)) and _evidence(text, (start, end), starts, ends):
@@ -146,7 +144,7 @@ def may_be_name(text: str) -> bool:
         return False
     if given_name.startswith("某"):
         return True
-    # 方向 may be a name, but in 迟到 (late) a seldom surname only begins a word.
+    # 方向 may be a name, but in 迟到 (late) a rare surname only begins a word.
     is_word = is_common_word(text) and surname not in _CLEAR_SURNAMES | _AMBIGUOUS_SURNAMES
     if (surname in _SURNAMES or len(surname) > 1) and not is_word:
         return _NON_NAME_CHARS.isdisjoint(given_name)
@@ -154,7 +152,7 @@ def may_be_name(text: str) -> bool:
 
 
 def doubtful_among(text: str, names: Sequence[Span], fact_spans: Sequence[Span]) -> frozenset[Span]:
-    """Return the ``names`` that are ordinary words too, and nowhere in the text stand as only names do."""
+    """Return the ``names`` that are also ordinary words, unless the text clearly uses them as names."""
     starts = {start for start, _end in fact_spans}
     ends = {end for _start, end in fact_spans}
     sure = {text[slice(*span)] for span in names if _evidence(text, span, starts, ends) > 1}
@@ -172,12 +170,15 @@ def _evidence(text: str, span: Span, starts: Container[int], ends: Container[int
     # In 补助金和……, 金 ends the word before it.
     is_ending = surname == "金" and text[start + 1] in _JOINING_CHARS and _is_han(before)
     word_ends = {start, start + (is_ending or is_common_word(before + surname))}
-    for at in range(start, end):
+    for index in range(start, end):
         # 林家 is a family, and 林家和 a name.
-        is_word = is_common_word(text[at : at + 2]) and (
-            at > start or text[at + 1] != "家" or is_seldom_surname
-        )
-        word_ends |= {at + (text[at] in _JOINING_CHARS), at + 2 * is_word} if at in word_ends else set()
+        may_be_word = index > start or text[index + 1] != "家" or is_seldom_surname
+        is_word = may_be_word and is_common_word(text[index : index + 2])
+        if index in word_ends:
+            if text[index] in _JOINING_CHARS:
+                word_ends.add(index + 1)
+            if is_word:
+                word_ends.add(index + 2)
     if max(word_ends) < end and not (is_seldom_surname and start + 2 in word_ends):
         return 2
     left = _left_weight(text, start, ends)
@@ -241,27 +242,31 @@ def _candidates(text: str, starts: Container[int], ends: Container[int]) -> Iter
             gap = len(text[first : first + 2]) - len(text[first : first + 2].lstrip(" "))
             for end in range(first + gap + 1, min(first + max(gap + 1, 2), len(text)) + 1):
                 name_weight = _name_weight(text[start:first], text[first + gap : end])
-                if (
-                    name_weight is None
-                    or (weight := name_weight + _right_weight(text, end, starts))
-                    < _MIN_WEIGHT - _PERSON_WORD_WEIGHT
-                ):
+                if name_weight is None:
                     continue
-                if (weight := weight + _left_weight(text, start, ends)) >= _MIN_WEIGHT:
+                weight = name_weight + _right_weight(text, end, starts)
+                # Skip the search of the left context if even the best context could not reach the minimum.
+                if weight < _MIN_WEIGHT - _PERSON_WORD_WEIGHT:
+                    continue
+                weight += _left_weight(text, start, ends)
+                if weight >= _MIN_WEIGHT:
                     yield weight, (start, end)
 
 
 def _name_weight(surname: str, given_name: str) -> int | None:
-    """Return how much the characters alone look like a name; None where they are none."""
-    weight = (
-        4 if len(surname) > 1 or surname in _CLEAR_SURNAMES else 3 if surname in _AMBIGUOUS_SURNAMES else 1
-    )
+    """Return how much the characters alone look like a name; None if they cannot be one."""
+    if len(surname) > 1 or surname in _CLEAR_SURNAMES:
+        weight = 4
+    elif surname in _AMBIGUOUS_SURNAMES:
+        weight = 3
+    else:
+        weight = 1
     weight += surname in _SURNAME_ONLY_CHARS
     is_wordlike = weight == 1
-    if len(given_name) == 2 and (
-        given_name in _ONE_OF_SEVERAL or (given_name[0] in "*某" and given_name[1] in _GIVEN_NAME_CHARS)
-    ):
-        return weight + 2
+    if len(given_name) == 2:
+        is_half_masked = given_name[0] in "*某" and given_name[1] in _GIVEN_NAME_CHARS
+        if is_half_masked or given_name in _ONE_OF_SEVERAL:
+            return weight + 2
     if not _NON_NAME_CHARS.isdisjoint(given_name) or not all(map(_is_han, given_name)):
         return None
     if given_name == "家" or _GOODS.fullmatch(surname + given_name):
@@ -269,7 +274,10 @@ def _name_weight(surname: str, given_name: str) -> int | None:
     known = sum(char in _GIVEN_NAME_CHARS or _is_rare(char) for char in given_name)
     weight += (-1, 1)[known] if len(given_name) == 1 else (-2, 0, 3)[known]
     if is_common_word(surname[-1] + given_name[0]):
-        weight -= 4 if len(given_name) == 1 else 1 if known == 2 else 3
+        if len(given_name) == 1:
+            weight -= 4
+        else:
+            weight -= 1 if known == 2 else 3
     elif len(given_name) == 2 and (known < 2 or is_wordlike) and is_common_word(given_name):
         weight -= 1 if surname in _CLEAR_SURNAMES else 2
     return weight
@@ -285,7 +293,9 @@ def _left_weight(text: str, start: int, ends: Container[int]) -> int:
         # 低保金, 救助金: this 金 ends the keyword and is not a surname.
         if text[start] == "金" and start in ends:
             return -3
-        return 2 if not is_in_word else -1 if text[start] in _WORDLIKE_SURNAMES else 1
+        if not is_in_word:
+            return 2
+        return -1 if text[start] in _WORDLIKE_SURNAMES else 1
     return -3 if is_in_word else 0
 
 

@@ -34,7 +34,8 @@ class WorkbookTooLargeError(Exception):
 
     def __init__(self, sheet: str, limit: int) -> None:
         super().__init__(sheet)
-        self.sheet, self.limit = sheet, limit
+        self.sheet = sheet
+        self.limit = limit
 
 
 class Kind(StrEnum):
@@ -53,19 +54,22 @@ class Kind(StrEnum):
 # takes four times as long.
 @dataclass(slots=True, unsafe_hash=True)
 class Cell:
-    """One cell: ``text`` as a clerk would read it; a number is exact at 15 significant digits.
+    """One cell of a sheet.
 
-    A number that its format shows as something else, such as 30.0万元, is a text: ``exact`` is that text with
-    all its digits, ``stored`` the number behind it. A zero that is not shown is blank and has its number.
-    ``is_rounded`` means that the format leaves digits out, or the year of a date.
+    A number that its format shows as something else, such as 30.0万元, is of the kind TEXT. A zero that is
+    not shown is BLANK, and keeps its ``number``.
     """
 
     kind: Kind
+    # What a clerk sees in the cell.
     text: str = ""
+    # Exact to 15 significant digits.
     number: Decimal | None = None
     day: date | None = None
+    # For a number that is shown as a text: that text with all its digits, and the number behind it.
     exact: str = ""
     stored: Decimal | None = None
+    # Whether the format leaves out digits, or the year of a date.
     is_rounded: bool = False
     # Stored, because the table reader asks this of every cell about twenty times.
     is_blank: bool = field(init=False, compare=False, repr=False)
@@ -103,13 +107,7 @@ class SeenCell(NamedTuple):
 class Grid:
     """One sheet. ``rows[i][j]`` is row i+1, column j+1; all rows are equally long.
 
-    ``struck`` cells are struck out, ``unseen`` cells are white on white, and in the ranges ``struck_by_rule``
-    a conditional format may strike cells out. ``noted_rows`` have a note in any sheet of the workbook.
-    ``added`` are missing columns appended on the right, with their allowed words; ``beyond`` are texts typed
-    into such columns. ``seen`` cells were read by OCR and not retyped since. ``widths`` holds the real length
-    of each row of a text file, and is empty for a workbook. ``formulas`` are in A1 notation without "=";
-    in an .xls their text is "". ``red`` cells are shown in red, by their font or their number format.
-    ``typed`` cells were edited by the clerk, ``indented`` cells have a style that moves their text right.
+    A cell's position is its row and its column, both counted from 0.
     """
 
     name: str
@@ -120,18 +118,31 @@ class Grid:
     is_hidden: bool = False
     is_filtered: bool = False
     counts_from_1904: bool = False
+    # The rows that have a note in any sheet of the workbook.
     noted_rows: frozenset[int] = frozenset()
+    # The real length of each row of a text file; empty for a workbook.
     widths: tuple[int, ...] = ()
+    # Cells that are struck out.
     struck: frozenset[tuple[int, int]] = frozenset()
+    # Cells that are white on white.
     unseen: frozenset[tuple[int, int]] = frozenset()
+    # The ranges in which a conditional format may strike cells out.
     struck_by_rule: tuple[str, ...] = ()
+    # Missing columns that were appended on the right, with their allowed words.
     added: Mapping[int, tuple[str, ...]] = field(default_factory=dict)
+    # The texts that were typed into the added columns.
     beyond: Mapping[tuple[int, int], str] = field(default_factory=dict)
+    # Cells that were read by OCR, and have not been retyped since.
     seen: Mapping[tuple[int, int], SeenCell] = field(default_factory=dict)
+    # In A1 notation, without "=". In an .xls, the text of every formula is "".
     formulas: Mapping[tuple[int, int], str] = field(default_factory=dict)
+    # Cells that their font or their number format shows in red.
     red: frozenset[tuple[int, int]] = frozenset()
+    # Cells that the clerk edited.
     typed: frozenset[tuple[int, int]] = frozenset()
+    # Cells whose style moves their text to the right.
     indented: frozenset[tuple[int, int]] = frozenset()
+    # The character between the cells of a text file.
     separator: str = ""
 
     @property
@@ -223,7 +234,7 @@ class Workbook(NamedTuple):
 
 
 def text_cell(text: str) -> Cell:
-    """Return the cell that holds ``text``; spaces alone are nothing."""
+    """Return the cell that holds ``text``; a text of only spaces gives a blank cell."""
     return Cell(Kind.TEXT, without_look_alikes(text)) if text.strip() else BLANK
 
 
@@ -237,7 +248,7 @@ def number_cell(value: float | int) -> Cell:
 
 
 def formatted_cell(cell: Cell, code: str) -> Cell:
-    """Return a cell as the format ``code`` shows what it holds."""
+    """Return a cell as it is displayed with the number format ``code``."""
     if cell.kind is Kind.TEXT:
         text = shown_text(cell.text, code)
         return cell if text.strip() in ("", cell.text.strip()) else replace(cell, text=text)

@@ -129,7 +129,7 @@ class Vocabulary:
 
     @cached_property
     def _any_key(self) -> re.Pattern[str]:
-        """Match what every compound holds. Each cell is tried as a heading, and most hold none."""
+        """Match any field's name or alias. This prefilter rules out most cells that are tried as headings."""
         keys = (
             key
             for schema_field in self.schema.fields
@@ -161,7 +161,7 @@ class Vocabulary:
 
     @cached_property
     def serial_field(self) -> Field | None:
-        """Return the column of running numbers: alone in the key, unique, of digits alone."""
+        """Return the column of serial numbers, which is the whole primary key and has only digits."""
         for column in self.schema.fields:
             is_key = self.schema.primary_key == (column.name,)
             if is_key and _DIGIT_COUNT_PATTERN.fullmatch(str(column.constraints.get("pattern", ""))):
@@ -174,13 +174,10 @@ class Vocabulary:
         if named_field is not None or not upper:
             return named_field
         # 上年 over 金额 is another amount than the one that is asked for.
-        named_field = (
-            self.field_called(lower)
-            if lower and not _OTHER_PERIOD_OR_PLAN.search(normalise_label(upper))
-            else None
-        )
-        if named_field is not None:
-            return named_field
+        if lower and not _OTHER_PERIOD_OR_PLAN.search(normalise_label(upper)):
+            named_field = self.field_called(lower)
+            if named_field is not None:
+                return named_field
         if normalise_label(lower) in _AMOUNT:
             return self.field_called(upper)
         named_field = self.field_called(upper) if without_brackets(lower)[0] in _TOTALS else None
@@ -193,7 +190,7 @@ class Vocabulary:
         return days if len(days) > 1 and words not in self._confirmed else []
 
     def answer(self, heading: str) -> str | None:
-        """Return what the clerk said that a heading is: a column's name, "" for none, None if nothing."""
+        """Return the column that the clerk chose for a heading; "" to drop it, None without an answer."""
         return self._confirmed.get(normalise_label(heading))
 
     def is_left_out(self, upper: str, lower: str) -> bool:
@@ -284,16 +281,14 @@ class Vocabulary:
 
     def _field_spelt(self, label: str) -> Field | None:
         """Return the column that a heading means by the schema's names, aliases and glossary, or None."""
-        if ("借" in label or "贷" in label) and (side := self.side_in_brackets(label)):
-            return side
+        if "借" in label or "贷" in label:
+            side = self.side_in_brackets(label)
+            if side:
+                return side
         whole = folded(plain_heading(self.in_chinese(label)))
         stripped, notes = without_brackets(whole)
         known_field = self._names.get(stripped)
-        # 收入（借方）: what appears in the brackets is another name of the same column.
-        if (notes and self.names_party(label)) or not all(
-            _NEUTRAL.fullmatch(note) or (known_field and self._names.get(note) is known_field)
-            for note in notes
-        ):
+        if notes and (self.names_party(label) or not self._can_ignore(notes, known_field)):
             stripped = whole
         named_field = self._names.get(whole) or self._names.get(stripped) or self._ledger_field(stripped)
         if named_field is None and stripped.upper() in SERIAL:
@@ -303,9 +298,19 @@ class Vocabulary:
         for words in (stripped, whole):
             if len(meant := fields_meant(words, self.schema)) == 1:
                 return meant[0]
-        headed = (candidate for candidate in self.schema.fields if stripped.endswith(candidate.heads))
-        harmless = (candidate for candidate in headed if not personal_heading(whole, of_persons=True))
-        return next((candidate for candidate in harmless if not _OTHER_THING.search(whole)), None)
+        headed = next((column for column in self.schema.fields if stripped.endswith(column.heads)), None)
+        if headed is None or personal_heading(whole, of_persons=True) or _OTHER_THING.search(whole):
+            return None
+        return headed
+
+    def _can_ignore(self, notes: Iterable[str], column: Field | None) -> bool:
+        """Return whether each note in a heading's brackets is neutral, or names ``column`` again."""
+        for note in notes:
+            # In 收入（借方）, the note is another name of the same column.
+            is_alias = column is not None and self._names.get(note) is column
+            if not is_alias and not _NEUTRAL.fullmatch(note):
+                return False
+        return True
 
     def _ledger_field(self, words: str) -> Field | None:
         """Return the column of a ledger that a heading made of usual words means, or None."""
@@ -324,7 +329,7 @@ class Vocabulary:
         if _OTHER_PERIOD_OR_PLAN.search(normalise_label(label)) or self.names_party(label):
             return None
         words = without_brackets(label)[0]
-        # 月租金 is no 年租金; 本年租金 is.
+        # 月租金 (monthly rent) must not match 年租金 (annual rent), but 本年租金 (this year's rent) may.
         spans = {word for word in "年季月日" if word in words.removeprefix("本年").removeprefix("本季")}
         matches = [
             (len(name), column)

@@ -21,7 +21,7 @@ _YEAR = r"(?<!\d)((?:19|20)\d\d)"
 _PART = r"(\d\d?)(?!\d|组(?!织))"
 _GAP = "[-—–._, ]+"
 _FIRST = rf"(?<!\d)(?<!\d[-—–._ ]){_PART}"
-# In this order, each on what those before it have left.
+# These replacements are applied in order, each to the result of the one before.
 _SPELLINGS = (
     (rf"(?<![a-z\d])([1-4])(?:{_GAP})?([qh])(?![a-z])", r" \2\1 "),
     (rf"(?<![a-z])q(?:{_GAP})?(\d)(?!\d)", r"第\1季度"),
@@ -47,7 +47,7 @@ def period_in_name(stem: str) -> Period | None:
     if len(times.fitting) != 1 or times.year is None:
         return None
     period = times.fitting[0]
-    # What could not be read must not widen the period: 2026-13 is no year, and 2026-02-30 no month.
+    # What could not be read must not widen the period: 2026-13 is not a year, nor 2026-02-30 a month.
     if not dates.spans and not dates.parts and re.search(_PART_OF_YEAR, words):
         return None
     days = {int(day) for day in re.findall(r"月(\d+)[日号]", words)}

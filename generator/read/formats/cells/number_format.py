@@ -62,6 +62,10 @@ class _Section(NamedTuple):
     def has_digits(self) -> bool:
         return any(kind in ("digit", "general") for kind, _text in self.tokens)
 
+    @property
+    def is_for_text(self) -> bool:
+        return any(kind == "text" for kind, _text in self.tokens)
+
 
 def shown_number(number: Decimal, code: str) -> ShownNumber:
     """Return how a cell with the format ``code`` shows ``number``."""
@@ -70,8 +74,9 @@ def shown_number(number: Decimal, code: str) -> ShownNumber:
     if section is None:
         return ShownNumber("", f"{number:f}", "")
     shown = _apply_section(abs(number), section)
-    if number < 0 and (is_signed or (section.is_red and not shown.before.strip())):
-        # Red ink stands for a minus, as it does in account books.
+    # Red ink stands for a minus, as it does in account books.
+    is_only_red = section.is_red and not shown.before.strip()
+    if number < 0 and (is_signed or is_only_red):
         return ShownNumber(f"-{shown.before}", shown.digits, shown.after, shown.scale)
     return shown
 
@@ -121,7 +126,7 @@ def shown_text(text: str, code: str) -> str:
     """Return how a cell with the format ``code`` shows a text."""
     sections = _sections(code)
     last = sections[-1]
-    if len(sections) < 4 and not any(kind == "text" for kind, _text in last.tokens):
+    if len(sections) < 4 and not last.is_for_text:
         return text
     return "".join(text if kind == "text" else word for kind, word in last.tokens)
 
@@ -139,16 +144,14 @@ def plain_places(code: str) -> int | None:
 
     Returns None for a format that may add a unit or leading zeros, or show only part of the number.
     """
-    sections = [s for s in _sections(code)[:2] if not any(kind == "text" for kind, _text in s.tokens)]
+    sections = [section for section in _sections(code)[:2] if not section.is_for_text]
     if not sections:
         return _EXACT_PLACES
     signs = ("", "-") if len(sections) > 1 else ("",)
     place_counts = [_plain_places(section, sign) for section, sign in zip(sections, signs, strict=True)]
-    return (
-        min((count for count in place_counts if count is not None), default=None)
-        if None not in place_counts
-        else None
-    )
+    if None in place_counts:
+        return None
+    return min(count for count in place_counts if count is not None)
 
 
 def _plain_places(section: _Section, sign: str) -> int | None:
@@ -203,11 +206,12 @@ def _section(tokens: Sequence[tuple[str, str]], brackets: Sequence[str]) -> _Sec
     words = " ".join(brackets)
     condition = _CONDITION.search(words)
     numerals = _NUMERALS.search(words)
+    is_red = "red" in words.lower() or "红色" in words
     return _Section(
-        tuple(tokens),
-        (condition[1], Decimal(condition[2])) if condition else None,
-        "red" in words.lower() or "红色" in words,
-        numerals[1] if numerals else "",
+        tokens=tuple(tokens),
+        condition=(condition[1], Decimal(condition[2])) if condition else None,
+        is_red=is_red,
+        numerals=numerals[1] if numerals else "",
     )
 
 
@@ -218,7 +222,7 @@ def _section_for(number: Decimal, sections: Sequence[_Section]) -> tuple[_Sectio
             if section.condition is None or holds_condition(number, *section.condition):
                 return section, True
         return None, False
-    number_sections = [s for s in sections[:3] if not any(kind == "text" for kind, _text in s.tokens)]
+    number_sections = [section for section in sections[:3] if not section.is_for_text]
     if not number_sections:
         return None, False
     if number < 0 and len(number_sections) > 1:

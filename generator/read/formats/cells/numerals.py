@@ -65,7 +65,7 @@ def _group(digits: str, kind: str) -> str:
 def read_sum(text: str) -> Decimal | None:
     """Return the sum in 元 that ``text`` writes out, or None when it is not one.
 
-    A 零 left out is no mistake, digits or units out of order are.
+    A missing 零 (zero) is accepted, but digits or units in the wrong order are not.
     """
     text = _PREFIX.sub("", text).strip(" ）)").translate(_VARIANTS).removesuffix("整")
     is_negative = text.startswith("负")

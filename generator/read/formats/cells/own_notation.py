@@ -101,7 +101,9 @@ def date_like(model_text: str, model: str, day: str) -> str:
     runs = _DIGITS.findall(model_text)
     if old.day not in map(int, runs):
         return day
-    is_padded = all(len(run) > 1 for run in runs) and (model_text == model or min(old.month, old.day) < 10)
+    # 2026/10/12 does not show whether a single digit would get a leading zero.
+    shows_padding = model_text == model or min(old.month, old.day) < 10
+    is_padded = shows_padding and all(len(run) > 1 for run in runs)
     replacements = []
     for run in runs:
         part = next((part for part in parts if part[0] == int(run)), None)

@@ -236,7 +236,9 @@ def names_a_scheme(label: str) -> bool:
 
 def side_by_verb(label: str) -> str:
     """Return "income" for 收承包费, "expense" for 付电费, else ""."""
-    return "income" if _INCOME_VERB.match(label) else "expense" if _EXPENSE_VERB.match(label) else ""
+    if _INCOME_VERB.match(label):
+        return "income"
+    return "expense" if _EXPENSE_VERB.match(label) else ""
 
 
 def speaks_of_all(label: str) -> bool:

@@ -71,7 +71,7 @@ def written_time(text: str) -> str:
 
 
 def as_quoted(words: str) -> str:
-    """Return words of a sheet as a message sets them off."""
+    """Return words from a sheet in the quotation marks that messages use."""
     return f"「{words}」"
 
 
@@ -178,7 +178,8 @@ def times_of(mentions: Sequence[DateMentions], kind: str | None, year: int | Non
     if year is not None:
         spans += [_bounds(f"{year}{part}") for mention in mentions for part in mention.parts]
     fitting, wider = _fitting_and_wider(spans, kind)
-    if not fitting and (kind == "year" or (kind is None and not spans)):
+    may_be_year = kind == "year" or (kind is None and not spans)
+    if not fitting and may_be_year:
         fitting = [Period.parse(str(named)) for named in named_years]
     elif not fitting and kind is not None and not wider:
         wider = [_bounds(str(named)) for named in named_years]

@@ -80,7 +80,10 @@ def split_measure(text: str) -> tuple[str, str]:
 def split_rate(text: str) -> tuple[str, str]:
     """Return a normalised rate's figure and what it is per, or "": 300元 and 亩 of 300元/亩 or 每亩300元."""
     match = _RATE.fullmatch(text)
-    return (match[2], match[1] or match[3]) if match and (match[1] or match[3]) else (text, "")
+    if match is None:
+        return text, ""
+    per = match[1] or match[3]
+    return (match[2], per) if per else (text, "")
 
 
 def measure_in(text: str) -> str:
@@ -90,7 +93,7 @@ def measure_in(text: str) -> str:
 
 @lru_cache(maxsize=256)  # asked for every column of every record
 def money_factor(unit: str) -> Decimal | None:
-    """Return how many 元 a money unit is, or None for what is no money unit."""
+    """Return how many 元 a money unit is, or None if it is not a unit of money."""
     words = normalise_label(unit)
     match = _MONEY.fullmatch("万元" if words == "万" else words)
     factor = _FACTORS.get(match[1]) if match else None

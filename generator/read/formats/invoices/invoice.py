@@ -67,31 +67,34 @@ class Invoice(NamedTuple):
 
 
 def joined(readings: Sequence[Invoice]) -> Invoice:
-    """Return what readings of one invoice agree on; of differing numbers the first stands."""
+    """Return what readings of one invoice agree on; if their numbers differ, the first is used."""
     if any(reading.total is not None and reading.net is not None for reading in readings):
         # Some issuers put the net amount into the code.
         nets = {reading.net for reading in readings} - {None}
-        readings = [
-            reading._replace(total=None) if reading.net is None and reading.total in nets else reading
-            for reading in readings
-        ]
+        readings = [_without_net_as_total(reading, nets) for reading in readings]
     agreed: dict[str, Any] = {}
     doubts = {name for reading in readings for name in reading.doubts}
     for name in FIELDS:
         values = {getattr(reading, name) for reading in readings} - {None, ""}
-        if (
-            name in ("buyer", "seller")
-            and values
-            and all(reading in max(values, key=len) for reading in values)
-        ):
-            values = {max(values, key=len)}  # a long name is printed on two lines
+        if name in ("buyer", "seller") and values:
+            # A long name is printed on two lines, so one reading may have only a part of it.
+            longest = max(values, key=len)
+            if all(party in longest for party in values):
+                values = {longest}
         if len(values) > 1:
             doubts.add(name)
         elif values and name not in doubts:
             agreed[name] = values.pop()
     agreed["number"] = readings[0].number
-    is_red = any(reading.is_red or (reading.total or reading.net or 0) < 0 for reading in readings)
+    amounts = (reading.total or reading.net or 0 for reading in readings)
+    is_red = min(amounts) < 0 or any(reading.is_red for reading in readings)
     return Invoice(**agreed, doubts=tuple(name for name in FIELDS if name in doubts), is_red=is_red)
+
+
+def _without_net_as_total(reading: Invoice, nets: set[Decimal | None]) -> Invoice:
+    if reading.net is None and reading.total in nets:
+        return reading._replace(total=None)
+    return reading
 
 
 def by_number(readings: Iterable[Invoice]) -> tuple[Invoice, ...]:

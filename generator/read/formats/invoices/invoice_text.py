@@ -101,13 +101,17 @@ def as_seen(texts: Iterable[PlacedText]) -> str:
         end = None
         last = dict[str, PlacedText]()
         for run in sorted(row, key=lambda run: run.left):
-            # Text is made bold by drawing it again, a little to the side. No shift is no such copy: a
-            # PDF's reader gives all characters of one phrase the place of the first.
+            # Text is made bold by drawing it again, a little to the side. A run at exactly the same
+            # position is not such a copy: a PDF reader gives all characters of a phrase one position.
             twin = last.get(run.text, run)
             if twin != run and run.left - twin.left < run.size / 5:
                 continue
             last[run.text] = run
-            parts += ["\n" if end is None else "\t" if run.left - end > run.size else "", run.text]
+            if end is None:
+                parts.append("\n")
+            elif run.left - end > run.size:
+                parts.append("\t")
+            parts.append(run.text)
             end = run.left + run.size * sum(0.5 if char.isascii() else 1 for char in run.text)
     return unicodedata.normalize("NFKC", "".join(parts))
 
@@ -121,13 +125,15 @@ def _printed(page: str) -> Sequence[Invoice]:
 
     serial = after(r"发票号码:?([0-9]{20}|[0-9]{8})(?![0-9])")
     code = after(r"发票代码:?([0-9]{12}|[0-9]{10})")
-    number = serial if len(serial) == 20 else f"{code}-{serial}" if code and serial else ""
-    # A list of invoices, or a form that quotes one, is none.
-    if (
-        not number
-        or "开票日期" not in packed
-        or len(set(re.findall(r"^.*?发票号码:?([0-9]+)", packed, re.MULTILINE))) > 1
-    ):
+    if len(serial) == 20:
+        number = serial
+    elif code and serial:
+        number = f"{code}-{serial}"
+    else:
+        return ()
+    # A list of invoices, or a form that quotes an invoice's number, is not an invoice.
+    printed_numbers = set(re.findall(r"^.*?发票号码:?([0-9]+)", packed, re.MULTILINE))
+    if "开票日期" not in packed or len(printed_numbers) > 1:
         return ()
     names = [name_in(_AFTER_NAME.sub("", name)) for name in _NAME.findall(page)]
     buyer, seller = names[:2] if len(names) > 1 else ("", "")

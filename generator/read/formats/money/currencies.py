@@ -95,7 +95,7 @@ def currency_code(sign: str) -> str:
 
 def are_currencies(texts: Collection[str]) -> bool:
     """Return whether there are any ``texts``, and each is only a currency's sign, code or name."""
-    return bool(texts) and all(text and _is_currency(text) for text in texts)
+    return bool(texts) and all(texts) and all(map(_is_currency, texts))
 
 
 def is_foreign_currency(unit: str) -> bool:

@@ -134,7 +134,10 @@ def _is_figure_a_unit(before: str, factor: Decimal, after: str, lead: str) -> bo
         is_announced = _is_bare(before) or ":" in before
     else:
         is_announced = lead == "preposition" and bool(_ALL_AMOUNTS.find(before) or _LEAD.is_all_of(before))
-    if not is_announced or (factor < _ROUND_FIGURE and not (is_money and lead == "label")):
+    if not is_announced:
+        return None
+    is_labelled_money = is_money and lead == "label"
+    if factor < _ROUND_FIGURE and not is_labelled_money:
         return None
     if _is_bare(after):
         return lead == "label" or _is_bare(before)
@@ -150,12 +153,14 @@ def _is_word_a_unit(before: str, words: str, after: str, lead: str, *, is_title:
         is_rare = not is_short or (is_title and words.lower() != "k") or bool(YUAN.find(before + after))
         return False if is_alone and is_rare else None
     has_yuan = bool(YUAN.find_at_start(after.strip().removeprefix("of")))
-    if is_alone or (is_last and (lead == "label" or (is_title and (has_yuan or not is_short)))):
+    is_distinctive = has_yuan or not is_short
+    is_announced = lead == "label" or (is_title and is_distinctive)
+    if is_alone or (is_last and is_announced):
         return True
     is_about_all = bool(_ALL_AMOUNTS.find(before)) or (is_title and lead != "words_only")
     if is_last and not is_short and (has_yuan or _SIDE.find(before)):
         return False
-    return False if is_about_all and (has_yuan or not is_short) else None
+    return False if is_about_all and is_distinctive else None
 
 
 def _continues_figure(before: str, after: str) -> bool:
@@ -199,14 +204,17 @@ def _currency_in(clause: str, *, is_title: bool, is_changed: bool) -> str:
         is_alone = _is_bare(_SCALE.removed_from(before)) and _is_bare(_SCALE.removed_from(after))
         # A code that is not in the vocabulary may be a word or an abbreviation, such as ALL or TOP.
         is_code = currency.isalpha() and not CURRENCY.find(currency)
-        if is_code and (_is_bare(currency) or not (is_alone or _lead_in(before))):
+        if is_code and _is_bare(currency):
+            continue
+        if is_code and not is_alone and not _lead_in(before):
             continue
         is_scaled = is_alone and any(_scales_in(clause, is_title=True))
         is_explained = _EXCHANGE.find(clause) and not (_ALL_AMOUNTS.find(before) and _is_bare(before))
         if is_explained or (_figure_beside(before, after) and not is_scaled):
             continue
         is_about_side = _SIDE.find(before) and _is_bare(after)
-        if is_about_all or ((is_alone or is_title or is_about_side) and not is_changed):
+        is_prominent = is_alone or is_title or is_about_side
+        if is_about_all or (is_prominent and not is_changed):
             return currency
     return ""
 

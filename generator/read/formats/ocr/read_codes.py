@@ -31,22 +31,23 @@ def read_codes(picture: Image.Image, slant: float) -> tuple[Code, ...]:
     for grey, degrees, scale, formats in _attempts(picture, math.degrees(slant)):
         wanted = zxingcpp.BarcodeFormats(formats)
         for barcode in zxingcpp.read_barcodes(grey, wanted, try_invert=not degrees, return_errors=True):
-            at = barcode.position
+            outline = barcode.position
             is_linear = barcode.symbology not in _TWO_DIMENSIONAL
-            points = (at.top_left, at.top_right, at.bottom_right, at.bottom_left)
+            points = (outline.top_left, outline.top_right, outline.bottom_right, outline.bottom_left)
             positions = [(point.x, point.y) for point in points]
             # Ruled lines and print often look like a broken barcode, seldom like a QR code's three corners.
             if not barcode.valid and not (barcode.format == _FORMAT.QRCode and _is_square(positions)):
                 continue
-            widened = _widened(
-                _whole_bars(grey, positions)
-                if is_linear or barcode.symbology == _FORMAT.PDF417
-                else positions
+            if is_linear or barcode.symbology == _FORMAT.PDF417:
+                positions = _whole_bars(grey, positions)
+            corners = tuple(
+                _in_original(corner, grey, picture, degrees, scale) for corner in _widened(positions)
             )
-            corners = tuple(_in_original(key, grey, picture, degrees, scale) for key in widened)
             code = Code(_text(barcode) if barcode.valid else "", corners, is_linear)
             known = [other for other in codes if _is_same_place(other, code)]
-            if not known or (code.text and all(other.text != code.text for other in known)):
+            has_new_text = code.text and all(other.text != code.text for other in known)
+            if not known or has_new_text:
+                # The new code replaces any unread code at the same position.
                 codes = [*(other for other in codes if other.text or other not in known), code]
     return tuple(codes)
 
@@ -71,7 +72,7 @@ def read_drawn_codes(shapes: Sequence[Shape], page: Box) -> tuple[Code, ...]:
         )
         for area, outline in areas:
             points = [((x - page.left) * scale, (page.bottom - y) * scale) for x, y in outline]
-            if all(abs(at) < 4 * _ENLARGED_SIDE for point in points for at in point):
+            if all(abs(coordinate) < 4 * _ENLARGED_SIDE for point in points for coordinate in point):
                 draw.polygon(points, fill=0 if shape.is_dark and area * areas[0][0] >= 0 else 255)
     return read_codes(picture.convert("RGB"), 0)
 

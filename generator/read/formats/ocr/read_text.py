@@ -149,13 +149,17 @@ class TextReader:
         box = line.box
         readings = [(0, line)]
         is_doubtful = box.width > _OBLONG * box.height and min(line.sure, default=0) < _CERTAIN
-        for turn in (1, 3) if box.height > _OBLONG * box.width else (2,) if is_doubtful else ():
+        turns: tuple[int, ...] = ()
+        if box.height > _OBLONG * box.width:
+            turns = (1, 3)
+        elif is_doubtful:
+            turns = (2,)
+        for turn in turns:
             crop = _turned(straight.crop((box.left, box.top, box.right, box.bottom)), turn)
             (read,) = self._read_boxes(crop, [Box(0, 0, *crop.size)])
             place = box.turned(straight.size, turn)
-            readings.append(
-                (turn, replace(read, box=place, centres=tuple(place.left + at for at in read.centres)))
-            )
+            centres = tuple(place.left + centre for centre in read.centres)
+            readings.append((turn, replace(read, box=place, centres=centres)))
         return max(readings, key=lambda reading: _weight(reading[1]))
 
     def _spaced_lines(self, text: PictureText, picture: Image.Image) -> Iterator[tuple[int, TextLine]]:
@@ -237,7 +241,9 @@ class TextReader:
         best = steps.argmax(axis=1)
         chosen = np.flatnonzero((best != 0) & np.concatenate(([True], best[1:] != best[:-1])))
         text = "".join(self._letters[index] for index in best[chosen])
-        return text, [float(at + 0.5) * step for at in chosen], [float(steps[at, best[at]]) for at in chosen]
+        centres = [float(index + 0.5) * step for index in chosen]
+        confidences = [float(steps[index, best[index]]) for index in chosen]
+        return text, centres, confidences
 
 
 def without_red(picture: Image.Image) -> Image.Image:

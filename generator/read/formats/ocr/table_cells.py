@@ -95,11 +95,11 @@ def _separating_borders(borders: Sequence[float], rows: Sequence[Sequence[TextLi
         separated_rows = []
         for number, row in enumerate(rows):
             middles = [sum(_span(line)) / 2 for line in row]
-            if any(left < at < border for at in middles) and any(border < at < right for at in middles):
+            has_text_before = any(left < middle < border for middle in middles)
+            if has_text_before and any(border < middle < right for middle in middles):
                 separated_rows.append(number)
-        if len(separated_rows) < _MIN_SEPARATED_ROWS and not (
-            separated_rows and separated_rows[0] < _HEADING_ROWS
-        ):
+        separates_heading = separated_rows and separated_rows[0] < _HEADING_ROWS
+        if len(separated_rows) < _MIN_SEPARATED_ROWS and not separates_heading:
             separating.remove(border)
     return separating
 
@@ -143,18 +143,12 @@ def _split_at_borders(line: TextLine, borders: Sequence[float]) -> list[tuple[in
     """Return a line's character ranges between the borders; a border inside a word is ignored."""
     cuts = [0]
     for border in borders:
-        at = sum(centre < border for centre in line.centres)
-        if 0 < at < len(line.centres) and line.centres[at] - line.centres[at - 1] > line.box.height * 0.9:
-            cuts.append(at)
+        cut = sum(centre < border for centre in line.centres)
+        if 0 < cut < len(line.centres) and line.centres[cut] - line.centres[cut - 1] > line.box.height * 0.9:
+            cuts.append(cut)
     return list(pairwise([*dict.fromkeys(cuts), len(line.centres)]))
 
 
 def _joined(parts: Sequence[ReadCell]) -> ReadCell:
-    boxes = [part.box for part in parts]
-    box = Box(
-        min(box.left for box in boxes),
-        min(box.top for box in boxes),
-        max(box.right for box in boxes),
-        max(box.bottom for box in boxes),
-    )
+    box = Box.around([part.box for part in parts])
     return ReadCell("".join(part.text for part in parts), min(part.sureness for part in parts), box)

@@ -10,20 +10,20 @@ from generator.core.values.text_layout import NO_LAYOUT, Layout
 
 
 class Paragraph(NamedTuple):
-    """One paragraph. Where Word numbers it (``is_numbered``, at ``level``), its text begins with ``label``.
-
-    A row of a table that is read as a line of text has its ``cells``. A line ``is_heading`` where it is
-    centred or has a heading's style, and ``is_section`` where markup says that a section begins with it.
-    A line of a text file ``follows_soft_break`` if it may continue the paragraph of the line above.
-    """
+    """One paragraph of a document, or one line of a text file."""
 
     text: str
+    # If Word numbers the paragraph, its text begins with ``label``, and ``level`` is its depth in the list.
     is_numbered: bool = False
     label: str = ""
     level: int = 0
+    # The cells of a table's row that is read as a line of text.
     cells: tuple[str, ...] = ()
+    # Whether the line is centred, or has a heading's style.
     is_heading: bool = False
+    # Whether markup says that a section begins with this line.
     is_section: bool = False
+    # Whether this line of a text file may continue the paragraph of the line above.
     follows_soft_break: bool = False
     layout: Layout = NO_LAYOUT
 

@@ -173,7 +173,8 @@ class _WordReader:
         style_name = setting_of(run, "rPr/rStyle")
         colours = (
             setting_of(run, "rPr/color"),
-            *(self._styles.setting(s, "rPr/color") for s in (style_name, style)),
+            self._styles.setting(style_name, "rPr/color"),
+            self._styles.setting(style, "rPr/color"),
         )
         if not _WHITE.fullmatch(next(filter(None, colours), "")) or run.find("t") is None:
             return ""
@@ -254,7 +255,11 @@ class _WordReader:
         if any(map(any, rows)):
             yield DocumentTable(
                 tuple((*row, *[""] * (width - len(row))) for row in rows),
-                merges=tuple((a, b, c, d) for a, b, c, d in merges if (a, b) != (c, d)),
+                merges=tuple(
+                    (top, left, bottom, right)
+                    for top, left, bottom, right in merges
+                    if (top, left) != (bottom, right)
+                ),
             )
         yield from buffer.behind
 
@@ -328,10 +333,11 @@ class WordStyles:
 
     def setting(self, name: str | None, path: str) -> str | None:
         """Return a property of a style, or of the nearest style that it is based on."""
-        return next(
-            (setting_value for s in self._chain(name) if (setting_value := setting_of(s, path)) is not None),
-            None,
-        )
+        for style in self._chain(name):
+            setting = setting_of(style, path)
+            if setting is not None:
+                return setting
+        return None
 
     def fills(self, name: str | None) -> Iterator[Element]:
         """Yield every shading of a style and of those that it is based on."""

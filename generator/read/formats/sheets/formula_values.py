@@ -40,7 +40,7 @@ _ZERO = Decimal(0)
 
 
 class FormulaError(Exception):
-    """A formula is none that can be computed here, or has no result for its cells."""
+    """A formula is not supported here, or has no result for the values of its cells."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,20 +159,20 @@ def value_of(term: Term, lookup: Lookup) -> CellValue:
 
 def _applied(name: str, values: Sequence[CellValue]) -> CellValue:
     match values:
-        case [one] if name == "":
-            return one
-        case [one] if name == "N":
-            return one if isinstance(one, Decimal) else _ZERO
-        case [one] if name == "ABS":
-            return abs(_number(one))
-        case [one, other] if name in _ARITHMETIC:
-            return Decimal(_ARITHMETIC[name](_number(one), _number(other)))
-        case [one, other] if name in _ROUNDINGS:
-            return _number(one).quantize(Decimal(1).scaleb(-int(_number(other))), _ROUNDINGS[name])
-        case [one, other] if name in ("=", "<>") and (isinstance(one, str) or isinstance(other, str)):
+        case [operand] if name == "":  # brackets without a function
+            return operand
+        case [operand] if name == "N":
+            return operand if isinstance(operand, Decimal) else _ZERO
+        case [operand] if name == "ABS":
+            return abs(_number(operand))
+        case [left, right] if name in _ARITHMETIC:
+            return Decimal(_ARITHMETIC[name](_number(left), _number(right)))
+        case [number, places] if name in _ROUNDINGS:
+            return _number(number).quantize(Decimal(1).scaleb(-int(_number(places))), _ROUNDINGS[name])
+        case [left, right] if name in ("=", "<>") and (isinstance(left, str) or isinstance(right, str)):
             return bool(_COMPARISONS[name](*("" if value is None else value for value in values)))
-        case [one, other] if name in _COMPARISONS:
-            return bool(_COMPARISONS[name](_number(one), _number(other)))
+        case [left, right] if name in _COMPARISONS:
+            return bool(_COMPARISONS[name](_number(left), _number(right)))
         case _ if name in ("AND", "OR"):
             return (all if name == "AND" else any)(map(_number, values))
     raise FormulaError
