@@ -451,7 +451,9 @@ class PackageReader:
         content = file.read()
         if isinstance(content, Finding):
             # The file exists but is unreadable, so treat the record as held back rather than missing.
-            table, parts, findings = Table.empty(item.schema), {}, [content]
+            table = Table.empty(item.schema)
+            parts: dict[str, Table] = {}
+            findings = [content]
             content = b""
         else:
             table, parts, findings = self._read_tables(village, item, content, file)

@@ -34,12 +34,13 @@ def named_cells(content: bytes, columns: Sequence[str]) -> list[tuple[int, list[
     if table is None:
         return None
     rows, head = table
-    places = list(map(known_headings(rows[head], columns).index, columns))
-    return [
-        (line, [row[at].strip() if at < len(row) else "" for at in places])
-        for line, row in enumerate(rows[head + 1 :], head + 2)
-        if any(map(str.strip, row))
-    ]
+    indexes = list(map(known_headings(rows[head], columns).index, columns))
+    filled_rows = []
+    for line, row in enumerate(rows[head + 1 :], head + 2):
+        if any(map(str.strip, row)):
+            cells = [row[index].strip() if index < len(row) else "" for index in indexes]
+            filled_rows.append((line, cells))
+    return filled_rows
 
 
 def language_of_file(content: bytes | None, column: str, county_language: str) -> str:

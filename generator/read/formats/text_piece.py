@@ -38,23 +38,25 @@ class ReadingLimits(NamedTuple):
 
 
 class Piece(NamedTuple):
-    """A text and its position: line and column, and in a workbook also cell and sheet.
-
-    ``starts`` holds the offset and the number of each further source line. ``is_raw`` marks bytes read
-    without knowing the format; a value found elsewhere in the file is not reported again from them.
-    ``is_prose`` marks a paragraph as it is read, which repeats other pieces in the same way.
-    ``beside`` are the keys and values of the other fields of a document's record.
-    """
+    """A text that was extracted from a file, with its position."""
 
     text: str
     line: int | None = None
+    # The heading or key above the text.
     column: str | None = None
+    # The cell and the sheet, in a workbook.
     cell: str | None = None
     sheet: str | None = None
+    # The part of the file, such as a comment or a member of a zip file.
     where: str | None = None
+    # The offset and the number of each further source line.
     starts: tuple[tuple[int, int], ...] = ()
+    # Raw bytes were read without knowing the format. A value in them is reported only if no other piece
+    # has it.
     is_raw: bool = False
+    # The keys and values of the other fields of a document's record.
     beside: tuple[tuple[str, str], ...] = ()
+    # A paragraph as a person reads it. Like raw bytes, it repeats other pieces.
     is_prose: bool = False
 
     def line_at(self, offset: int) -> int | None:
@@ -112,7 +114,9 @@ def _located(location: str, pieces: Iterable[Piece]) -> tuple[Piece, ...]:
 
 def joined(location: str, where: str | None) -> str:
     """Return the position ``where`` nested inside ``location``."""
-    return f"{location};{where}" if location and where else location or where or ""
+    if location and where:
+        return f"{location};{where}"
+    return location or where or ""
 
 
 def lines_of(text: str, where: str | None = None) -> Iterator[Piece]:

@@ -38,8 +38,10 @@ def is_unclear(entry: Mapping[str, str], list_key: str) -> bool:
     side = _side_of(list_key)
     if any(_side_of(text) not in (None, side) for text in (*entry, *entry.values())):
         return True
+    if side != _EXPENSE:
+        return False
     amounts = map(read_amount, entry.values())
-    return side == _EXPENSE and any(amount is not None and amount.number < 0 for amount in amounts)
+    return any(amount is not None and amount.number < 0 for amount in amounts)
 
 
 def _side_of(text: str) -> str | None:

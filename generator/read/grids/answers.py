@@ -46,40 +46,39 @@ class VillageNames(Protocol):
 
 @dataclass(frozen=True)
 class Answers:
-    """Context for reading a table, from the clerk's answers and the county's existing records.
+    """Context for reading a table, from the clerk's answers and the county's existing records."""
 
-    - ``is_record`` is set for a committed file, which has no answers. Nobody reviews how such a file was
-      read, so the reader guesses nothing and leaves valid cells unchanged.
-    - ``titles`` are the titles that apply to the table. ``names`` are the sheet, file and folder names.
-    - ``book_titles`` are the titles that may name the account of the rows, and ``owner_titles`` those that
-      may name their owner. ``village_name`` is not a part of such a name.
-    - ``layout_account`` is the account of a table that was split from a sheet of several accounts. It is ""
-      if the accounts were added up, and None if the layout says nothing.
-    - ``confirmed`` is the clerk's mapping of headings and values. ``just_mapped`` are the headings that
-      were mapped in this import.
-    - ``openings`` returns the balances that the table may start from.
-    - ``paid_totals`` are sums that the clerk took from outside the sheet, such as a payment order.
-    - ``has_earlier_units`` is set for a published file that keeps the unit in which it was first read.
-    """
-
+    # Whether the table is a committed file, which has no answers. Nobody reviews how such a file was read, so
+    # the reader guesses nothing and leaves valid cells unchanged.
     is_record: bool = True
     item: DisclosureItem | None = None
     village: Village | None = None
     directory: VillageNames | None = None
+    # The titles that apply to the table.
     titles: Sequence[str] = ()
+    # The names of the sheet, the file and its folders.
     names: Sequence[str] = ()
+    # The titles that may name the account of the rows, and those that may name their owner.
     book_titles: Sequence[str] = ()
     owner_titles: Sequence[str] = ()
+    # The village's name is not a part of the name of an account or an owner.
     village_name: str = ""
+    # The account of a table that was split from a sheet of several accounts. It is "" if the accounts were
+    # added up, and None if the layout says nothing.
     layout_account: str | None = None
+    # The clerk's mapping of headings and values.
     confirmed: ColumnMapping = field(default_factory=ColumnMapping)
+    # The headings that were mapped in this import.
     just_mapped: Collection[str] = ()
     spellings: Mapping[tuple[str, str], str] = field(default_factory=dict)
     suggested: Mapping[str, str] = field(default_factory=dict)
     rows: RowAnswers = field(default_factory=RowAnswers)
+    # Returns the balances that the table may start from.
     openings: Callable[[], Collection[Decimal]] = tuple
     closings: LastClosings = lambda _records: {}
+    # Sums that the clerk took from outside the sheet, such as from a payment order.
     paid_totals: Collection[Decimal] = ()
+    # Whether the table is a published file that keeps the unit in which it was first read.
     has_earlier_units: bool = False
 
     @cached_property

@@ -23,12 +23,12 @@ from generator.read.formats.cells.quoting import (
 from generator.read.formats.cells.row_words import Role
 
 HIDDEN = N_("(content not shown)")
-# The name of the sheet that lists the errors in an annotated copy of a workbook. Clerks import that copy
-# again, and this sheet must not be read as a table.
-# The sheet of a marked copy that lists its findings, by the language of the county.
+# The name of the sheet that lists the errors in an annotated copy of a workbook, by the county's language.
+# Clerks import that copy again, and this sheet must not be read as a table.
 TO_CORRECT = {"": "要改的地方", ENGLISH: "To fix"}
 
 
+# The codes of the findings that only report an automatic step.
 _BY_RULE = frozenset(
     f"sheet-{code}"
     for code in (
@@ -79,22 +79,21 @@ class SkippedKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class SkippedCells:
-    """A row or column that was not imported, and why. The skipped contents are never stored here.
-
-    - ``amounts`` are the amounts of a verified total, by column.
-    - ``bounds`` are the first and last column, from 0, if only part of the row was skipped.
-    - ``is_understood`` marks cells that were recognised and hold no data, such as a heading.
-    - ``role`` is set for a row with amounts, and ``kind`` for a title, a heading or a scheme column.
-    """
+    """A row or column that was not imported, and why. The skipped contents are never stored here."""
 
     sheet: str
     row: int | None
     column: str | None
     why: str
+    # The amounts of a verified total, by column.
     amounts: Mapping[str, str] = field(default_factory=dict)
+    # Whether the cells were recognised and hold no data, like a heading.
     is_understood: bool = False
+    # The first and last column, from 0, if only a part of the row was skipped.
     bounds: tuple[int, int] | None = None
+    # Set for a row with amounts.
     role: Role | None = None
+    # Set for a title, a heading or a scheme column.
     kind: SkippedKind | None = None
 
 

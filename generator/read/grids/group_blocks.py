@@ -90,7 +90,8 @@ def _later_starts(draft: BlockDraft, first: str) -> list[GroupStart]:
             is_summed = "页" not in word and not is_new
         elif _is_entry(draft, row):
             # A title may speak for all sections of a list, but a caption only for the rows above its total.
-            has_ended = (is_summed and (starts or row - 1 in draft.table.repeated)) or _restarts(draft, row)
+            is_after_section = is_summed and (starts or row - 1 in draft.table.repeated)
+            has_ended = is_after_section or _restarts(draft, row)
             if group and has_ended and not is_new:
                 group = ""
                 starts.append(GroupStart(row, group))

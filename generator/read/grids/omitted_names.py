@@ -38,19 +38,18 @@ def omitted_names(
     ``opening`` is the book's opening balance, if it states one. ``titled`` are the names that the titles
     suggest, and ``closings`` are the previous period's books with their closing balances.
     """
-    omitted = [at for at, name in enumerate(stated) if not name]
+    omitted = [index for index, name in enumerate(stated) if not name]
     fitting = fitting_books(stated, list(closings))
     if continued := _continued_book(fitting, opening, titled, closings):
-        return {at: FoundName(continued[at], Evidence.BALANCE) for at in omitted}
-
-    by_place = {}
-    for at in omitted:
-        earlier_names = {book[at] for book in fitting or closings}
-        if titled[at]:
-            by_place[at] = FoundName(titled[at], Evidence.TITLE)
+        return {index: FoundName(continued[index], Evidence.BALANCE) for index in omitted}
+    names = {}
+    for index in omitted:
+        earlier_names = {book[index] for book in fitting or closings}
+        if titled[index]:
+            names[index] = FoundName(titled[index], Evidence.TITLE)
         elif len(earlier_names) == 1:
-            by_place[at] = FoundName(earlier_names.pop(), Evidence.EARLIER_BOOKS)
-    return by_place
+            names[index] = FoundName(earlier_names.pop(), Evidence.EARLIER_BOOKS)
+    return names
 
 
 def fitting_books(stated: Book, books: Sequence[Book]) -> list[Book]:

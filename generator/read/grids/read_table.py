@@ -74,10 +74,24 @@ def read_table(
     labels = chinese_labels(grid, table, vocabulary)
     grid = grid.with_cells(labels)
     table = with_chinese_heading(table, vocabulary)
-    whole = (0, grid.width - 1, table.heading.labels)
+
+    def whole_table_draft(plan: ColumnPlan) -> BlockDraft:
+        return BlockDraft(
+            grid=grid,
+            table=table,
+            vocabulary=vocabulary,
+            reporter=reporter,
+            plan=plan,
+            answers=answers,
+            span=span,
+            first=0,
+            last=grid.width - 1,
+            labels=table.heading.labels,
+        )
+
     if is_statement := is_free_statement(grid, table, vocabulary):
         plan = ColumnPlan()
-        plan_statement(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole), adviser)
+        plan_statement(whole_table_draft(plan), adviser)
     else:
         plan = plan_columns(
             grid=grid,
@@ -89,7 +103,7 @@ def read_table(
             adviser=adviser,
         )
     if schema.name_of("person") and schema.name_of("group"):
-        mark_groups(BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *whole))
+        mark_groups(whole_table_draft(plan))
     constants = dict(adviser.constants(plan))
     book = sheet_book(plan, answers, reporter)
     constants |= {**book.by_titles, **book.by_layout}
@@ -99,11 +113,12 @@ def read_table(
     texts = [*money_texts(grid, table), *name_texts(answers.names)]
     unit = settle_unit(grid, neighbours, table, plan, reporter, texts, as_earlier=answers.has_earlier_units)
     foreign = other_currency(original, table, plan, texts, answers.confirmed.currency, reporter)
+    first_day, last_day = (time.period.start, time.period.end) if time.period else (None, None)
     options = ParseOptions(
         factor=unit.factor,
         year=time.year,
-        first_day=time.period.start if time.period else None,
-        last_day=time.period.end if time.period else None,
+        first_day=first_day,
+        last_day=last_day,
         counts_from_1904=grid.counts_from_1904,
         keeps_plain=answers.is_record or is_export(grid, table, schema),
         spellings=_replacements(answers, schema),

@@ -51,15 +51,19 @@ def ledger_sides(schema: TableSchema) -> tuple[str, str] | None:
 def added_up(schema: TableSchema) -> list[Field]:
     """Return the columns that it makes sense to add up, with the main amount first."""
     sides = ledger_sides(schema)
-    fields = [c for c in schema.fields if c.is_numeric and not digits_asked(c)]
-    fields = [c for c in fields if (c.name in sides if sides else not _NOT_ADDED.search(c.name))]
+    fields = [field for field in schema.fields if field.is_numeric and not digits_asked(field)]
+    if sides:
+        fields = [field for field in fields if field.name in sides]
+    else:
+        fields = [field for field in fields if not _NOT_ADDED.search(field.name)]
     return sorted(fields, key=lambda column: (column.role != "amount", column.unit != "元"))
 
 
 def money_names(schema: TableSchema) -> tuple[str, ...]:
     """Return the columns that must add up to confirm a total: those of money, else all summable ones."""
     fields = added_up(schema)
-    return tuple(c.name for c in [c for c in fields if c.unit == "元"] or fields)
+    in_yuan = [field for field in fields if field.unit == "元"]
+    return tuple(field.name for field in in_yuan or fields)
 
 
 def is_needed(field: Field, schema: TableSchema) -> bool:

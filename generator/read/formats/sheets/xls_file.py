@@ -57,7 +57,7 @@ _CALL = 0x21
 _CALL_VARIADIC = 0x22
 _OPERATORS = {3: "+", 4: "-", 5: "*", 6: "/", 9: "<", 10: "<=", 11: "=", 12: ">=", 13: ">", 14: "<>"}
 _UNARY_TEMPLATES = {_PLUS: "+{}", _MINUS: "-{}", _PERCENT: "{}%", _BRACKETS: "({})"}
-# Of a reference: its corners, whether they count from the formula's cell, and whether it names a sheet.
+# For each type of reference: its number of corners, whether it is relative, and whether it names a sheet.
 _REFERENCES = {
     0x24: (1, False, False),
     0x25: (2, False, False),
@@ -116,14 +116,10 @@ def _grid(workbook: Any, index: int) -> Grid:
                 continue
             style = workbook.xf_list[cell.xf_index]
             runs = sheet.rich_text_runlist_map.get((row, column), ())
-            if any(
-                workbook.font_list[font].struck_out for font in (style.font_index, *(f for _at, f in runs))
-            ):
+            font = workbook.font_list[style.font_index]
+            if font.struck_out or any(workbook.font_list[run_font].struck_out for _start, run_font in runs):
                 struck.add((row, column))
-            if (
-                workbook.font_list[style.font_index].colour_index in _WHITE
-                and not style.background.fill_pattern
-            ):
+            if font.colour_index in _WHITE and not style.background.fill_pattern:
                 white_on_white.add((row, column))
             if _is_red(cell, workbook):
                 red.add((row, column))
@@ -158,10 +154,10 @@ def _formulas(workbook: Any, index: int) -> dict[tuple[int, int], str]:
     sheet_names = {
         position: names[sheet] for position, sheet in enumerate(workbook._all_sheets_map) if sheet >= 0
     }
-    sheets = [
-        sheet_names.get(first, "") if source == workbook._supbook_locals_inx and first == last else ""
-        for source, first, last in workbook._externsheet_info
-    ]
+    sheets = []
+    for source, first, last in workbook._externsheet_info:
+        is_one_local_sheet = source == workbook._supbook_locals_inx and first == last
+        sheets.append(sheet_names.get(first, "") if is_one_local_sheet else "")
     return formula_texts(
         workbook.mem, workbook._sh_abs_posn[index], sheets if workbook.biff_version >= _EXCEL_97 else None
     )
@@ -225,7 +221,7 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
                 is_shared = cell_tokens[0] == _SHARED_FORMULA_TOKEN
                 formula = shared[struct.unpack_from("<2H", cell_tokens, 1)] if is_shared else cell_tokens
                 if len(formula) <= _MAX_FORMULA_BYTES:
-                    texts[position] = _text(formula, position, sheets or (), is_shared=is_shared)
+                    texts[position] = _text(formula, position, sheets, is_shared=is_shared)
             except (LookupError, ValueError, struct.error):
                 continue
     return texts
@@ -247,17 +243,17 @@ def _records(stream: bytes, position: int) -> Iterator[tuple[int, bytes]]:
 def _text(tokens: bytes, place: Position, sheets: Sequence[str], *, is_shared: bool) -> str:
     """Return a formula whose operators follow their operands; raises LookupError for an unknown token."""
     stack: list[str] = []
-    at = 0
-    while at < len(tokens):
+    offset = 0
+    while offset < len(tokens):
         # References and calls come in three classes, which mean the same here.
-        kind = tokens[at] if tokens[at] < 0x20 else tokens[at] & 0x1F | 0x20
-        rest = tokens[at + 1 :]
+        kind = tokens[offset] if tokens[offset] < 0x20 else tokens[offset] & 0x1F | 0x20
+        rest = tokens[offset + 1 :]
         if kind in _REFERENCES:
             text, size = _reference(kind, rest, place, sheets, is_shared=is_shared)
             stack.append(text)
         else:
             size = _apply(kind, rest, stack)
-        at += 1 + size
+        offset += 1 + size
     (formula,) = stack
     return formula
 

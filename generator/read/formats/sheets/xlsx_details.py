@@ -82,7 +82,7 @@ def read_structure(parts: Mapping[str, bytes]) -> WorkbookStructure:
                 raise UnpackError(DAMAGED)
             _SheetReader(sheet, styles, texts, size).read(unread.pop(listed.part))
         sheets.append(sheet)
-    # Calamine has its own way from a sheet to its part, so the limits hold for every part with cells.
+    # Calamine may find a sheet in another part than we do, so apply the limits to every part with cells.
     for name, content in unread.items():
         if b"sheetData" in content.replace(b"\0", b""):
             _SheetReader(SheetStructure(name), styles, texts, size).read(content)
@@ -163,7 +163,7 @@ class _SheetReader:
             raise UnpackError(DAMAGED)
 
     def _hide_columns(self, columns: range) -> None:
-        # Some programs state a column twice, and none a dozen times.
+        # Some programs hide a column twice, but only a damaged file does so a dozen times.
         self._hidden_columns += len(columns)
         if self._hidden_columns > 12 * MOST_COLUMNS:
             raise UnpackError(DAMAGED)

@@ -235,7 +235,8 @@ def _foreign_rows(
         balance = (
             _value_of(cells[account_columns["balance"]]) if account_columns.get("balance") in filled else None
         )
-        if not has_moved and (balance is None or (moving and balance == last_balance)):
+        repeats_balance = moving and balance == last_balance
+        if not has_moved and (balance is None or repeats_balance):
             foreign.add(row)
             continue
         if moving and not has_moved and not has_begun:

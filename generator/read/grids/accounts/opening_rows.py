@@ -140,7 +140,8 @@ def _accounts_by_balance(rows: list[_MoneyRow]) -> dict[int, str] | None:
         balances[fitting[0]] = stated
     # If only one account ever holds money, its balance cannot be told from the total of both.
     with_money = {owners[row.row] for row in rows if row.figures["balance"]}
-    return owners if len(with_money) > 1 and any(row.flow for row in rows[2:]) else None
+    has_entries = any(row.flow for row in rows[2:])
+    return owners if len(with_money) > 1 and has_entries else None
 
 
 def _with_added_balances(whole: AccountSheet, rows: list[_MoneyRow], columns: dict[str, int]) -> AccountSheet:

@@ -12,7 +12,7 @@ from generator.read.formats.cells.amounts import is_nothing, is_plain_decimal, r
 from generator.read.formats.cells.grid import Cell, Grid, text_cell
 from generator.read.formats.cells.header_names import is_unshown_heading
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.cells.units import money_factor, split_measure, split_rate, unit_of_heading
+from generator.read.formats.cells.units import money_factor, split_measure, split_rate
 from generator.read.grids.heading.footers import is_footer
 from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn
 from generator.read.grids.heading.row_kinds import (
@@ -45,13 +45,16 @@ class ColumnCells:
     @cached_property
     def entries(self) -> list[int]:
         """Return the rows whose text does not mark them as totals, captions or footers."""
-        rows = ((row, self._grid.rows[row][self._first : self._last + 1]) for row in self._rows)
-        return [
-            row
-            for row, cells in rows
-            if is_ordinary_row(cells)
-            or (role_of(cells, len(cells), ()) is RowKind.RECORD and not closing_word(cells))
-        ]
+        entries = []
+        for row in self._rows:
+            cells = self._grid.rows[row][self._first : self._last + 1]
+            if is_ordinary_row(cells):
+                entries.append(row)
+                continue
+            kind = role_of(cells, len(cells), ())
+            if kind is RowKind.RECORD and not closing_word(cells):
+                entries.append(row)
+        return entries
 
     def texts(self, label: HeadingLabel) -> Mapping[int, str]:
         """Return the normalised text of each filled cell, by row; a merged cell appears in all its rows."""
@@ -77,8 +80,7 @@ class ColumnCells:
     def figures(self, label: HeadingLabel) -> Figures:
         """Return a column's numbers by row, with money in yuan, or {} if most cells are not numbers."""
         if label.column not in self._figures:
-            unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
-            factor = money_factor(unit) or Decimal(1)
+            factor = money_factor(label.unit) or Decimal(1)
             texts = self.texts(label)
             read = ((row, figure_in(self._grid.rows[row][label.column], factor)) for row in texts)
             by_row = {row: figure for row, figure in read if figure is not None}
@@ -88,7 +90,9 @@ class ColumnCells:
     def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:
         """Make ``figures(label)`` also return the nonzero numbers of ``others``. In a row, the last wins."""
         columns = [self.figures(heading) for heading in (label, *others)]
-        self._figures[label.column] = {row: f for figures in columns for row, f in figures.items() if f}
+        self._figures[label.column] = {
+            row: figure for figures in columns for row, figure in figures.items() if figure
+        }
 
 
 def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:

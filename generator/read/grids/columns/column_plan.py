@@ -21,7 +21,7 @@ from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import folded, normalise_label
 from generator.read.formats.cells.quoting import quoted_heading, typed
 from generator.read.formats.cells.title_dates import find_dates, times_of
-from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator.read.formats.cells.units import MEASURES, money_factor
 from generator.read.grids.answers import Answers
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, FindingFactory, SkippedCells
 from generator.read.grids.columns.column_contents import ColumnCells
@@ -32,43 +32,47 @@ from generator.read.grids.heading.split_tables import SheetTable
 
 @dataclass(slots=True)
 class ColumnPlan:
-    """The result of mapping a table's columns to schema fields, with the findings of that step.
-
-    - ``stated`` holds values that a heading implies for all rows: 面积（亩） (area in mu) gives the unit.
-    - ``inferred`` are the fields that no heading names, and that captions or arithmetic fill.
-    - ``added`` are virtual columns, to the right of the sheet, for fields that the sheet lacks.
-    - ``cells`` override the sheet's cells by row and column, for example to join a split voucher number.
-    - ``passed`` are the rows to skip, and ``skipped`` gives the reasons.
-    - ``label_values`` are field values from section headings, by row and the block's first column.
-    - ``address_groups`` are the groups that the rows' addresses name, by row; "" if an address names none.
-    - ``villages`` are village names from section headings, by row.
-    - ``serial`` is the field for row numbers. ``numbered`` is that field if its values must be generated.
-    - ``currencies`` are the rows and cells of a column that states each row's currency.
-    - ``around`` are the sheet and file names.
-    - ``headings`` gives the field of every heading, or "" if the column has no field of its own.
-    - ``signed_amount`` is a single amount column in which only convention says that a minus is money out.
-    - ``other_accounts`` gives each entry of a voucher register the account that it was booked against, or ""
-      if its voucher does not show which.
-    """
+    """The result of mapping a table's columns to schema fields, with the findings of that step."""
 
     blocks: list[TableBlock] = field(default_factory=list)
     findings: list[CellFinding] = field(default_factory=list)
+    # The rows and columns that are not read, with the reasons.
     skipped: list[SkippedCells] = field(default_factory=list)
+    # The field for row numbers. ``numbered`` is that field too, if its values must be generated.
     serial: Field | None = None
     numbered: Field | None = None
+    # Values that a heading implies for all rows: 面积（亩） (area in mu) gives the unit.
     stated: dict[str, str] = field(default_factory=dict)
+    # Virtual columns, to the right of the sheet, for fields that the sheet lacks.
     added: dict[int, Field] = field(default_factory=dict)
+    # The names of the sheet and the file.
     around: tuple[str, ...] = ()
+    # The rows and cells of a column that states each row's currency.
     currencies: list[tuple[int, str]] = field(default_factory=list)
+    # Replacements for the sheet's cells by row and column, for example to join a split voucher number.
     cells: dict[tuple[int, int], Cell] = field(default_factory=dict)
+    # The rows to skip.
     passed: set[int] = field(default_factory=set)
+    # Field values from section headings, by row and the block's first column.
     label_values: dict[tuple[int, int], dict[str, str]] = field(default_factory=dict)
+    # Village names from section headings, by row.
     villages: dict[int, str] = field(default_factory=dict)
+    # The field of every heading, or "" if the column has no field of its own.
     headings: dict[str, str] = field(default_factory=dict)
+    # A single amount column in which only convention says that a minus is money out.
     signed_amount: HeadingLabel | None = None
+    # By row, the account that an entry of a voucher register was booked against; "" if the voucher does not
+    # show which.
     other_accounts: dict[int, str] = field(default_factory=dict)
+    # The fields that no heading names, and that captions or arithmetic fill.
     inferred: set[str] = field(default_factory=set)
+    # The groups that the rows' addresses name, by row; "" if an address names none.
     address_groups: dict[int, str] = field(default_factory=dict)
+
+    @property
+    def columns(self) -> list[MappedColumn]:
+        """Return the mapped columns of all blocks."""
+        return [column for block in self.blocks for column in block.columns]
 
 
 def _by_position(label: HeadingLabel) -> HeadingLabel:
@@ -80,23 +84,25 @@ def _by_position(label: HeadingLabel) -> HeadingLabel:
 class BlockDraft:
     """The column mapping of one block while it is being built.
 
-    Each of ``labels`` is mapped (in ``columns``), undecided (in ``unplaced``), or ignored. ``supplied`` are
-    fields that get their values without a column. ``vocabulary`` matches headings to fields. ``span`` is the
-    first and last day of the period.
+    Each of ``labels`` is mapped (in ``columns``), undecided (in ``unplaced``), or ignored.
     """
 
     grid: Grid
     table: SheetTable
+    # Matches headings to fields.
     vocabulary: Vocabulary
     reporter: FindingFactory
     plan: ColumnPlan
     answers: Answers
+    # The first and last day of the period.
     span: tuple[date, date] | None
+    # The block's first and last column.
     first: int
     last: int
     labels: Sequence[HeadingLabel]
     columns: list[MappedColumn] = field(default_factory=list)
     unplaced: list[HeadingLabel] = field(default_factory=list)
+    # The fields that get their values without a column.
     supplied: set[str] = field(default_factory=set)
 
     def __post_init__(self) -> None:
@@ -108,7 +114,7 @@ class BlockDraft:
             seen[label.text] += 1
             self.twins[label.column] = label._replace(upper=f"第{seen[label.text]}个{label.upper}")
         answered = {
-            at: twin for at, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
+            index: twin for index, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
         }
         if self.vocabulary.confirmed:
             for label in self.labels:
@@ -160,7 +166,7 @@ class BlockDraft:
     def take(self, label: HeadingLabel, column: Field, heading: str = "") -> None:
         """Map a column to a field; ``heading`` replaces the sheet's heading text if given."""
         self.release(label)
-        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        unit = label.unit
         factor = money_factor(unit.partition("/")[0]) if unit and column.unit == "元" else None
         self.columns.append(MappedColumn(label.column, heading or label.text, column, factor))
 
@@ -240,7 +246,7 @@ class BlockDraft:
 
     def compare_unit(self, label: HeadingLabel, column: Field) -> None:
         """Report a heading that states a different unit from the one that its schema field uses."""
-        unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+        unit = label.unit
         is_money = bool(unit) and money_factor(unit) is not None
         is_other = unit in MEASURES and bool(column.unit) and normalise_label(column.unit) != unit
         if label.text.removeprefix("每").startswith("月") and column.name.startswith("年"):

@@ -78,7 +78,7 @@ def extra_findings(
             left_off.append(extra)
         elif word in hushed or folded(name) in hushed or _holds_accounts(name, texts, schema):
             continue
-        elif meant := next((field for field in absent if _is_slip_for(word, texts, field)), None):
+        elif meant := next((field for field in absent if _is_typo_of(word, texts, field)), None):
             yield Finding.of("key-unknown", extra.place, key=extra.shown, known=meant.name)
         elif COUNTER_ACCOUNT.fullmatch(name) and any(field.role == "category" for field in absent):
             yield Finding.of("counter-account-unused", extra.place, column=extra.shown)
@@ -119,7 +119,7 @@ def is_of_officers(name: str) -> bool:
     return is_person and is_for_filing(name) and not names_private_party(name)
 
 
-def _is_slip_for(word: str, texts: Sequence[str], field: Field) -> bool:
+def _is_typo_of(word: str, texts: Sequence[str], field: Field) -> bool:
     """Return whether the heading ``word`` is probably a typo of ``field``, judging also by its cells."""
     english = (folded(alias) for alias in field.aliases if alias.isascii() and len(alias) >= _FEWEST_LETTERS)
     if is_for_filing(word) or not any(is_one_off(word, name) for name in (field.name, *english)):
@@ -140,10 +140,14 @@ def is_one_off(word: str, name: str) -> bool:
 
     Unless ``word`` is ASCII, a character that is added or missing at the very end does not count.
     """
-    same = next((at for at, (a, b) in enumerate(zip(word, name, strict=False)) if a != b), None)
-    if min(len(word), len(name)) < 2 or same is None:
-        return word.isascii() and abs(len(word) - len(name)) == 1 and same is None
-    rest, other = word[same:], name[same:]
+    pairs = enumerate(zip(word, name, strict=False))
+    first_difference = next((index for index, (letter, expected) in pairs if letter != expected), None)
+    if first_difference is None:
+        return word.isascii() and abs(len(word) - len(name)) == 1
+    if min(len(word), len(name)) < 2:
+        return False
+    rest = word[first_difference:]
+    other = name[first_difference:]
     return other in (rest[1:], rest[1::-1] + rest[2:]) or other[1:] in (rest, rest[1:])
 
 

@@ -84,8 +84,19 @@ def plan_columns(
 ) -> ColumnPlan:
     """Return the mapping from the columns of ``table`` to the fields of the vocabulary's schema."""
     plan = ColumnPlan(serial=vocabulary.serial_field, around=tuple(answers.names[:2]))
-    for bounds in blocks_of(table.heading, vocabulary, grid.width):
-        draft = BlockDraft(grid, table, vocabulary, reporter, plan, answers, span, *bounds)
+    for first, last, labels in blocks_of(table.heading, vocabulary, grid.width):
+        draft = BlockDraft(
+            grid=grid,
+            table=table,
+            vocabulary=vocabulary,
+            reporter=reporter,
+            plan=plan,
+            answers=answers,
+            span=span,
+            first=first,
+            last=last,
+            labels=labels,
+        )
         plan.blocks.append(_plan_block(draft, adviser))
     _add_columns(grid, vocabulary, answers.confirmed, plan)
     return plan
@@ -106,7 +117,9 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
         else:
             draft.unplaced.append(label)
     unshared = {column.field.name for column in draft.columns if not column.shared}
-    draft.columns = [c for c in draft.columns if not c.shared or c.field.name not in unshared]
+    draft.columns = [
+        column for column in draft.columns if not column.shared or column.field.name not in unshared
+    ]
     split_date = _with_year(draft, split_date)
     _join_voucher_number(draft)
     take_references(draft)
@@ -238,9 +251,8 @@ def _leave_townships(draft: BlockDraft) -> None:
         return
     for label in list(draft.unplaced):
         texts = set(draft.cells.texts(label).values())
-        is_headed = _TOWNSHIP_HEADING.fullmatch(label.lower.strip()) and not any(
-            "村" in text for text in texts
-        )
+        names_villages = any("村" in text for text in texts)
+        is_headed = _TOWNSHIP_HEADING.fullmatch(label.lower.strip()) and not names_villages
         if is_headed or (len(texts) == 1 and all(map(_TOWNSHIP.fullmatch, texts))):
             draft.leave(label, _("the township or county of the village"))
 

@@ -15,7 +15,7 @@ from generator.read.formats.cells.grid import BLANK
 from generator.read.formats.cells.meanings.payment_marks import STATUSES
 from generator.read.formats.cells.normalise_label import listed_word, normalise_label
 from generator.read.formats.cells.row_words import balance_role
-from generator.read.formats.cells.units import MEASURES, money_factor, unit_of_heading
+from generator.read.formats.cells.units import MEASURES, money_factor
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_contents import take_turns
@@ -197,9 +197,12 @@ def _choose_among(draft: BlockDraft, field: Field) -> None:
     if len(exact) != 1:
         draft.report("header-duplicate", draft.table.heading.row, under=field.name, column=field.name)
     # Keep one column. If a column has the field's exact name, one that matched an alias means something else.
-    for label in (label for label in labels if label != (exact or labels)[0]):
-        draft.release(label)
-        draft.unplaced += [label] if len(exact) == 1 else []
+    kept = (exact or labels)[0]
+    for label in labels:
+        if label != kept:
+            draft.release(label)
+            if len(exact) == 1:
+                draft.unplaced.append(label)
 
 
 def _summary_rank(draft: BlockDraft, label: HeadingLabel) -> tuple[int, bool, int]:
@@ -215,7 +218,7 @@ def _other_unit(label: HeadingLabel, field: Field) -> str:
     """Return the unit that a heading states if it cannot be converted to the field's unit, else ""."""
     if not field.is_numeric or label.text == field.name:
         return ""
-    stated = unit_of_heading(label.lower) or unit_of_heading(label.upper)
+    stated = label.unit
     unit, _slash, per = stated.partition("/")
     factor = money_factor(unit)
     if factor is None and unit not in (*MEASURES, "%"):
@@ -223,4 +226,7 @@ def _other_unit(label: HeadingLabel, field: Field) -> str:
     # The period of a rate must match: yuan per month cannot be read into 年租金 (annual rent).
     is_other_rate = per and per not in field.name and field.role != "standard"
     is_converted = factor is not None and is_money(field) and not is_other_rate
-    return "" if is_converted or stated == field.unit or (not field.unit and factor in (None, 1)) else stated
+    is_harmless = not field.unit and factor in (None, 1)
+    if is_converted or is_harmless or stated == field.unit:
+        return ""
+    return stated

@@ -215,8 +215,9 @@ def _possible_factor(
     has_time = not TIME_UNITS.isdisjoint(per | counted)
     has_recipient = bool(per - TIME_UNITS) or "人" in counted or _HOUSEHOLD_SUM.search(rate.text)
     for count in others:
-        is_open = (count.unit in TIME_UNITS and not has_time) or (count.unit == "人" and not has_recipient)
-        if not is_open or count.is_one:
+        may_count_time = count.unit in TIME_UNITS and not has_time
+        may_count_people = count.unit == "人" and not has_recipient
+        if not (may_count_time or may_count_people) or count.is_one:
             continue
         # The schema defines its own rate as that of the whole row, whatever its other columns count.
         is_defined = rate.text == _field(draft, "standard").name or draft.vocabulary.is_confirmed(

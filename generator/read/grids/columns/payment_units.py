@@ -12,7 +12,6 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.read.formats.cells.counted_units import TIME_UNITS, counted_units, rate_units
 from generator.read.formats.cells.normalise_label import listed_word
-from generator.read.formats.cells.units import unit_of_heading
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.heading.header_rows import HeadingLabel
 
@@ -49,7 +48,7 @@ def unit_of_quantity(draft: BlockDraft) -> str:
         field = draft.vocabulary.schema.field_named(str(draft.vocabulary.schema.name_of("measure")))
         return _sole({listed_word(text, field) or text for text in draft.cells.texts(measure).values()})
     units = units_of_count(quantity)
-    return _sole(units) if units else _in_brackets(quantity)
+    return _sole(units) if units else quantity.unit
 
 
 def is_other_unit(unit: str, per: Collection[str]) -> bool:
@@ -68,9 +67,9 @@ def state_unit(draft: BlockDraft) -> None:
     field = schema.field_named(name)
     allowed = field.constraints.get("enum", ())
     is_inferred = schema.name_of("quantity") in draft.plan.inferred
-    if draft.answers.is_record and not is_inferred and _in_brackets(quantity) in allowed:
+    if draft.answers.is_record and not is_inferred and quantity.unit in allowed:
         # A list's commitment covers this unit, so nothing may overrule the brackets.
-        draft.plan.stated[name] = _in_brackets(quantity)
+        draft.plan.stated[name] = quantity.unit
         return
     if draft.in_role("measure") or (draft.answers.is_record and not draft.is_of_payments):
         return
@@ -110,10 +109,6 @@ def _state_units_of_rows(draft: BlockDraft, quantity: HeadingLabel, field: Field
 
 def _chosen_units(text: str) -> set[str]:
     return counted_units(text.removeprefix("按"))
-
-
-def _in_brackets(label: HeadingLabel) -> str:
-    return unit_of_heading(label.lower) or unit_of_heading(label.upper)
 
 
 def _sole(units: Collection[str]) -> str:

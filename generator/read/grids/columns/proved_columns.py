@@ -73,7 +73,7 @@ def _holds_dates(draft: BlockDraft, label: HeadingLabel) -> bool:
     except ValueError:
         return False
     # One date in all rows may be the date on which the table was made.
-    return len(set(days)) > 1 and all(day and first <= day <= last for day in days)
+    return len(set(days)) > 1 and all(first <= day <= last for day in days)
 
 
 def _opening_row(draft: BlockDraft, label: HeadingLabel) -> int | None:

@@ -110,7 +110,7 @@ def _take_category_from_above(draft: BlockDraft, kind: str) -> None:
 def _merge_amount_columns(draft: BlockDraft, *, kind: str, amount_field: str) -> None:
     """Merge the columns of receivables and payables into the first, if no data row fills both."""
     labels = draft.labels_of(amount_field)
-    sides = [word for label in labels if (word := _side_of(label.upper) or _side_of(label.lower))]
+    sides = [_side_of(label.upper) or _side_of(label.lower) for label in labels]
     mapped = [column for column in draft.columns if column.field.name == amount_field]
     if len(labels) != 2 or sorted(sides) != sorted(SIDES.values()):
         return
@@ -143,13 +143,13 @@ def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
     ``grid`` must include the virtual columns that were added for fields that the sheet lacks.
     """
     blocks = {block.first: block for block in plan.blocks}
-    cells = {
-        (row, column.index): text_cell(value)
-        for (row, first), values in plan.label_values.items()
-        for name, value in values.items()
-        if (column := blocks[first].column_of(name)) and grid.rows[row][column.index].is_blank
-    }
-    return grid.with_cells(cells) if cells else grid
+    cells = {}
+    for (row, first), values in plan.label_values.items():
+        for name, value in values.items():
+            column = blocks[first].column_of(name)
+            if column and grid.rows[row][column.index].is_blank:
+                cells[row, column.index] = text_cell(value)
+    return grid.with_cells(cells)
 
 
 def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
@@ -159,8 +159,12 @@ def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
         return None
     figures = {index: figure for index in filled if (figure := figure_in(cells[index])) is not None}
     texts = [normalise_label(cells[index].text) for index in filled if index not in figures]
-    outline = match[0] if texts and (match := _OUTLINE.match(texts[0])) else ""
-    if filled[0] in figures or len(texts) > 1 + (texts[0] == outline):
+    if filled[0] in figures:
+        return None
+    match = _OUTLINE.match(texts[0])
+    outline = match[0] if match else ""
+    # A section heading is one text, but its numeral may have a cell of its own.
+    if len(texts) > 1 + (texts[0] == outline):
         return None
     words = without_brackets("".join(texts).removeprefix(outline))[0]
     name, value = named_by(
@@ -179,7 +183,9 @@ def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
     # A label such as 低保小计 (basic allowance subtotal) is an ordinary total, not a section heading.
     if total_word([text_cell(words)]) and not outline and not figures:
         return None
-    rank = "(一)" if outline.startswith("(") else "一" if outline else ""
+    rank = ""
+    if outline:
+        rank = "(一)" if outline.startswith("(") else "一"
     return _SectionLabel(row, rank, name, value, figures)
 
 
@@ -218,7 +224,8 @@ def _rows_below(draft: BlockDraft, label: _SectionLabel, labels: Mapping[int, _S
         if row <= label.row:
             continue
         if (other := labels.get(row)) is not None:
-            is_same = other.name == label.name and (not other.figures or bool(label.figures or other.outline))
+            may_be_heading = not other.figures or label.figures or other.outline
+            is_same = other.name == label.name and may_be_heading
             if is_same or (other.outline and other.outline == label.outline):
                 break
             if not other.figures:
@@ -238,10 +245,11 @@ def _is_section_heading(draft: BlockDraft, label: _SectionLabel, below: Sequence
     """Return whether a label heads the rows ``below``. An unnumbered label's amounts must be their sums."""
     if not below or not label.figures or label.outline:
         return bool(below)
-    return all(
-        sum(figure_in(draft.grid.rows[row][index]) or 0 for row in below) == figure
-        for index, figure in label.figures.items()
-    )
+    for index, stated in label.figures.items():
+        total = sum(figure_in(draft.grid.rows[row][index]) or 0 for row in below)
+        if total != stated:
+            return False
+    return True
 
 
 def _join_outline(draft: BlockDraft, row: int) -> None:

@@ -69,7 +69,7 @@ def other_currency(
 
     ``grid`` has the amounts as they were written. ``confirmed`` is the currency that the clerk gave, if any.
     """
-    fields = {column.index: column.field for block in plan.blocks for column in block.columns}
+    fields = {column.index: column.field for column in plan.columns}
     money = {index: field for index, field in fields.items() if _has_currency(field)}
     if not money:
         return None

@@ -92,7 +92,7 @@ def settle_unit(
     clashing = [mention for mention in (*general, *hinted) if mention.factor != factor and unbound]
     unread = [text for text in headings if any(column.index == text.column for column in unbound)]
     clashing += (mention for mention in (*_mentions(unread), *_doubtful(unread)) if mention.factor != factor)
-    if any(column.field.is_foreign_money for block in plan.blocks for column in block.columns):
+    if any(column.field.is_foreign_money for column in plan.columns):
         # Only amounts in yuan are converted.
         scaled = (*stated, *hinted, *_mentions(headings), *_doubtful(headings))
         clashing += (mention for mention in scaled if mention.factor != 1)
@@ -117,8 +117,7 @@ def unit_in_headings(plan: ColumnPlan) -> str:
 
 
 def _money_columns(plan: ColumnPlan) -> list[MappedColumn]:
-    columns = (column for block in plan.blocks for column in block.columns)
-    return [column for column in columns if column.field.unit == "元" and column.index not in plan.added]
+    return [column for column in plan.columns if column.field.unit == "元" and column.index not in plan.added]
 
 
 def _as_earlier(text: MoneyText) -> MoneyText:
@@ -128,7 +127,7 @@ def _as_earlier(text: MoneyText) -> MoneyText:
 
 def _heading_texts(grid: Grid, table: SheetTable, plan: ColumnPlan) -> list[MoneyText]:
     """Return the headings of the money columns whose unit the column mapping has not found."""
-    columns = (column for block in plan.blocks for column in block.columns if column.factor is None)
+    columns = (column for column in plan.columns if column.factor is None)
     indexes = {
         column.index for column in columns if column.field.unit == "元" or column.field.is_foreign_money
     }
@@ -161,9 +160,10 @@ def _apply_to_own_columns(headings: Sequence[MoneyText], plan: ColumnPlan) -> No
 def _give_factor(columns: Sequence[MappedColumn], factor: Decimal, plan: ColumnPlan) -> None:
     """Give ``factor`` to those of ``columns`` that have none."""
     for number, block in enumerate(plan.blocks):
-        changed = (
-            replace(c, factor=factor) if c in columns and c.factor is None else c for c in block.columns
-        )
+        changed = []
+        for column in block.columns:
+            takes_factor = column in columns and column.factor is None
+            changed.append(replace(column, factor=factor) if takes_factor else column)
         plan.blocks[number] = block._replace(columns=tuple(changed))
 
 
@@ -174,9 +174,7 @@ def _beside_ten_thousands(
 
     The question is asked if its largest number is less than 100 times the largest in that unit.
     """
-    sheet_columns = [
-        column for block in plan.blocks for column in block.columns if column.index not in plan.added
-    ]
+    sheet_columns = [column for column in plan.columns if column.index not in plan.added]
     money = [
         column for column in sheet_columns if column.field.unit == "元" and column.field.role != "standard"
     ]

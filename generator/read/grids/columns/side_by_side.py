@@ -31,16 +31,14 @@ def blocks_of(
     indexes = [index for index in range(2, len(labels) - 1) if _splits_at(labels, roles, index)]
     if not indexes or (len(blocks) == 2 and len(blocks[0][2]) == indexes[-1]):
         return blocks
-    # Prefer to split at an empty column, then at a new upper heading, then at the first repeated field.
-    index = max(
-        indexes,
-        key=lambda at: (
-            labels[at].column > labels[at - 1].column + 1,
-            labels[at].upper != labels[at - 1].upper,
-            roles[at] in roles[:at],
-            -at,
-        ),
-    )
+
+    def preference(index: int) -> tuple[bool, bool, bool, int]:
+        follows_empty_column = labels[index].column > labels[index - 1].column + 1
+        has_new_upper_heading = labels[index].upper != labels[index - 1].upper
+        repeats_field = roles[index] in roles[:index]
+        return follows_empty_column, has_new_upper_heading, repeats_field, -index
+
+    index = max(indexes, key=preference)
     return [(0, labels[index].column - 1, labels[:index]), (labels[index].column, width - 1, labels[index:])]
 
 

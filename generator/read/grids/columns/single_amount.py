@@ -13,7 +13,7 @@ from itertools import pairwise
 
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.cells.grid import text_cell
+from generator.read.formats.cells.grid import Cell, text_cell
 from generator.read.formats.cells.header_names import DEBIT, Vocabulary, side_in
 from generator.read.grids.columns.bank_exports import is_bank_export
 from generator.read.grids.columns.column_plan import BlockDraft
@@ -41,15 +41,16 @@ def amount_column(draft: BlockDraft) -> HeadingLabel | None:
     """
     vocabulary = draft.vocabulary
     side_labels = [label for side in vocabulary.sides.values() for label in draft.labels_of(side.name)]
-    candidates = [
-        label
-        for label in (*side_labels, *draft.unplaced)
-        if (vocabulary.is_amount(label.lower) and (label not in side_labels or not side_in(label.upper)))
-        or (vocabulary.is_signed_amount(label.text) and draft.cells.figures(label))
-    ]
-    # "Amount" below "debit" is already income or expense. Reconsider a mapped column only if the clerk mapped
-    # it.
-    candidates = [f for f in candidates if f not in side_labels or vocabulary.is_confirmed(f.upper, f.lower)]
+    candidates = []
+    for label in (*side_labels, *draft.unplaced):
+        is_mapped = label in side_labels
+        # "Amount" below "debit" is already income or expense. Reconsider a mapped column only if the clerk
+        # mapped it.
+        if is_mapped and not vocabulary.is_confirmed(label.upper, label.lower):
+            continue
+        is_plain = vocabulary.is_amount(label.lower) and not (is_mapped and side_in(label.upper))
+        if is_plain or (vocabulary.is_signed_amount(label.text) and draft.cells.figures(label)):
+            candidates.append(label)
     if not candidates and len(side_labels) < 2:
         # No heading says "amount", so look for a column whose numbers explain the changes in the balance.
         mapped = [
@@ -183,7 +184,7 @@ def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
         return _SIGNED
     if answered == "expense" and draft.answers.confirmed.headings and not is_of_bank:
         return title_side or answered
-    if negative and (is_of_bank or all(figure <= 0 for figure in figures.values())):
+    if negative and (is_of_bank or max(figures.values()) <= 0):
         return _SIGNED
     if draft.vocabulary.is_signed_amount(amount.text):
         return _SIGNED if negative else answered
@@ -192,10 +193,16 @@ def _stated_side(draft: BlockDraft, amount: HeadingLabel, answered: str) -> str:
     heading_sides = amount_sides(labels, draft.vocabulary, draft.above)
     side = (title_side or answered) if answered else heading_sides.get(amount.column, "")
     rows = (draft.grid.rows[row][draft.first : draft.last + 1] for row in negative)
-    if title_side or all(any(_REVERSAL.search(cell.text) for cell in cells) for cells in rows):
-        return side or (_SIGNED if negative and not draft.answers.is_record else "")
+    if title_side or all(map(_is_reversal, rows)):
+        if not side and negative and not draft.answers.is_record:
+            return _SIGNED
+        return side
     # A minus in a row that is not a reversal marks an expense, unless all rows are stated to be expenses.
     return _SIGNED if side != "expense" or "交易" in amount.text else answered
+
+
+def _is_reversal(cells: Sequence[Cell]) -> bool:
+    return any(_REVERSAL.search(cell.text) for cell in cells)
 
 
 def _balance_changes(draft: BlockDraft, amount: HeadingLabel) -> dict[int, Decimal]:

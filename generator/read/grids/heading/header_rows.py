@@ -20,6 +20,7 @@ from generator.read.formats.cells.normalise_label import (
     readable_label,
     without_brackets,
 )
+from generator.read.formats.cells.units import unit_of_heading
 
 BY_SIGN = -1
 BY_CAPTION = -2
@@ -49,6 +50,11 @@ class HeadingLabel(NamedTuple):
     def text(self) -> str:
         """Return the upper and lower texts, joined and normalised."""
         return normalise_label(self.upper + self.lower)
+
+    @property
+    def unit(self) -> str:
+        """Return the unit that the heading states, as in 面积（亩）; "" if it states none."""
+        return unit_of_heading(self.lower) or unit_of_heading(self.upper)
 
     @property
     def written(self) -> str:
@@ -108,23 +114,21 @@ class GroupStart(NamedTuple):
 
 
 class TableBlock(NamedTuple):
-    """One of the tables that are side by side on a sheet, from column ``first`` to column ``last``.
-
-    ``serials`` are the columns of row numbers, imported or not. ``captions`` are the rows that only label a
-    section, and ``groups`` the rows at which the villagers' group changes.
-
-    ``sides`` is set if income and expense share one amount column. It is the index of the column that
-    distinguishes them, BY_SIGN if the sign does, or BY_CAPTION if headings such as 一、收入 (1. Income) do.
-    """
+    """One of the tables that are side by side on a sheet, from column ``first`` to column ``last``."""
 
     first: int
     last: int
     columns: tuple[MappedColumn, ...]
     village_column: int | None = None
     split_date: SplitDate | None = None
+    # The columns of row numbers, whether they are imported or not.
     serials: tuple[int, ...] = ()
+    # Set if income and expense share one amount column. It is the index of the column that distinguishes
+    # them, BY_SIGN if the sign does, or BY_CAPTION if headings such as 一、收入 (1. Income) do.
     sides: int | None = None
+    # The rows that only label a section.
     captions: frozenset[int] = frozenset()
+    # The rows at which the villagers' group changes.
     groups: tuple[GroupStart, ...] = ()
 
     def column_of(self, name: str) -> MappedColumn | None:
@@ -269,7 +273,8 @@ def _is_multirow_heading(grid: Grid, row: int, depth: int) -> bool:
         return False
     if any(merge.top < merge.bottom for merge in grid.merges):
         return any(merge.top == row and merge.bottom >= row + depth - 1 for merge in grid.merges)
-    return any(not top.is_blank and all(c.is_blank for c in rest) for top, *rest in zip(*rows, strict=True))
+    below_headings = (below for top, *below in zip(*rows, strict=True) if not top.is_blank)
+    return any(all(cell.is_blank for cell in below) for below in below_headings)
 
 
 def _is_deeper(grid: Grid, heading: Heading | None, best: Heading | None) -> bool:
@@ -347,11 +352,12 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
     if heading is None:
         return 0
     fields = [vocabulary.field_of(label.upper, label.lower) for label in heading.labels]
-    matches = len({field.name for field in fields if field is not None})
+    matched_names = {field.name for field in fields if field is not None}
+    matches = len(matched_names)
     named = [label for label in heading.labels if not is_village(label) and not is_serial_heading(label)]
     # Count 金额 (amount) as a match: a table of only income uses it in place of the schema's income column.
     sides = {column.name for column in vocabulary.sides.values()}
-    if matches >= _MIN_MATCHES and sides and not any(field and field.name in sides for field in fields):
+    if matches >= _MIN_MATCHES and sides and sides.isdisjoint(matched_names):
         matches += any(
             vocabulary.is_amount(label.lower) or vocabulary.is_signed_amount(label.text)
             for label in heading.labels
@@ -411,12 +417,12 @@ def split_blocks(
     first_field = vocabulary.field_of(labels[0].upper, labels[0].lower)
     for index, label in enumerate(labels[1:], start=1):
         field = vocabulary.field_of(label.upper, label.lower)
+        if field is None:
+            continue
         is_same = normalise_label(label.lower) == normalise_label(labels[0].lower)
         # In "income item, amount, expense item, amount" the headings differ, but the first field repeats.
-        is_side = (
-            field is first_field and field is not None and side_in(label.text) != side_in(labels[0].text)
-        )
-        if field is not None and (is_same or (is_side and side_in(label.text))):
+        is_other_side = field is first_field and side_in(label.text) not in ("", side_in(labels[0].text))
+        if is_same or is_other_side:
             starts.append(index)
     ends = [*starts[1:], len(labels)]
     blocks = []

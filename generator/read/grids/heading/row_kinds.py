@@ -226,7 +226,9 @@ def caption_side(row: Sequence[Cell]) -> str:
     is_caption = _INCOME_OR_EXPENSE_CAPTION.fullmatch(words) or (
         len(filled) == 1 and _CAPTION.fullmatch(words)
     )
-    return side_in(words) if is_caption and all(read_amount(cell.text) for cell in filled[1:]) else ""
+    if is_caption and all(read_amount(cell.text) for cell in filled[1:]):
+        return side_in(words)
+    return ""
 
 
 def is_sentence(row: Sequence[Cell]) -> bool:

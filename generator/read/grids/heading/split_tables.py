@@ -129,4 +129,5 @@ def _is_title(row: Sequence[Cell], max_texts: int) -> bool:
 
 def names_other_side(before: Sequence[str], now: Sequence[str]) -> bool:
     """Return whether the titles ``now`` name income or expense and the titles ``before`` did not name it."""
-    return bool({side for text in now if (side := side_in(text))} - {side_in(text) for text in before})
+    new_sides = set(map(side_in, now)) - {"", *map(side_in, before)}
+    return bool(new_sides)

@@ -35,12 +35,15 @@ def read_account_titles(reading: TableReading) -> None:
     has_accounts_beside = any(columns) or bool(reading.plan.other_accounts)
     headings = " ".join(plain_heading(label.text) for label in reading.table.heading.labels)
     among_accounts = is_account_column(headings, (record.cells[field.name] for record in reading.records))
-    reading.rows.records = [
-        _with_account(record, reading, columns[record.block], field, among_accounts=among_accounts)
-        if has_accounts_beside or record.cells[field.name]
-        else record
-        for record in reading.records
-    ]
+    records = []
+    for record in reading.records:
+        if has_accounts_beside or record.cells[field.name]:
+            records.append(
+                _with_account(record, reading, columns[record.block], field, among_accounts=among_accounts)
+            )
+        else:
+            records.append(record)
+    reading.rows.records = records
 
 
 def _with_public_labels(records: Sequence[Record], field: Field) -> Iterator[Record]:
@@ -53,13 +56,12 @@ def _with_public_labels(records: Sequence[Record], field: Field) -> Iterator[Rec
 def _account_columns(reading: TableReading, block: TableBlock, field: Field) -> list[HeadingLabel]:
     """Return the columns beside the category that hold an account and its sub-accounts."""
     category = block.column_of(field.name)
-    labels = [
-        label
-        for label in reading.table.heading.labels
-        if block.first <= label.column <= block.last
-        and COUNTER_ACCOUNT.fullmatch(plain_heading(label.text))
-        and (category is None or label.column != category.index)
-    ]
+    labels = []
+    for label in reading.table.heading.labels:
+        is_category = category is not None and label.column == category.index
+        is_in_block = block.first <= label.column <= block.last
+        if is_in_block and not is_category and COUNTER_ACCOUNT.fullmatch(plain_heading(label.text)):
+            labels.append(label)
     # Beside 对方科目, a plain 科目 is the account of the book itself.
     return list(filter(_is_other_side, labels)) or labels
 

@@ -21,12 +21,10 @@ _ANY_DAY = date(2000, 1, 1)
 
 
 def ask_for_months(reading: TableReading) -> Iterator[CellFinding]:
-    """Yield one error for the whole column. The cells get a temporary date, so that they get no other."""
+    """Yield one error for the whole column. A temporary date spares each cell an error of its own."""
     if not is_ledger(reading.schema):
         return
-    columns = [
-        column for block in reading.plan.blocks for column in block.columns if column.field.role == "date"
-    ]
+    columns = [column for column in reading.plan.columns if column.field.role == "date"]
     rows = reading.filled.rows
     bare = [
         (row, column.index)
@@ -47,7 +45,7 @@ def ask_for_months(reading: TableReading) -> Iterator[CellFinding]:
 
 
 def _names_several_months(title: str) -> bool:
-    """Return whether a title does so. Its file may be named after only the last of them."""
+    """Return whether a title names several months. Its file may be named after only the last of them."""
     label = normalise_label(title)
     spans = find_dates(label).spans
     return any(_has_several_months(*span) for span in spans) or _MONTH_RANGE.search(label) is not None

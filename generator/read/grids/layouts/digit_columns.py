@@ -36,7 +36,7 @@ def with_joined_digits(grid: Grid) -> Grid:
     if not changed:
         return grid
     inner = {index for span in spans for index in span[1:]}
-    merges = tuple(m for m in grid.merges if not (m.left + 1 in inner and m.right in inner))
+    merges = tuple(merge for merge in grid.merges if not (merge.left + 1 in inner and merge.right in inner))
     return replace(grid.with_cells(changed), merges=merges)
 
 
@@ -63,7 +63,8 @@ def _amount(cells: Sequence[Cell]) -> Cell | None:
     If the digits have a gap or are malformed, return a text cell that shows them, with □ for an empty cell.
     """
     texts = [normalise_label(cell.text) for cell in cells]
-    if not any(text.lstrip("¥-").isdigit() for text in texts) or (len(texts[0]) > 1 and not any(texts[1:])):
+    is_already_whole = len(texts[0]) > 1 and not any(texts[1:])
+    if is_already_whole or not any(text.lstrip("¥-").isdigit() for text in texts):
         return None
     # The clerk corrected the digits by typing the whole amount into the first cell.
     if "." in texts[0]:

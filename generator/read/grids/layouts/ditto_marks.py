@@ -18,10 +18,12 @@ def without_ditto_marks(
 
     Money columns are left unchanged and, with ``keeps_text``, so are free-text columns.
     """
-    columns = [
-        c for block in blocks for c in block.columns if c.field.unit != "元" and not c.field.is_foreign_money
-    ]
-    indexes = [c.index for c in columns if not (keeps_text and is_free_text(c.field))]
+    indexes = []
+    for block in blocks:
+        for column in block.columns:
+            is_money = column.field.unit == "元" or column.field.is_foreign_money
+            if not is_money and not (keeps_text and is_free_text(column.field)):
+                indexes.append(column.index)
     return with_dittos_resolved(grid, rows, indexes)
 
 

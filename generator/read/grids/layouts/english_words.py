@@ -16,13 +16,11 @@ from generator.read.grids.table_reading import TableReading
 
 def with_chinese_heading(table: SheetTable, vocabulary: Vocabulary) -> SheetTable:
     """Return ``table`` with its English headings and units translated into Chinese."""
-    labels = tuple(
-        label._replace(lower=word, original=label.lower)
-        if (word := chinese_heading(label.lower, vocabulary)) != label.lower
-        else label
-        for label in table.heading.labels
-    )
-    return replace(table, heading=table.heading._replace(labels=labels))
+    labels = []
+    for label in table.heading.labels:
+        word = chinese_heading(label.lower, vocabulary)
+        labels.append(label if word == label.lower else label._replace(lower=word, original=label.lower))
+    return replace(table, heading=table.heading._replace(labels=tuple(labels)))
 
 
 def chinese_heading(heading: str, vocabulary: Vocabulary) -> str:
@@ -73,7 +71,7 @@ def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tupl
 
 
 def _restored(own_text: str, translation: str, field: Field, schema: TableSchema) -> str:
-    """Return the writer's ``own_text`` text, unless it names a fixed choice or labels a statement's total."""
+    """Return the writer's ``own_text``, unless it names a fixed choice or labels a statement's total."""
     if schema.rows.statement and field.role == "lead" and translation in schema.rows.kept_totals:
         return translation
     return own_text if field.takes_any_word else listed_word(own_text, field) or own_text

@@ -90,7 +90,9 @@ def _derive_earlier_balances(reading: TableRows, opening: Record, *, schema: Tab
 def _clear_unordered_numbers(records: list[Record], serial: str) -> None:
     """Clear the row numbers in the column ``serial``, unless they are in ascending order."""
     numbers = [record.cells[serial] for record in records]
-    if all(map(str.isdecimal, numbers)) and all(int(a) < int(b) for a, b in pairwise(numbers)):
+    if all(map(str.isdecimal, numbers)) and all(
+        int(above) < int(below) for above, below in pairwise(numbers)
+    ):
         return
     for record in records:
         record.cells[serial] = ""
@@ -100,10 +102,9 @@ def _parts_months(opening: Record, records: list[Record], day: str) -> bool:
     """Return whether a balance is brought forward between two months of one ledger."""
     if records[0] is opening:
         return False
-    at = records.index(opening)
-    above, below = (
-        {record.cells[day][:7] for record in part} - {""} for part in (records[:at], records[at + 1 :])
-    )
+    index = records.index(opening)
+    above = {record.cells[day][:7] for record in records[:index]} - {""}
+    below = {record.cells[day][:7] for record in records[index + 1 :]} - {""}
     return bool(above and below) and max(above) < min(below)
 
 
@@ -127,28 +128,31 @@ def days_turning_back(reading: TableReading) -> Iterator[CellFinding]:
         lacks_month = split is not None and reading.grid.rows[other.row][split.month].is_blank
         # If income and expense are listed separately, the dates may restart once, where the second list
         # begins.
-        if (is_run or side_changes > 1) and (before - after).days > (
-            _MAX_DAYS_BACK_NO_MONTH if lacks_month else _MAX_DAYS_BACK
-        ):
-            column = plan.blocks[other.block].column_of(day)
-            index = split.day if split else column.index if column else None
-            if not split and index is not None and _states_year(reading.grid.rows[other.row][index], after):
-                yield reading.reporter.finding(
-                    "not-ascending",
-                    other.row,
-                    index,
-                    under=day,
-                    column=day,
-                    value=after,
-                    less=_("earlier"),
-                    previous=before,
-                    line=first.row + 1,
-                )
-                continue
+        may_restart = not is_run and side_changes <= 1
+        limit = _MAX_DAYS_BACK_NO_MONTH if lacks_month else _MAX_DAYS_BACK
+        if may_restart or (before - after).days <= limit:
+            continue
+        column = plan.blocks[other.block].column_of(day)
+        index = column.index if column else None
+        if split:
+            index = split.day
+        elif index is not None and _states_year(reading.grid.rows[other.row][index], after):
             yield reading.reporter.finding(
-                "sheet-days-turn-back", other.row, index, under=day, before=before, after=after
+                "not-ascending",
+                other.row,
+                index,
+                under=day,
+                column=day,
+                value=after,
+                less=_("earlier"),
+                previous=before,
+                line=first.row + 1,
             )
-            return
+            continue
+        yield reading.reporter.finding(
+            "sheet-days-turn-back", other.row, index, under=day, before=before, after=after
+        )
+        return
 
 
 def _states_year(cell: Cell, day: date) -> bool:
@@ -181,7 +185,8 @@ def _date_openings(records: list[Record], day: str, schema: TableSchema) -> None
 
 def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
     """Copy each date down to the following rows of its block that have none."""
-    error_lines = {r.finding.place.line for r in reading.findings if r.finding.place.column == day}
+    places = (cell_finding.finding.place for cell_finding in reading.findings)
+    error_lines = {place.line for place in places if place.column == day}
     last: dict[int, str] = {}
     filled = 0
     for record in reading.records:

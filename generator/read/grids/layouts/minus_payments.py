@@ -137,13 +137,15 @@ def _payment_rows(grid: Grid, rows: Sequence[int], block: TableBlock) -> Iterato
 def _flip_sign(cell: Cell) -> Cell:
     is_negative = (figure_of(cell) or 0) < 0
 
-    def turned(text: str) -> str:
-        return text and (_MINUS.sub("", text) if is_negative else f"-{text.strip().lstrip('+＋')}")
+    def flipped(text: str) -> str:
+        if not text:
+            return ""
+        return _MINUS.sub("", text) if is_negative else f"-{text.strip().lstrip('+＋')}"
 
     return replace(
         cell,
-        text=turned(cell.text),
-        exact=cell.exact and turned(cell.exact),
+        text=flipped(cell.text),
+        exact=flipped(cell.exact),
         number=cell.number and -cell.number,
         stored=cell.stored and -cell.stored,
     )
@@ -166,21 +168,24 @@ def deficits(grid: Grid, rows: Sequence[int], block: TableBlock, texts: Sequence
         marks = {row: normalise_label(grid.rows[row][index].text).removesuffix("方") for row in balances}
         if _CREDIT not in marks.values() or not _MARKS.issuperset(marks.values()):
             continue
-        net_amounts = {
-            row: (figure_of(cells[positions["income"]]) or Decimal(0))
-            - (figure_of(cells[positions["expense"]]) or 0)
-            for row in rows
-            if not total_word((cells := grid.rows[row])[block.first : block.last + 1])
-        }
+        net_amounts = {}
+        for row in rows:
+            cells = grid.rows[row]
+            if not total_word(cells[block.first : block.last + 1]):
+                income = figure_of(cells[positions["income"]]) or Decimal(0)
+                expense = figure_of(cells[positions["expense"]]) or Decimal(0)
+                net_amounts[row] = income - expense
         for above, row in pairwise(balances):
             # Some clerks write debit or credit only in the rows where it changes.
             marks[row] = marks[row] or marks[above]
         negated = {row: -figure for row, figure in balances.items() if figure > 0 and marks[row] == _CREDIT}
-        gain = _count_consistent_balances(balances | negated, net_amounts) - _count_consistent_balances(
-            balances, net_amounts
-        )
-        # In a row without income or expense, the credit mark can only refer to the balance.
-        is_deficit = gain > 0 or (gain == 0 and any(not net_amounts.get(row) for row in negated))
+        fits_negated = _count_consistent_balances(balances | negated, net_amounts)
+        fits_as_written = _count_consistent_balances(balances, net_amounts)
+        if fits_negated == fits_as_written:
+            # In a row without income or expense, the credit mark can only refer to the balance.
+            is_deficit = any(not net_amounts.get(row) for row in negated)
+        else:
+            is_deficit = fits_negated > fits_as_written
         if is_deficit and not _may_be_bank_statement(grid, block, net_amounts, texts):
             return list(negated)
     return []
@@ -211,9 +216,9 @@ def _may_be_bank_statement(
         return False
     summary = columns.get("lead")
     sides = {row: side_by_verb(grid.rows[row][summary.index].text) for row in net_amounts} if summary else {}
-    votes = sum(
-        1 if (net_amounts[row] > 0) == (side == "income") else -1
-        for row, side in sides.items()
-        if side and net_amounts[row]
-    )
+    votes = 0
+    for row, side in sides.items():
+        if side and net_amounts[row]:
+            verb_agrees = (net_amounts[row] > 0) == (side == "income")
+            votes += 1 if verb_agrees else -1
     return votes < 0 or (votes == 0 and is_bank_export(texts))

@@ -60,7 +60,7 @@ def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFind
     if not ledger_sides(reading.schema):
         return
     heading = reading.table.heading
-    fields = {column.index: column.field for block in reading.plan.blocks for column in block.columns}
+    fields = {column.index: column.field for column in reading.plan.columns}
     amounts: list[Cell] = []
     for label in heading.labels:
         field = fields.get(label.column)
@@ -68,10 +68,8 @@ def notation_findings(reading: TableReading, written: Grid) -> Iterator[CellFind
             continue
         amounts += (cell for row in reading.table.rows if (cell := written.rows[row][label.column]).text)
     is_settled = reading.answers.confirmed.decimals or reading.options.has_semicolons
+    if is_settled or not [amount for amount in amounts if "," in amount.text]:
+        return
     # A single decimal comma is more likely a typo than a notation.
-    if (
-        not is_settled
-        and [amount for amount in amounts if "," in amount.text]
-        and count_decimal_commas(amounts) > 1
-    ):
+    if count_decimal_commas(amounts) > 1:
         yield reading.reporter.finding("notation-unconfirmed", heading.row)

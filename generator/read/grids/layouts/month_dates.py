@@ -48,7 +48,8 @@ def mark_months(reading: TableReading) -> dict[int, Period]:
     if column is None:
         return {}
     cells = {row: reading.filled.rows[row][column.index] for row in reading.table.rows}
-    years = {day.year for day in reading.span or (cell.day for cell in cells.values()) if day}
+    known_days = reading.span or (cell.day for cell in cells.values())
+    years = {day.year for day in known_days if day}
     months = {}
     for row, cell in cells.items():
         month = None if cell.day else month_in(cell, years)

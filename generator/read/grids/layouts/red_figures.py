@@ -67,13 +67,15 @@ def _sign_findings(
     if not is_ledger and not any((row, column.index) in grid.red for row in rows):
         return
     texts = [mapped.index for mapped in block.columns if mapped.field.type == "string"]
-    if not grid.red and not says_reversal(
-        "\n".join([grid.rows[row][at].text for row in rows for at in texts])
-    ):
-        return
+    if not grid.red:
+        all_words = "\n".join([grid.rows[row][index].text for row in rows for index in texts])
+        if not says_reversal(all_words):
+            return
     amounts = {row: amount for row in rows if (amount := figure_of(grid.rows[row][column.index]))}
     figures = [
-        _Figure(row, amount, (row, column.index) in grid.red, tuple(grid.rows[row][at].text for at in texts))
+        _Figure(
+            row, amount, (row, column.index) in grid.red, tuple(grid.rows[row][index].text for index in texts)
+        )
         for row, amount in amounts.items()
         if amount > 0
     ]
@@ -90,7 +92,10 @@ def _sign_findings(
         if figure.row not in red_rows:
             if is_ledger and figure.says_reversal:
                 yield figure.row, "sheet-reversal-positive"
-        elif may_be_negative and (sign == -1 or (not sign and (figure.says_reversal or figure.says_refund))):
+            continue
+        # Arithmetic decides the sign if it can, and otherwise the row's words do.
+        is_negative = sign == -1 if sign else figure.says_reversal or figure.says_refund
+        if may_be_negative and is_negative:
             yield figure.row, "sheet-red-negative"
         elif sign != 1 or figure.says_reversal:
             yield figure.row, "sheet-red-figure"
@@ -133,14 +138,13 @@ def signs_by_balance(
         return {}
     stated = [(row, amount) for row in rows if (amount := figure_of(grid.rows[row][balance])) is not None]
     direction = 1 if column.field.role == "income" else -1
-    candidates = [
-        {
-            row: direction if now - before == amounts[row] else -direction
-            for (_row, before), (row, now) in pairwise(order)
-            if row in amounts and abs(now - before) == amounts[row]
-        }
-        for order in (stated, stated[::-1])
-    ]
+    candidates = []
+    for order in (stated, stated[::-1]):
+        signs = {}
+        for (_row, before), (row, after) in pairwise(order):
+            if row in amounts and abs(after - before) == amounts[row]:
+                signs[row] = direction if after - before == amounts[row] else -direction
+        candidates.append(signs)
     return max(candidates, key=len)
 
 

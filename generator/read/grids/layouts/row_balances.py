@@ -23,7 +23,9 @@ def read_row_balances(reading: TableReading) -> None:
         return
     entries = [record for record in reading.records if not record.is_opening]
     stated = [record for record in entries if record.balance is not None]
-    if len({record.block for record in stated}) != 1 or len({record.book for record in entries}) != 1:
+    blocks_with_balance = {record.block for record in stated}
+    books = {record.book for record in entries}
+    if len(blocks_with_balance) != 1 or len(books) != 1:
         return
     day = reading.schema.name_of("date") or ""
     by_row = sorted(entries, key=lambda record: (record.row, record.block == stated[0].block))

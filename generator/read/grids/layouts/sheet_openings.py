@@ -48,9 +48,9 @@ def _is_in_place(openings: Sequence[Record], records: Sequence[Record], day: str
 
 def _is_outside_lists(opening: Record, records: Sequence[Record], *, is_split_by_side: bool) -> bool:
     """Return whether an opening is below its book's entries, or at an end of the income or expense list."""
-    at = next(index for index, record in enumerate(records) if record is opening)
-    above = [record for record in records[:at] if not record.is_opening]
-    below = [record for record in records[at + 1 :] if not record.is_opening]
+    position = next(index for index, record in enumerate(records) if record is opening)
+    above = [record for record in records[:position] if not record.is_opening]
+    below = [record for record in records[position + 1 :] if not record.is_opening]
     if is_split_by_side:
         return _sides(above).isdisjoint(_sides(below))
     return not below and any(entry.book == opening.book for entry in above)

@@ -42,12 +42,14 @@ def complete_dates(reading: TableReading) -> Iterator[CellFinding]:
     days = list(whole_days(reading.filled, reading.table.rows, reading.plan.blocks, span))
     if reading.answers.is_record:
         confirmed = set(_confirmed_zeros(reading, days))
-        days = [
-            (row, column, day, "")
-            for row, column, day, text in days
-            if span[0] <= day <= span[1] and (not text or (row, column.index) in confirmed)
-        ]
-    reading.filled = reading.filled.with_cells({(row, c.index): day_cell(day) for row, c, day, _text in days})
+        certain_days = []
+        for row, column, day, text in days:
+            is_certain = not text or (row, column.index) in confirmed
+            if is_certain and span[0] <= day <= span[1]:
+                certain_days.append((row, column, day, ""))
+        days = certain_days
+    day_cells = {(row, column.index): day_cell(day) for row, column, day, _text in days}
+    reading.filled = reading.filled.with_cells(day_cells)
     for row, column, day, text in days:
         if text:
             facts = {"value": text, "month": day.month, "day": day.day, "other": str(day.day // 10)}
@@ -60,9 +62,7 @@ def _ask_about_order(reading: TableReading) -> Iterator[CellFinding]:
     """Ask for the order of day and month if that would make a ledger's remaining dates readable."""
     if reading.answers.confirmed.dates or not is_ledger(reading.schema):
         return
-    columns = (
-        column for block in reading.plan.blocks for column in block.columns if column.field.role == "date"
-    )
+    columns = (column for column in reading.plan.columns if column.field.role == "date")
     texts = (reading.filled.rows[row][column.index].text for column in columns for row in reading.table.rows)
     if any(possible_orders(texts, None)):
         yield reading.reporter.finding("notation-unconfirmed", reading.table.heading.row)
@@ -92,11 +92,14 @@ def _confirmed_zeros(
 def _days_in_one_order(reading: TableReading) -> Iterator[tuple[tuple[int, int], Cell]]:
     """Yield the dates of each column in which only one order of year, month and day fits all cells."""
     grid = reading.filled
-    for column in (c for block in reading.plan.blocks for c in block.columns if c.field.type == "date"):
-        cells = ((row, grid.rows[row][column.index]) for row in reading.table.rows)
-        matches = {
-            r: m for r, c in cells if c.kind is Kind.TEXT and (m := UNORDERED_DAY.fullmatch(c.text.strip()))
-        }
+    for column in reading.plan.columns:
+        if column.field.type != "date":
+            continue
+        matches = {}
+        for row in reading.table.rows:
+            cell = grid.rows[row][column.index]
+            if cell.kind is Kind.TEXT and (match := UNORDERED_DAY.fullmatch(cell.text.strip())):
+                matches[row] = match
         if not matches:
             continue
         # Only the row's main date must be within the table's period, so only that date may omit its year.
@@ -124,10 +127,18 @@ def possible_orders(texts: Iterable[str], span: tuple[date, date] | None) -> lis
             days = [_day_as_stated(match, name, span) for match in matches]
             if span is None or all(span[0] <= day <= span[1] for day in days):
                 orders.append(name)
-    # 26.10.09 may begin with its year, which only the table's period can show.
-    may_begin_with_year = len({match[1] for match in matches}) == 1 and len(matches[0][3] or "") == len("26")
-    may_begin_with_year = may_begin_with_year and all(int(match[2]) <= len(MONTHS) for match in matches)
-    return [""] if not orders or (span is None and may_begin_with_year) else orders
+    if not orders or (span is None and _may_begin_with_year(matches)):
+        return [""]
+    return orders
+
+
+def _may_begin_with_year(dates: Sequence[re.Match[str]]) -> bool:
+    """Return whether dates such as 26.10.09 may be year-first, which only the table's period can show."""
+    first_numbers = {match[1] for match in dates}
+    last_number = dates[0][3] or ""
+    if len(first_numbers) != 1 or len(last_number) != len("26"):
+        return False
+    return all(int(match[2]) <= len(MONTHS) for match in dates)
 
 
 def _day_as_stated(match: re.Match[str], name: str, span: tuple[date, date] | None) -> date:
@@ -178,7 +189,10 @@ def _candidate_days(cell: Cell, span: tuple[date, date], *, has_zeros: bool) -> 
 
     ``has_zeros`` means that the column contains a text such as 10.20, so its texts keep trailing zeros.
     """
-    if whole := cell.day or (cell.kind is Kind.TEXT and plain_day(cell.text)):
+    whole = cell.day
+    if whole is None and cell.kind is Kind.TEXT:
+        whole = plain_day(cell.text)
+    if whole:
         yield whole, ""
         return
     text = normalise_label(cell.text).rstrip(STOPS)

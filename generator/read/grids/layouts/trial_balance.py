@@ -15,7 +15,7 @@ from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.grid import Cell, Grid
 from generator.read.formats.cells.header_names import DEBIT
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.cells.units import money_factor, unit_of_heading
+from generator.read.formats.cells.units import money_factor
 from generator.read.formats.money.stated_money import stated_factor
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.single_amount import CREDIT
@@ -164,7 +164,7 @@ class _Sheet:
             cell = cells[label.column]
             if cell.is_blank or is_nothing(cell.text):
                 continue
-            factor = money_factor(unit_of_heading(label.lower) or unit_of_heading(label.upper))
+            factor = money_factor(label.unit)
             figure = figure_in(cell, factor or self._factor)
             if figure is None:
                 return StatedBalance(row, label.column, None)

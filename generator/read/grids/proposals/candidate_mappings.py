@@ -62,11 +62,8 @@ def candidate_mappings(
     numbers = _in_own_currency(numbers, schema)
     numbers.sort(key=lambda column: not vocabulary.is_amount(column.heading))
     # An empty column stays unanswered, because a later file may have amounts in it.
-    unshown = [
-        column
-        for column in public
-        if column.texts and (column in free or _role(column, plain) in PROPOSED_ROLES)
-    ]
+    filled = [column for column in public if column.texts]
+    unshown = [column for column in filled if column in free or _role(column, plain) in PROPOSED_ROLES]
     left_out = {column.heading: "" for column in unshown}
     headings = tuple(column.heading for column in columns)
     span = (period.start, period.end) if period else None
@@ -124,8 +121,10 @@ def _with_side_words(
         if mapping.columns.get(heading) or not vocabulary.states_side(vocabulary.in_chinese(heading)):
             continue
         words = list(dict.fromkeys(column.texts.values()))
-        labels = [vocabulary.glossary.label(word) for word in words]
-        if len(words) != 2 or any(mark_of(label) or side_in(label) for label in labels):
+        if len(words) != 2:
+            continue
+        labels = map(vocabulary.glossary.label, words)
+        if any(mark_of(label) or side_in(label) for label in labels):
             continue
         others = {text: name for text, name in mapping.columns.items() if text != heading}
         for received, paid in permutations(words):

@@ -164,10 +164,11 @@ def _try_mapping(
 def _proposal(mapping: ColumnMapping, reading: TableReading, sides: tuple[str, str]) -> Proposal:
     unread_line = min(_unread_lines(reading, sides), default=None)
     entries = [record for record in reading.records if not record.is_opening]
+    totals = totals_of(reading.records) if unread_line is None else None
     return Proposal(
-        mapping,
-        reading.schema,
-        totals_of(reading.records) if unread_line is None else None,
+        mapping=mapping,
+        schema=reading.schema,
+        totals=totals,
         header_line=reading.table.heading.row + 1,
         by_heading=_read_by_heading(mapping, reading),
         has_money_out=any(record.expense for record in reading.records),
@@ -182,10 +183,9 @@ def _read_by_heading(mapping: ColumnMapping, reading: TableReading) -> dict[str,
     """Return the field that the reader gave each column that ``mapping`` does not mention."""
     unmentioned = {normalise_label(text): text for text in mapping.headings if text not in mapping.columns}
     labels = {label.column: normalise_label(label.written) for label in reading.table.heading.labels}
-    columns = (column for block in reading.plan.blocks for column in block.columns)
     return {
         heading: column.field.name
-        for column in columns
+        for column in reading.plan.columns
         if (heading := unmentioned.get(labels.get(column.index, "")))
     }
 

@@ -11,28 +11,25 @@ from generator.read.grids.cell_findings import CellFinding, FindingFactory, answ
 
 
 class Claim(NamedTuple):
-    """A balance, or a total of the column ``field``, that the sheet states and that must be verified.
-
-    - ``role`` is None if it is not known what the number is.
-    - ``word`` is its label in a form that is safe to quote in a message.
-    - ``after`` is the row of the preceding transaction, for a balance in the middle of the table.
-    - ``is_aside`` marks a number that a note only mentions, which is reported only if it is a near miss.
-    - ``series`` is the entity and account in the figure's own row, with "" for each that the row omits.
-
-    Rows and columns count from 0.
-    """
+    """A balance or a total that the sheet states, and that must be verified. Positions count from 0."""
 
     file: str
     sheet: str
     row: int
     column: int
+    # None if it is not known what the number is.
     role: Role | None
     amount: Decimal
     label: str
+    # The label in a form that is safe to quote in a message.
     word: str
+    # The row of the preceding transaction, for a balance in the middle of the table.
     after: int | None = None
+    # The column that a total adds up.
     field: str = ""
+    # A note only mentions this number, so it is reported only if it is a near miss.
     is_aside: bool = False
+    # The entity and account in the figure's own row, with "" for each that the row omits.
     series: tuple[str, ...] = ()
 
     def may_refer_to(self, account: Sequence[str]) -> bool:

@@ -37,40 +37,42 @@ class Naming(Enum):
 
 @dataclass(slots=True, eq=False)
 class FigureLine:
-    """A row's amounts, and the evidence for whether it is a data row, a total or a balance.
+    """A row's amounts, and the evidence for whether it is a data row, a total or a balance."""
 
-    - ``row`` and ``column`` locate its main amount, ``figure``, and count from 0.
-    - ``amounts`` are its numbers in the summable columns. ``flow`` is income minus expense.
-    - ``series`` is its entity and account.
-    - ``as_total`` lists its possible meanings as a total, likeliest first.
-    - ``worded`` is the role given by an unambiguous keyword or the clerk. ``hint`` is only suggested.
-    - ``is_bare`` means that it lacks the date or row number that data rows have. ``lacks_mark`` also covers
-      a missing voucher number or group.
-    - ``is_summary`` means that it has a formula over its column, a place name as its label, or no label.
-    - ``slack`` is the most that its number format rounds away.
-    - ``may_be_entry`` means that it is numbered like a sub-item, but the amounts do not confirm that.
-    """
-
+    # The position of the row's main amount, counted from 0.
     row: int
     block: int
     column: int
     label: str
+    # The row's numbers in the summable columns.
     amounts: Amounts
+    # The row's possible meanings as a total, likeliest first.
     as_total: tuple[Amounts, ...]
+    # The row's main amount.
     figure: Decimal | None = None
+    # Income minus expense.
     flow: Decimal = Decimal(0)
     balance: Decimal | None = None
+    # The row's entity and account.
     series: tuple[str, ...] = ()
     day: str = ""
     section: tuple[str, ...] = ()
+    # The role that an unambiguous keyword or the clerk gave the row.
     worded: Role | None = None
+    # The role that the label only suggests.
     hint: Role | None = None
     likeness: Likeness = Likeness.NONE
+    # The row lacks the date or row number that data rows have.
     is_bare: bool = False
-    is_described: bool = True  # its table has a column of descriptions or categories
+    # The table has a column of descriptions or categories.
+    is_described: bool = True
+    # Like ``is_bare``, but a missing voucher number or group counts too.
     lacks_mark: bool = False
+    # The row has a formula over its column, a place name as its label, or no label.
     is_summary: bool = False
+    # The most that the row's number format rounds away.
     slack: Decimal = Decimal(0)
+    # The row is numbered like a sub-item, but the amounts do not confirm that it is one.
     may_be_entry: bool = False
     voucher: str = ""
     # The clerk classified this row itself, and not just an earlier row with the same label.
@@ -96,22 +98,24 @@ class FigureLine:
 
 
 class TableFacts(NamedTuple):
-    """The facts about a whole table that are needed to classify its rows.
+    """The facts about a whole table that are needed to classify its rows."""
 
-    ``names`` are the summable columns, ``money`` those that must add up to confirm a total, ``sides`` a
-    ledger's income and expense columns. ``opening`` and ``stated_closings`` are balances in titles or notes,
-    ``closings`` the previous period's. Unless ``is_searched``, totals are recognised by keyword only, not by
-    arithmetic: a financial statement keeps its sums as records.
-    """
-
+    # The summable columns.
     names: tuple[str, ...]
+    # The columns that must add up to confirm a total.
     money: tuple[str, ...]
+    # A ledger's columns of income and expense.
     sides: tuple[str, str] | None = None
+    # The opening balance in a title or a note.
     opening: Decimal | None = None
+    # The previous period's closing balances.
     closings: tuple[Decimal, ...] = ()
     first_day: str = ""
     last_day: str = ""
+    # Whether totals are recognised by arithmetic as well as by keyword. A financial statement is not
+    # searched, because it keeps its sums as records.
     is_searched: bool = True
+    # The closing balances in titles and notes.
     stated_closings: tuple[Decimal, ...] = ()
     # A later check compares the first row with the previous period's closing balance.
     is_opened_later: bool = False

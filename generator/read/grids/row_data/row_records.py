@@ -37,12 +37,6 @@ class Record:
     """One record: its cells by column, its row in the sheet, and its village if the row names one.
 
     Cells are edited in place, so the typed properties of a ledger's row read them again on every use.
-
-    - ``added`` names the virtual columns for fields that the sheet lacks, by index.
-    - ``is_summed`` means that a verified total includes the record.
-    - ``has_balance`` means that the sheet states the balance, so it is not a derived balance.
-    - ``inferred`` names the columns whose values were inferred from other text in the row.
-    - ``parties`` are the payee, handler and approver that the sheet names, by position in ``Parties``.
     """
 
     cells: dict[str, str]
@@ -51,11 +45,16 @@ class Record:
     village: str = ""
     file: str = ""
     sheet: str = ""
+    # The names of the virtual columns for fields that the sheet lacks, by index.
     added: Mapping[int, str] = field(default_factory=dict)
     is_opening: bool = False
+    # A verified total includes the record.
     is_summed: bool = False
+    # The sheet states the balance, so it is not a derived balance.
     has_balance: bool = False
+    # The columns whose values were inferred from other text in the row.
     inferred: set[str] = field(default_factory=set)
+    # The payee, handler and approver that the sheet names, by position in ``Parties``.
     parties: Mapping[int, str] = field(default_factory=dict)
     # The columns whose value was inferred from the summary alone, and which the linking step may revise.
     left_to_link: set[str] = field(default_factory=set)
@@ -154,23 +153,23 @@ class Subtotal(NamedTuple):
 
 @dataclass(slots=True)
 class TableRows:
-    """A table's records in sheet order, its footer, its findings and its skipped rows.
-
-    ``says_nothing`` is set if the table declares an empty period. ``claims`` are totals and balances stated
-    outside the records, to be checked later. ``opening`` is the opening balance from a title or note.
-    ``ends_early`` is the row that refers to a next page which is missing.
-    """
+    """A table's records in sheet order, its footer, its findings and its skipped rows."""
 
     records: list[Record] = field(default_factory=list)
     footer: Footer = field(default_factory=Footer)
     findings: list[CellFinding] = field(default_factory=list)
     skipped: list[SkippedCells] = field(default_factory=list)
+    # The table declares an empty period.
     says_nothing: bool = False
+    # The sheet lists its newest entry first.
     is_backwards: bool = False
     # An empty date means that the day is unknown, and not that the date above applies.
     keeps_empty_dates: bool = False
+    # Totals and balances that are stated outside the records, to be checked later.
     claims: list[Claim] = field(default_factory=list)
+    # The opening balance in a title or a note.
     opening: Decimal | None = None
+    # The row that refers to a next page which is missing.
     ends_early: int | None = None
     dividers: list[Divider] = field(default_factory=list)
     subtotals: list[Subtotal] = field(default_factory=list)
@@ -178,31 +177,31 @@ class TableRows:
 
 @dataclass(frozen=True, slots=True)
 class ReadContext:
-    """The state shared by all rows of one table; ``reading`` collects the result.
-
-    - ``constants`` are values for fields that the sheet lacks, and ``added`` the indexes of such columns.
-    - ``filled`` maps vertically merged cells to their top cell.
-    - ``has_open_columns`` means that the column mapping has errors.
-    - ``is_record`` means that the table is a committed file (see ``Answers``).
-    - ``has_own_heading`` means that the header is exactly as cunwu writes it.
-    - ``parsed`` caches results by cell, field and unit factor, because most columns repeat a few values.
-    """
+    """The state shared by all rows of one table."""
 
     grid: Grid
     schema: TableSchema
     options: ParseOptions
+    # The values of the fields that the sheet lacks, and the indexes of their virtual columns.
     constants: Mapping[str, str]
     added: Collection[int]
     reporter: FindingFactory
+    # The top cell of each vertically merged cell.
     filled: Mapping[tuple[int, int], tuple[int, int]]
+    # Collects the result.
     reading: TableRows
     carried: dict[str, Decimal] = field(default_factory=dict)
     captions: list[str] = field(default_factory=list)
+    # The titles and notes that state a unit.
     unit_rows: Collection[int] = ()
+    # The column mapping has errors.
     has_open_columns: bool = False
+    # The table is a committed file; see ``Answers``.
     is_record: bool = False
+    # The header is exactly as cunwu writes it.
     has_own_heading: bool = False
     heading_width: int = 0
+    # Caches results by cell, field and unit factor, because most columns repeat a few values.
     parsed: dict[tuple[Cell | str, str, Decimal | None], Answer] = field(default_factory=dict)
 
     def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:

@@ -38,10 +38,10 @@ def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[State
     """Yield the amounts in each of the side-by-side tables, then the balances in titles and notes."""
     table, grid = reading.table, reading.grid
     body = range(table.heading.row + table.heading.depth, max(table.rows, default=0) + 1)
-    money = [c.index for block in reading.plan.blocks for c in block.columns if c.field.is_numeric]
+    money = [column.index for column in reading.plan.columns if column.field.is_numeric]
     kinds = {row: role_of(grid.rows[row], grid.width, ()) for row in body if row_texts(grid, row)}
     filled = [row for row, kind in kinds.items() if kind is not RowKind.EXAMPLE]
-    wordy = [row for row in filled if not any(figure_in(grid.rows[row][at]) for at in money)]
+    wordy = [row for row in filled if not any(figure_in(grid.rows[row][index]) for index in money)]
     feet = {row for row in wordy if is_foot_row(grid, row)}
     widest = max(grid.widths[table.heading.row :][: table.heading.depth], default=0)
     for row in (row for row in filled if row not in wordy and widest and grid.widths[row] > widest):
@@ -119,16 +119,18 @@ class _Block:
 
     def _kind(self, text: str) -> str | None:
         kind = kind_named(text, self._schema, self._month)
-        if kind == Role.BALANCE:
-            is_inside = self._section in (OPENING, CLOSING) and ACCOUNT.search(text)
-            return self._section if is_inside else CLOSING if self._has_entries else OPENING
-        return kind
+        if kind != Role.BALANCE:
+            return kind
+        # The balance of one account belongs to the opening or closing balance above it.
+        if self._section in (OPENING, CLOSING) and ACCOUNT.search(text):
+            return self._section
+        return CLOSING if self._has_entries else OPENING
 
     def _worded(self, row: int) -> StatementLine:
         """Return a line with the label, kind and entity that a row's text gives, but no amount yet."""
         cells, schema = self._reading.grid.rows[row], self._schema
         line = StatementLine(row, 0, self._number, "", "", Decimal(0), is_sum=True)
-        texts = [cells[at].text for at in self._block.serials]
+        texts = [cells[index].text for index in self._block.serials]
         for column in self._block.columns:
             text = cells[column.index].text
             if column.field.role in WORDS:

@@ -37,7 +37,11 @@ def is_free_statement(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> 
     )
     if not schema.rows.statement or any(len(set(names.values())) > 1 for names in places):
         return False
-    roles = {f.role: label.column for label in labels if (f := vocabulary.field_of(label.upper, label.lower))}
+    roles = {
+        field.role: label.column
+        for label in labels
+        if (field := vocabulary.field_of(label.upper, label.lower))
+    }
     if not {"entity", *WORDS} <= roles.keys():
         return True
     # The schema's columns without an amount column are the short form, whose amounts come from the ledger.
@@ -156,10 +160,10 @@ def _report_other_periods(draft: BlockDraft, label: HeadingLabel) -> None:
 def _abreast(columns: list[MappedColumn]) -> list[list[MappedColumn]]:
     """Split ``columns`` into side-by-side tables at each label column that is between amount columns."""
     blocks: list[list[MappedColumn]] = [[]]
-    for at, column in enumerate(columns):
+    for index, column in enumerate(columns):
         is_between = all(
             any(mapped_column.field.is_numeric for mapped_column in side)
-            for side in (blocks[-1], columns[at:])
+            for side in (blocks[-1], columns[index:])
         )
         if column.field.role in WORDS and is_between:
             blocks.append([])

@@ -72,8 +72,10 @@ def _records(
     def record(line: StatementLine, word: str, label: str, amount: str) -> Record:
         stated = zip(names, (line.entity or blank[names[0]], word, label, amount), strict=True)
         cells = {**blank, **(line.notes if amount else {}), **dict(stated)}
-        at = reading.plan.blocks[line.block].village_column
-        village = "" if at is None else reading.grid.rows[reading.table.rows[0]][at].text
+        village_column = reading.plan.blocks[line.block].village_column
+        village = ""
+        if village_column is not None:
+            village = reading.grid.rows[reading.table.rows[0]][village_column].text
         return Record(
             cells=cells,
             row=line.row,
@@ -89,9 +91,16 @@ def _records(
     for (kind, lines), word in zip(kinds.items(), schema.rows.statement, strict=True):
         # A breakdown ("of which") must follow the row that it explains, so put the total first if it has one.
         for last in sorted(lines, key=lambda line: not (line.is_sum and lines[0].is_part)):
-            label = total if last.is_sum else f"{OF_WHICH}：{last.label}" if last.is_part else last.label
+            if last.is_sum:
+                label = total
+            elif last.is_part:
+                label = f"{OF_WHICH}：{last.label}"
+            else:
+                label = last.label
             amount = written(last.amount, schema.field_named(names[-1])) or str(last.amount)
             is_summed = lines[-1].is_sum and not last.is_sum
             yield replace(record(last, word, label, amount), is_summed=is_summed, has_balance=kind == CLOSING)
-        if last and (not lines[-1].is_sum if lines else kind == CLOSING and kinds[OPENING]):
+        lacks_total = bool(lines) and not lines[-1].is_sum
+        lacks_closing = not lines and kind == CLOSING and kinds[OPENING]
+        if last and (lacks_total or lacks_closing):
             yield record(last, word, total, "")

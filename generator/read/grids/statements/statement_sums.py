@@ -44,9 +44,8 @@ def settle_lines(
     closing = opening + income - expense
     repeats = {net, closing, opening + income}
     is_closed = bool(kinds[CLOSING])
-    faults: list[Fault] = [
-        (line, None) for line in lines if not line.kind and (line.amount not in repeats or not expense)
-    ]
+    unclassified = [line for line in lines if not line.kind]
+    faults: list[Fault] = [(line, None) for line in unclassified if line.amount not in repeats or not expense]
     faults += _remove_net_results(kinds, net)
     for kind, kind_lines in kinds.items():
         total = _total(kind_lines)
@@ -94,14 +93,14 @@ def _wrong_sums(
     lines: Sequence[StatementLine], accepted: Sequence[Decimal], *, schema: TableSchema, has_total: bool
 ) -> Iterator[StatementLine]:
     """Yield each sum that is neither an ``accepted`` amount nor a subtotal of the rows next to it."""
-    for at, statement_line in enumerate(lines):
+    for index, statement_line in enumerate(lines):
         if not statement_line.is_sum or statement_line.amount in accepted:
             continue
         may_be_subtotal = statement_line.kind in SIDES and (
             has_total or "小计" in statement_line.label or kind_named(statement_line.label, schema) is None
         )
-        above = takewhile(lambda line: not line.is_sum, reversed(lines[:at]))
-        below = takewhile(lambda line: not line.is_sum, lines[at + 1 :])
+        above = takewhile(lambda line: not line.is_sum, reversed(lines[:index]))
+        below = takewhile(lambda line: not line.is_sum, lines[index + 1 :])
         if not (may_be_subtotal and statement_line.amount in (_added(above), _added(below))):
             yield statement_line
 
@@ -118,11 +117,12 @@ def _total(lines: Sequence[StatementLine]) -> Decimal:
 def _give_sides(lines: Sequence[StatementLine], schema: TableSchema) -> None:
     """Classify rows outside any section as income or expense: by the total below, by sign or by label."""
     entries = [line for line in lines if not line.is_sum and line.kind in ("", *SIDES)]
-    is_signed = not any(entry.kind for entry in entries) and any(entry.amount < 0 for entry in entries)
+    has_sections = any(entry.kind for entry in entries)
+    is_signed = not has_sections and any(entry.amount < 0 for entry in entries)
     below: list[StatementLine] = []
-    for at, statement_line in reversed(list(enumerate(lines))):
+    for index, statement_line in reversed(list(enumerate(lines))):
         if statement_line.is_sum:
-            below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[at:]))
+            below = list(takewhile(lambda line: line.is_sum and line.kind in SIDES, lines[index:]))
         elif not statement_line.kind and len(below) == 1:
             statement_line.kind = below[0].kind
         elif not statement_line.kind:
@@ -136,24 +136,26 @@ def _split_by_result(lines: Sequence[StatementLine]) -> None:
 
     This sets their ``kind`` in place. Nothing changes if there is no closing balance, or no split fits it.
     """
-    entries = [line for line in lines if not (line.is_sum or line.is_part) and line.kind in ("", *SIDES)]
+    entries = [line for line in lines if not line.is_sum and not line.is_part and line.kind in ("", *SIDES)]
     opening, closing = ([line for line in lines if line.kind == kind] for kind in (OPENING, CLOSING))
     income = (_added(entries) + _total(closing) - _total(opening)) / 2
     cuts = list(accumulate((entry.amount for entry in entries), initial=ZERO))
     if closing and income in cuts:
         cut = cuts.index(income)
-        for at, line in enumerate(entries):
-            line.kind = line.kind or SIDES[at >= cut]
+        for index, line in enumerate(entries):
+            if not line.kind:
+                line.kind = INCOME if index < cut else EXPENSE
 
 
 def _mark_parts(lines: Sequence[StatementLine]) -> None:
     """Mark the rows that break down the row above. Rows that add up to a total stay ordinary data rows."""
-    for at, statement_line in enumerate(lines):
-        below = list(takewhile(lambda line: not line.is_sum, lines[at + 1 :]))
+    for index, statement_line in enumerate(lines):
+        below = list(takewhile(lambda line: not line.is_sum, lines[index + 1 :]))
         if not below or statement_line.is_part:
             continue
-        ranks = {line.rank for line in lines[: at + 1] if not (line.is_part or line.is_sum)}
-        deeper = below[: next((n for n, line in enumerate(below) if line.rank in ranks), len(below))]
+        ranks = {line.rank for line in lines[: index + 1] if not (line.is_part or line.is_sum)}
+        next_sibling = next((number for number, line in enumerate(below) if line.rank in ranks), len(below))
+        deeper = below[:next_sibling]
         runs = (below[:end] for end in range(1, len(below) + 1)) if below[0].is_part else [deeper]
         whole = next((run for run in runs if sum(line.amount for line in run) == statement_line.amount), [])
         for line in whole:

@@ -69,10 +69,10 @@ def _check_line(
     """
     changes = {sign * ((line.balance or _ZERO) - balance) for balance in balances}
     flow = sum((other.flow for other in others), _ZERO)
-    is_odd = all(other.is_bare or other.lacks_mark for other in others) and not line.is_bare
+    are_others_incomplete = all(other.is_bare or other.lacks_mark for other in others)
     if flow + line.flow in changes:
         chain.moving.update(member for member in (*others, line) if member.flow)
-    elif line.flow in changes and is_odd:
+    elif line.flow in changes and are_others_incomplete and not line.is_bare:
         chain.moving.add(line)
         chain.still.update(others)
     elif flow in changes:
@@ -94,7 +94,9 @@ def runs_backwards(lines: Sequence[FigureLine], facts: TableFacts, vouchers: Seq
     )
     if forwards != backwards:
         return backwards > forwards
-    if len(vouchers) > 2 and all((len(a), a) < (len(b), b) for a, b in pairwise(vouchers)):
+    # Compare the lengths first, so that voucher 9 comes before voucher 10.
+    voucher_keys = ((len(voucher), voucher) for voucher in vouchers)
+    if len(vouchers) > 2 and all(above < below for above, below in pairwise(voucher_keys)):
         return False
     is_numbered_down = days[0] > days[-1] and all(first >= other for first, other in pairwise(days))
     # Just two descending dates may be a typo, and an opening balance at the top means oldest first.

@@ -69,11 +69,11 @@ def check_totals(
 def _fit_runs(
     order: Sequence[FigureLine],
     roles: Mapping[FigureLine, Role],
-    table_info: TableFacts,
+    facts: TableFacts,
     nearby: dict[FigureLine, list[Run]],
     checked: CheckedTotals,
 ) -> None:
-    sums = RunSums(table_info)
+    sums = RunSums(facts)
     remaining = sum(line not in roles for line in order)
     for line in order:
         if line not in roles:
@@ -93,17 +93,17 @@ def _distance(run: Run) -> tuple[int, Decimal]:
     return len(differing), sum((abs(run.stated[name] - run.counted[name]) for name in differing), Decimal(0))
 
 
-def _entries_covered_by_totals(runs: Iterable[Run], table_info: TableFacts) -> set[FigureLine]:
+def _entries_covered_by_totals(runs: Iterable[Run], facts: TableFacts) -> set[FigureLine]:
     """Return the data rows whose amounts of money are all included in correct totals."""
-    covered: dict[str, set[FigureLine]] = {name: set() for name in table_info.money}
+    covered: dict[str, set[FigureLine]] = {name: set() for name in facts.money}
     seen = set()
     for run in runs:
-        for name in table_info.money if NET in run.stated else set(run.stated) & set(table_info.money):
+        for name in facts.money if NET in run.stated else set(run.stated) & set(facts.money):
             if (key := (id(run.entries), run.start, run.end, name)) not in seen:
                 seen.add(key)
                 covered[name].update(run.lines)
     return {
         line
         for line in set().union(*covered.values())
-        if all(line in covered[name] for name in table_info.money if line.amounts.get(name))
+        if all(line in covered[name] for name in facts.money if line.amounts.get(name))
     }

@@ -39,7 +39,8 @@ def _propose_opening(search: LineSearch, line: FigureLine, *, figure: Decimal, i
     is_hinted = line.hint is Role.OPENING or (line.hint is Role.BALANCE and is_first)
     is_alone = line.balance in (None, line.figure)
     if figure in known and is_alone and (is_hinted or is_first or line in search.suspects):
-        is_sure = is_hinted or (not line.likeness and (is_first or search.is_odd(line)))
+        stands_out = not line.likeness and (is_first or search.is_odd(line))
+        is_sure = is_hinted or stands_out
         search.propose(line, Role.OPENING, is_sure=is_sure)
     elif is_hinted and (line in search.edges or is_about(figure, known)):
         is_sure = is_first and is_alone and not known and _is_labelled_opening(line, search.facts)
@@ -82,7 +83,9 @@ def _doubt_leading(search: LineSearch) -> None:
         is_first_day = line.day in ("", search.facts.first_day) and not search.is_plain_entry(line)
         is_close = any(10 * abs(figure - balance) < balance for balance in known)
         is_all = line.balance is not None and not search.facts.closings
-        if not (is_first_day and (figure in known or (not is_opened and (is_close or is_all)))):
+        may_be_missing_opening = not is_opened and (is_close or is_all)
+        fits_opening = figure in known or may_be_missing_opening
+        if not (is_first_day and fits_opening):
             return
         search.doubt(line, Role.OPENING)
 

@@ -70,10 +70,8 @@ def settled_by_payment(
 
     If the amounts in ``column`` add up to that total with the ambiguous rows included, those are data rows.
     """
-    paid = {
-        line: amount for line in lines if line not in structure.roles and (amount := line.amounts.get(column))
-    }
-    if sum(paid.values()) not in paid_totals:
+    paid = {line for line in lines if line not in structure.roles and line.amounts.get(column)}
+    if sum(line.amounts[column] for line in paid) not in paid_totals:
         return structure
     doubts = {line: role for line, role in structure.doubts.items() if line not in paid}
     return structure._replace(doubts=doubts)

@@ -79,14 +79,11 @@ class LedgerClaims:
 
     def _sum(self, series: Series, field: str) -> Decimal:
         signs = {NET: (1, -1), GROSS: (1, 1)}.get(field) or tuple(int(field == side) for side in self._sides)
-        return sum(
-            (
-                sign * r.amount(side)
-                for sign, side in zip(signs, self._sides, strict=True)
-                for r in self._accounts[series]
-            ),
-            _ZERO,
-        )
+        total = _ZERO
+        for sign, side in zip(signs, self._sides, strict=True):
+            for record in self._accounts[series]:
+                total += sign * record.amount(side)
+        return total
 
     def _scopes(self, claim: Claim) -> list[list[Series]]:
         """Return the sets of accounts that a stated total or balance may refer to, likeliest first."""
@@ -98,7 +95,9 @@ class LedgerClaims:
         candidates = [
             series
             for series in fitting
-            if any((r.file, r.sheet) == (claim.file, claim.sheet) for r in self._accounts[series])
+            if any(
+                (record.file, record.sheet) == (claim.file, claim.sheet) for record in self._accounts[series]
+            )
         ]
         stated = list(filter(claim.may_refer_to, candidates)) or candidates
         # A row that names a book may still give the sum of all books, but never the figure of another book.
@@ -187,7 +186,11 @@ class LedgerClaims:
         ):
             self._opened.update(scope)
             return True
-        fields = (claim.field,) if claim.field else (*self._sides, NET) if role is None else ()
+        fields: tuple[str, ...] = ()
+        if claim.field:
+            fields = (claim.field,)
+        elif role is None:
+            fields = (*self._sides, NET)
         # On a sheet without an opening balance, 本月结余 (this month's balance) may mean income minus
         # expense.
         if role in (Role.CLOSING, Role.BALANCE) and self._may_be_net(claim, scope):
@@ -204,7 +207,9 @@ class LedgerClaims:
         closing = sum(map(self._closing_balance, scope), _ZERO)
         is_closed = records[-1].has_balance and not records[-1].is_opening
         is_closed |= any(other.amount == closing for other in self._claims if other is not claim)
-        return is_closed or (self._opening is None and not any(r.has_balance for r in records))
+        if is_closed:
+            return True
+        return self._opening is None and not any(record.has_balance for record in records)
 
     def _matches_running_balance(self, claim: Claim) -> bool:
         """Return whether a stated balance equals the running balance at its row, or the balances' sum.
@@ -213,15 +218,15 @@ class LedgerClaims:
         """
         if claim.role is not Role.CLOSING:
             return False
-        sheet_records = [r for r in self._records if (r.file, r.sheet) == (claim.file, claim.sheet)]
-        adjacent_rows = (
-            {claim.after, min((r.row for r in sheet_records if r.row > claim.row), default=None)}
-            if claim.after is not None
-            else ()
-        )
-        if any(r.row in adjacent_rows and r.balance == claim.amount for r in sheet_records):
-            return True
-        if claim.after is None and sheet_records and claim.row < min(r.row for r in sheet_records):
-            return claim.amount == sheet_records[0].balance_before
-        stated = [r.balance or _ZERO for r in sheet_records if r.has_balance]
+        records = [
+            record for record in self._records if (record.file, record.sheet) == (claim.file, claim.sheet)
+        ]
+        if claim.after is not None:
+            next_row = min((record.row for record in records if record.row > claim.row), default=None)
+            neighbours = (record for record in records if record.row in (claim.after, next_row))
+            if any(record.balance == claim.amount for record in neighbours):
+                return True
+        elif records and claim.row < min(record.row for record in records):
+            return claim.amount == records[0].balance_before
+        stated = [record.balance or _ZERO for record in records if record.has_balance]
         return len(stated) > 1 and claim.amount == sum(stated)

@@ -55,20 +55,19 @@ class LineSearch:
         self.suspects = set(filter(self._is_suspect, self.unsettled))
         self.edges: set[FigureLine] = set()
         self.widen_edges()
-        self._bare_entries = {
-            line
-            for line in entries
-            if line.is_bare and not line.hint and (line.likeness or line in chain.moving)
-        }
         bare = {line for line in entries if line.is_bare and not line.hint}
         if facts.sides and len({line.label for line in bare}) > _KINDS:
             self._bare_entries = bare
+        else:
+            self._bare_entries = {line for line in bare if line.likeness or line in chain.moving}
 
     def _is_suspect(self, line: FigureLine) -> bool:
         if self.is_marked(line):
             return True
+        if line.hint:
+            return line.likeness < Likeness.CELLS
         is_lacking = line.is_bare or (line.lacks_mark and not self.facts.sides)
-        return line.likeness < Likeness.CELLS and bool(line.hint or (is_lacking and not line.likeness))
+        return is_lacking and not line.likeness
 
     def is_marked(self, line: FigureLine) -> bool:
         """Return whether a row's cells suggest a summary, such as a sum formula or an unchanged balance.
@@ -126,9 +125,8 @@ class LineSearch:
 
     def is_plain_entry(self, line: FigureLine) -> bool:
         """Return whether a row is clearly a transaction, by a voucher or a verb ("paid" for an expense)."""
-        return line.likeness is Likeness.CELLS or side_by_verb(line.label) == (
-            "income" if line.flow > 0 else "expense"
-        )
+        side = "income" if line.flow > 0 else "expense"
+        return line.likeness is Likeness.CELLS or side_by_verb(line.label) == side
 
     def closings(self, flow: Decimal) -> list[Decimal]:
         """Return the possible closing balances: each possible opening balance plus the net ``flow``."""

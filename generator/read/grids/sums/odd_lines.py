@@ -91,10 +91,12 @@ def _is_odd_suspect(
         return line.figure == column.largest and (column.count > 2 or line in search.edges)
     # In a ledger, a missing date is suspicious only if the other data rows have one.
     is_bare = search.is_odd(line) if search.facts.sides else line.is_bare
-    if line.hint or (line in search.edges and (is_bare or line.figure == column.largest)):
+    is_largest = line.figure == column.largest
+    is_odd_edge = line in search.edges and (is_bare or is_largest)
+    if line.hint or is_odd_edge or is_balance:
         return True
-    is_largest = line.figure == column.largest and 2 * column.largest > column.total
-    return is_balance or (search.is_odd(line) and (has_totals or is_largest or not search.facts.sides))
+    outweighs_rest = is_largest and 2 * column.largest > column.total
+    return search.is_odd(line) and (has_totals or outweighs_rest or not search.facts.sides)
 
 
 def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balance: bool) -> bool:

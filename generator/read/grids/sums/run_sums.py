@@ -176,11 +176,13 @@ class RunSums:
 
     def _fits_with_extras(self, run: Run) -> bool:
         differing = run.differing() if self._extras else ()
-        return bool(differing) and any(
-            all(
-                run.stated[name] == run.counted[name] + sum(extra.get(name, _ZERO) for extra in extras)
-                for name in differing
-            )
-            for size in (1, 2)
-            for extras in combinations(self._extras.values(), size)
-        )
+        if not differing:
+            return False
+        for size in (1, 2):
+            for extras in combinations(self._extras.values(), size):
+                if all(
+                    run.stated[name] == run.counted[name] + sum(extra.get(name, _ZERO) for extra in extras)
+                    for name in differing
+                ):
+                    return True
+        return False

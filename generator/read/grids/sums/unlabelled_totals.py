@@ -36,7 +36,9 @@ def unlabelled_totals(search: LineSearch) -> Iterator[FigureLine]:
 
 def _is_open(line: FigureLine, facts: TableFacts) -> bool:
     """Return whether a row has no answer yet, and its file has a place for one."""
-    return not (line.worded or line.is_recalled) and (facts.has_remarks or not line.is_settled)
+    if line.worded or line.is_recalled:
+        return False
+    return facts.has_remarks or not line.is_settled
 
 
 def _sums_of_schemes(payments: Sequence[FigureLine], amounts: Sequence[Decimal]) -> Iterator[FigureLine]:

@@ -68,11 +68,8 @@ def _evident_roles(lines: Sequence[FigureLine], facts: TableFacts, chain: Balanc
         if role is Role.BALANCE:
             is_known = line.sole_figure in facts.closings
             is_first = line.series not in begun and (any(line.series) or not begun)
-            role = (
-                Role.OPENING
-                if is_first or (is_known and Role.OPENING not in roles.values())
-                else Role.CLOSING
-            )
+            is_opening = is_first or (is_known and Role.OPENING not in roles.values())
+            role = Role.OPENING if is_opening else Role.CLOSING
         if role is Role.CLOSING and line.figure and line.balance and line.figure != line.balance:
             role = Role.TOTAL
         if role in (Role.ENTRY, Role.OPENING):
@@ -128,10 +125,10 @@ def _doubt_orphans(block: Sequence[FigureLine], roles: Roles, doubts: Roles) -> 
         if roles.get(line) is not Role.PART:
             whole = max(map(abs, (*line.amounts.values(), line.balance or Decimal(0))))
             entry = None if line in roles or line.is_bare else line
-        elif line.worded is None and (
-            line.may_be_entry or abs(line.figure or Decimal(0)) > whole or _stands_apart(line, entry)
-        ):
-            doubts[line] = roles.pop(line)
+        elif line.worded is None:
+            exceeds_whole = abs(line.figure or Decimal(0)) > whole
+            if line.may_be_entry or exceeds_whole or _stands_apart(line, entry):
+                doubts[line] = roles.pop(line)
 
 
 def _stands_apart(line: FigureLine, entry: FigureLine | None) -> bool:
@@ -164,8 +161,8 @@ def _find_breakdowns(block: Sequence[FigureLine], roles: Roles, doubts: Roles, c
         sums = list(accumulate(abs(line.figure or Decimal(0)) for line in below))
         is_exact = abs(figure) in sums
         parts = [line for line, so_far in zip(below, sums, strict=True) if so_far <= abs(figure)]
-        # A category does not show that a row is no part. But only an exact sum puts such a row in doubt, and
-        # only the clerk can leave it out.
+        # A row with a category may still be a part. But only an exact sum puts such a row in doubt, and only
+        # the clerk can leave it out.
         unsettled = list(takewhile(lambda line: line in roles or not line.is_settled, parts))
         if is_worded and is_exact and unsettled == parts:
             roles.update(dict.fromkeys(parts, Role.PART))
@@ -202,24 +199,30 @@ def _find_parts_of_balances(block: Sequence[FigureLine], roles: Roles) -> None:
             continue
         following = block[index + 1 : index + 1 + MOST_PARTS]
         parts = list(takewhile(lambda line: line in roles and line.balance and not line.figure, following))
-        if len(parts) > 1 and sum(line.balance or 0 for line in parts) == whole.balance:
+        sum_of_parts = sum(line.balance or 0 for line in parts)
+        if len(parts) > 1 and sum_of_parts == whole.balance:
             roles.update(dict.fromkeys(parts, Role.PART))
 
 
 def _may_be_part(line: FigureLine, whole: FigureLine, *, roles: Roles, chain: BalanceChain) -> bool:
     """Return whether ``line`` may be a breakdown row, whose amount is already included in ``whole``."""
-    # A breakdown has its parent's date and no voucher of its own, like "labour" and "materials" below
-    # "repairs".
-    is_like_part = bool(whole.flow) and line.day == whole.day != "" and _shares_voucher(line, whole)
+    if not line.figure:
+        return False
+    if roles.get(line) is Role.PART:
+        return True
     # After "closing balance" and "of which: cash", a row "bank deposits" continues the breakdown. It is not a
     # second closing balance.
     is_open = line not in roles or roles[line] is roles.get(whole) is Role.CLOSING
-    is_free = not (line.worded or line in chain.moving) and is_open
+    if line.worded or line in chain.moving or not is_open:
+        return False
     if line.is_settled and not (whole.flow and _shares_book(line, whole)):
-        is_free = False
-    return bool(line.figure) and (
-        roles.get(line) is Role.PART or (is_free and (line.is_bare or (is_like_part and line.is_described)))
-    )
+        return False
+    if line.is_bare:
+        return True
+    # A breakdown has its parent's date and no voucher of its own, like "labour" and "materials" below
+    # "repairs".
+    is_like_part = bool(whole.flow) and line.day == whole.day != "" and _shares_voucher(line, whole)
+    return is_like_part and line.is_described
 
 
 def _shares_voucher(line: FigureLine, whole: FigureLine) -> bool:

@@ -104,7 +104,5 @@ def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:
         except ValueError:
             continue
         spans.append((stated.start, stated.end))
-    return [
-        start <= period.end and end >= (period.end if must_reach_end else period.start)
-        for start, end in spans
-    ]
+    must_reach = period.end if must_reach_end else period.start
+    return [start <= period.end and end >= must_reach for start, end in spans]

@@ -82,7 +82,8 @@ def _names_neighbour(text: str, village: Village, slugs: Slugs) -> bool:
     """Return whether ``text`` has the name of another village of the county, as its slug spells it."""
     spaced = f"-{'-'.join(_latin_words(text)).lower()}-"
     # Without 村 (village), too many Chinese words sound like the name of a village.
-    chinese = [name for part in text.split("村")[:-1] if len(name := part[-2:]) == 2 and not name.isascii()]
+    endings = (part[-2:] for part in text.split("村")[:-1])
+    chinese = [name for name in endings if len(name) == 2 and not name.isascii()]
     if spaced == "--" and not chinese:
         return False
     for slug in set(slugs()) - {village.slug, village.township}:

@@ -58,7 +58,9 @@ def account_column(draft: BlockDraft, transactions: Transactions) -> HeadingLabe
             continue
         money_rows = {row for row, name in names.items() if MONEY_ACCOUNT.is_all_of(name)}
         others = {name for row, name in names.items() if row not in money_rows}
-        if len(others) > 1 and all(any(line.row in money_rows for line in run) for run in transactions):
+        if len(others) < 2:
+            continue
+        if all(any(line.row in money_rows for line in run) for run in transactions):
             return label
     return None
 

@@ -195,4 +195,5 @@ class RegisterLines:
 
 def has_both_sides(voucher: Sequence[VoucherLine]) -> bool:
     """Return whether a voucher has a line on each side."""
-    return any(line.net > 0 for line in voucher) and any(line.net < 0 for line in voucher)
+    has_debit = any(line.net > 0 for line in voucher)
+    return has_debit and any(line.net < 0 for line in voucher)
