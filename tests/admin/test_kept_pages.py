@@ -121,7 +121,7 @@ def test_an_unregistered_list_of_a_kept_village_counts_as_withdrawn(county: Hook
     assert LISTED[0] not in page
     assert "按现在读到的登记簿" in page
     assert "公示期已满" not in page
-    assert [(kind, money) for title, kind, money in county.told() if "津贴" in title] == [
+    assert [(kind, money) for title, kind, money in county.correction_summaries() if "津贴" in title] == [
         ("整份撤下", "250.00")
     ]
     county.verify()

@@ -127,7 +127,7 @@ def test_an_erasure_before_the_first_publication_hides_no_earlier_correction(loc
     local.publish()
 
     assert [entry.kind for entry in entries(local.root)] == ["receipt-erasure", "publication"]
-    assert [money for _title, _kind, money in local.told()] == ["200.00"]
+    assert [money for _title, _kind, money in local.correction_summaries()] == ["200.00"]
 
 
 @pytest.mark.soak

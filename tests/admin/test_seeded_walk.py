@@ -102,7 +102,7 @@ class Walk:
         self.server.begin_in_process()
         self.editor = Editor(self.server, self.draw)
         self.report = self.server.corrections()
-        (self.pages, self.years), self.told = self._pages(), self._corrections()
+        (self.pages, self.years), self.known_corrections = self._pages(), self._corrections()
         # By page, the last amount that it showed.
         self.spent = _amounts(self.pages)
         # A walk that cannot read the pages would find every step harmless.
@@ -184,7 +184,7 @@ class Walk:
         if not is_erasure:
             self._check_report(earlier, pages)
         self.spent |= _amounts(pages)
-        new = set(corrections if is_erasure else corrections - self.told)
+        new = set(corrections if is_erasure else corrections - self.known_corrections)
         for page, before in self.pages.items():
             now = pages.get(page)
             is_expired = "/subsidy/" in page and LISTED[0] in self.forbidden and now is not None
@@ -199,7 +199,7 @@ class Walk:
         _check_answers(pages, years)
         for slug in still or ():
             assert years.get(slug) == self.years.get(slug), f"the year of {slug} did not stay\n{output}"
-        self.pages, self.years, self.told = pages, years, corrections
+        self.pages, self.years, self.known_corrections = pages, years, corrections
         assert self._holders() == [], output
         assert (self.server.www / "current" / LOG).read_bytes() == (self.server.root / LOG).read_bytes()
         self.server.verify()

@@ -11,7 +11,7 @@ import pytest
 from generator.core.values.resource import Resource
 from generator.read.formats.side_files import named_cells
 from tests.support.importer.habits import SEPTEMBER, UNHEARD, USUAL
-from tests.support.importer.outcomes import put, told
+from tests.support.importer.outcomes import put, reported_codes
 from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.committing import LIST, as_csv, committed, errors_of, flows_of
 from tests.support.readers.roads import record_of, sheets
@@ -139,7 +139,7 @@ def test_a_small_file_that_has_swallowed_a_row_is_unreadable():
 def test_import_reports_the_same_mistakes(text: str, code: str):
     report = put(("表.csv", f"石桥村村集体2026年10月银行存款收支明细\n{text}".encode()))
 
-    assert code in told(report)
+    assert code in reported_codes(report)
 
 
 def test_the_rounding_error_of_a_script_is_dropped():

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator.read.formats.cells.numerals import read_sum
-from tests.support.checks.small import found, read
+from tests.support.checks.small import read, rule_findings
 from tests.support.hypothesis_examples import scaled
 
 DIGITS = "零壹贰叁肆伍陆柒捌玖"
@@ -122,4 +122,4 @@ def test_a_sum_in_words_is_compared_with_the_number_beside_it():
         *(",壹仟元整", "1000,"),
     )
 
-    assert found("in_words", RULE, table) == ["4:大写:sum-in-words", "5:大写:sum-in-words-form"]
+    assert rule_findings("in_words", RULE, table) == ["4:大写:sum-in-words", "5:大写:sum-in-words-form"]

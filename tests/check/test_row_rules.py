@@ -8,14 +8,14 @@ import pytest
 
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.table import Table
-from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, read, resource_of, rule_findings
 
 
 def test_a_cell_required_for_one_kind_of_row_is_asked_of_no_other_row():
     table = read("状态 办结日:date 结果", "办结,,", "办理中,,", "办结,2026-01-05,好")
     rule = {"filled": ["办结日", "结果"], "where": {"状态": ["办结", "已办"]}}
 
-    assert found("requires", rule, table) == ["2:办结日:required-when", "2:结果:required-when"]
+    assert rule_findings("requires", rule, table) == ["2:办结日:required-when", "2:结果:required-when"]
     assert findings_of("requires", rule, table)[0].message == "办结，记录未显示办结日"
 
 
@@ -26,7 +26,7 @@ def test_more_is_asked_above_the_threshold_that_the_county_set(thresholds: dict[
     table = read("支出:number 会议", "5000.00,", "5000.01,", "9000,村民会议", ",村民会议")
     rule = {"filled": ["会议"], "over": "支出", "threshold": "大额"}
 
-    found_in = found("requires", rule, table, context_of(thresholds=thresholds))
+    found_in = rule_findings("requires", rule, table, context_of(thresholds=thresholds))
 
     assert found_in == [f"{line}:会议:required-when" for line in lines]
 
@@ -35,7 +35,7 @@ def test_a_nought_does_not_satisfy_a_required_amount():
     table = read("事项 经费:number", "巡山,0.00", "医保,", "核查,0.01")
     rule = {"above_zero": ["经费"], "where": {"事项": ["巡山", "医保", "核查"]}}
 
-    assert found("requires", rule, table) == ["2:经费:required-when", "3:经费:required-when"]
+    assert rule_findings("requires", rule, table) == ["2:经费:required-when", "3:经费:required-when"]
     rule = {"above_zero": ["经费"], **LAW}
     finding = findings_of("requires", rule, table, context_of(article()))[0]
     assert finding.message == "本行，记录未显示经费（《试行办法》第一条）"
@@ -45,7 +45,7 @@ def test_an_article_that_is_not_in_force_here_asks_for_nothing():
     table = read("状态 办结日:date", "办结,")
     rule = {"filled": ["办结日"], "where": {"状态": ["办结"]}, **LAW}
 
-    assert found("requires", rule, table, context_of(article(province="zhejiang"))) == []
+    assert rule_findings("requires", rule, table, context_of(article(province="zhejiang"))) == []
     finding = findings_of("requires", rule, table, context_of(article()))[0]
     assert finding.message == "办结，记录未显示办结日（《试行办法》第一条）"
 
@@ -54,8 +54,8 @@ def test_a_forbidden_value_is_shown_where_it_stands():
     table = read("事项 类型", "修路,工程", "为人担保,担保")
     rule = {"where": {"类型": ["担保"]}, **LAW}
 
-    assert found("forbidden", rule, table, context_of(article())) == ["3:类型:forbidden"]
-    assert found("forbidden", rule, table, context_of(article(province="zhejiang"))) == []
+    assert rule_findings("forbidden", rule, table, context_of(article())) == ["3:类型:forbidden"]
+    assert rule_findings("forbidden", rule, table, context_of(article(province="zhejiang"))) == []
 
 
 def test_the_same_thing_twice_is_shown_at_each_row_after_the_first():
@@ -107,7 +107,7 @@ def test_a_number_that_is_left_out_is_shown_at_the_next(numbers: str, gaps: list
 def test_each_series_is_numbered_by_itself():
     table = read("账户 号:integer", "银行,1", "现金,1", "银行,2", "现金,3")
 
-    assert found("continuous", {"column": "号", "by": ["账户"]}, table) == ["5:号:sequence-gap"]
+    assert rule_findings("continuous", {"column": "号", "by": ["账户"]}, table) == ["5:号:sequence-gap"]
 
 
 def test_a_later_row_stands_below():
@@ -156,7 +156,7 @@ LEASE = {"by": ["地块"], "from": "起", "to": "止"}
     ],
 )
 def test_a_thing_is_given_away_once_at_a_time(rows: list[str], lines: list[int]):
-    assert found("overlaps", LEASE, read(HEAD, *rows)) == [f"{line}:起:overlap" for line in lines]
+    assert rule_findings("overlaps", LEASE, read(HEAD, *rows)) == [f"{line}:起:overlap" for line in lines]
 
 
 def test_an_overlap_names_the_thing_and_no_person():
@@ -176,11 +176,11 @@ def test_an_overlap_names_the_thing_and_no_person():
 def test_a_rule_about_a_part_speaks_of_the_rows_of_that_part():
     resource = resource_of(read("名称", "甲"), parts={"次": read("号:integer", "1", "3")})
 
-    assert found("continuous", {"part": "次", "column": "号"}, resource) == ["3:号:sequence-gap"]
+    assert rule_findings("continuous", {"part": "次", "column": "号"}, resource) == ["3:号:sequence-gap"]
 
 
 def test_cells_are_required_only_beside_an_amount_other_than_zero():
     table = read("分配:number 会议 份额:integer", "0,,", "80,,", "80,成员大会,0")
     rule = {"filled": ["会议", "份额"], "amounts": ["分配"]}
 
-    assert found("required_with", rule, table) == ["3:会议:cell-required", "3:份额:cell-required"]
+    assert rule_findings("required_with", rule, table) == ["3:会议:cell-required", "3:份额:cell-required"]

@@ -103,7 +103,7 @@ def resource_in(item: str, stem: str, text: str) -> Resource:
     return Resource(VILLAGE, version, period, "", path, "", table, lists, (), text.encode())
 
 
-def found(*resources: Resource) -> list[Finding]:
+def all_findings(*resources: Resource) -> list[Finding]:
     """Return what every law finds in these tables of one village."""
     package = Package(VILLAGE, resources, (), ())
     judged = check_village(package, config(), AS_OF).package
@@ -113,7 +113,7 @@ def found(*resources: Resource) -> list[Finding]:
 def codes(item: str, stem: str, text: str, old: str = "", new: str = "") -> list[str]:
     """Return line:column:code of what is found in ``text`` with ``old`` replaced by ``new``."""
     assert not old or text.count(old) == 1, old
-    findings = found(resource_in(item, stem, text.replace(old, new) if old else text))
+    findings = all_findings(resource_in(item, stem, text.replace(old, new) if old else text))
     return [f"{f.place.line}:{f.place.column}:{f.code}" for f in findings]
 
 
@@ -213,7 +213,7 @@ def test_parts_of_a_donation_are_neither_added_to_it_nor_need_they_make_it_up(
 def test_parts_are_wrong_only_where_they_exceed_their_whole(own_funds: str, in_kind: str, is_wrong: bool):
     text = DONATED.replace("146000000.00", own_funds).replace("82000000.00", in_kind)
 
-    findings = found(resource_in("finance_summary", "2025Q4", text))
+    findings = all_findings(resource_in("finance_summary", "2025Q4", text))
 
     assert [finding.code for finding in findings] == (["of-which"] if is_wrong else [])
 
@@ -237,7 +237,7 @@ CERTIFICATES = "发证日,名称,统一社会信用代码,法定代表人,事由
 
 def test_tables_that_speak_of_different_things_may_differ():
     """1132 heads of groups and 1108 reviewed; 64 villages and more certificates; 189 are not 3 × 64."""
-    findings = found(
+    findings = all_findings(
         resource_in("overview", "2026", OVERVIEW),
         resource_in("org_code", "2026", CERTIFICATES),
         resource_in("qualification_review", "2026-04-08", REVIEWED),
@@ -248,7 +248,7 @@ def test_tables_that_speak_of_different_things_may_differ():
 
 
 def test_the_same_tables_are_still_added_up_each_for_itself():
-    findings = found(
+    findings = all_findings(
         resource_in("qualification_review", "2026-04-08", REVIEWED.replace("1108,1108", "1132,1108")),
         resource_in("team_structure", "2026-04-20", TEAM.replace("1132,800", "1108,800")),
     )

@@ -48,7 +48,7 @@ def test_only_an_added_receipt_is_no_correction(
     publish_with(county, "2026-10-11", INVOICE)
     publish_with(county, "2026-10-12", receipts, rows)
 
-    assert county.told() == expected
+    assert county.correction_summaries() == expected
 
 
 @pytest.mark.parametrize("expected", [[], ["changed 2026-10-11 补附票据"]], ids=["silent", "registered"])
@@ -63,5 +63,5 @@ def test_a_site_with_an_added_receipt_agrees_with_its_log(county: Public, expect
     }
     log = read_log((county.county.root / LOG).read_bytes())[0]
 
-    assert county.told() == expected
+    assert county.correction_summaries() == expected
     assert list(verify_corrections(site.get, log)) == []

@@ -8,7 +8,7 @@ from generator.importer.import_results import ImportReport
 from generator.importer.reports.import_report import report_lines
 from generator.read.formats.csv_text import format_csv
 from tests.support.importer.making import text, xlsx
-from tests.support.importer.outcomes import errors, put, said, told
+from tests.support.importer.outcomes import constant_mapping, errors, put, reported_codes
 
 TITLE = ["青石村2026年10月收支明细账"]
 HEADING = ["日期", "凭证号", "摘要", "收入", "支出", "余额", "经手人"]
@@ -39,7 +39,7 @@ def test_a_monthly_ledger_goes_in_without_a_column_added(name: str):
 
     assert errors(report) == []
     assert lines(report) == LEDGER
-    assert {"sheet-column-filled", "sheet-categories"} <= told(report)
+    assert {"sheet-column-filled", "sheet-categories"} <= reported_codes(report)
 
 
 @pytest.mark.parametrize(
@@ -58,18 +58,20 @@ def test_a_ledger_is_known_by_its_headings_and_its_usual_names(title: str):
 def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
     report = put(
         ("账.xlsx", xlsx([TITLE, HEADING[:5], *(row[:5] for row in ROWS[1:3])])),
-        confirmed=said(主体="村集体", 账户="银行"),
+        confirmed=constant_mapping(主体="村集体", 账户="银行"),
     )
 
     assert errors(report) == []
     assert [line.rsplit(",", 2)[1] for line in lines(report)] == ["624903.18", "622443.18"]
-    assert "sheet-balance-reckoned" in told(report)
+    assert "sheet-balance-reckoned" in reported_codes(report)
 
 
 def test_the_balance_brought_forward_may_stand_under_income():
     rows = [[*row[:3], 650.4 if not number else row[3], row[4]] for number, row in enumerate(ROWS[:3])]
 
-    report = put(("账.xlsx", xlsx([TITLE, HEADING[:5], *rows])), confirmed=said(主体="村委会", 账户="现金"))
+    report = put(
+        ("账.xlsx", xlsx([TITLE, HEADING[:5], *rows])), confirmed=constant_mapping(主体="村委会", 账户="现金")
+    )
 
     assert errors(report) == []
     assert lines(report)[0] == "001,2026-10-01,,上月结转,村委会,现金,上月结转,,,650.40,"
@@ -79,7 +81,7 @@ def test_the_balance_brought_forward_may_stand_under_income():
 def test_without_any_balance_to_begin_with_the_sheet_says_where_to_write_it():
     rows = [TITLE, HEADING[:5], ROWS[1][:5]]
 
-    report = put(("账.xlsx", xlsx(rows)), confirmed=said(主体="组级集体", 账户="现金"))
+    report = put(("账.xlsx", xlsx(rows)), confirmed=constant_mapping(主体="组级集体", 账户="现金"))
 
     assert errors(report) == ["2:sheet-opening-unknown"]
 
@@ -103,22 +105,22 @@ def test_the_cash_book_and_the_bank_book_of_a_month_are_one_period():
     workbook = xlsx(CASH, sheet="现金日记账", more={"银行存款日记账": BANK})
 
     for files in ([("日记账.xlsx", workbook)], [("现金.xlsx", xlsx(CASH)), ("银行.xlsx", xlsx(BANK))]):
-        report = put(*files, confirmed=said(主体="村委会"))
+        report = put(*files, confirmed=constant_mapping(主体="村委会"))
 
         assert errors(report) == []
         assert len(report.placed) == 1
-        assert "sheet-joined" in told(report)
+        assert "sheet-joined" in reported_codes(report)
         assert lines(report) == BOOKS
 
 
 def test_a_remembered_account_does_not_turn_a_cash_book_into_a_bank_book():
-    report = put(("账.xlsx", xlsx(CASH)), confirmed=said(主体="村委会", 账户="银行"))
+    report = put(("账.xlsx", xlsx(CASH)), confirmed=constant_mapping(主体="村委会", 账户="银行"))
 
     assert lines(report) == BOOKS[:2]
 
 
 def test_the_same_book_twice_is_no_second_part():
-    report = put(("一.xlsx", xlsx(CASH)), ("二.xlsx", xlsx(CASH)), confirmed=said(主体="村委会"))
+    report = put(("一.xlsx", xlsx(CASH)), ("二.xlsx", xlsx(CASH)), confirmed=constant_mapping(主体="村委会"))
 
     assert errors(report) == [":sheet-twice"]
 
@@ -142,7 +144,7 @@ BOTH = [
     ids=["beside", "below"],
 )
 def test_income_and_expense_in_two_tables_are_one_ledger(rows: list[list[object]]):
-    report = put(("账.xlsx", xlsx(rows)), confirmed=said(主体="村集体", 账户="银行"))
+    report = put(("账.xlsx", xlsx(rows)), confirmed=constant_mapping(主体="村集体", 账户="银行"))
 
     assert errors(report) == []
     assert sorted(line[4:] for line in lines(report)) == sorted(line[4:] for line in BOTH)
@@ -154,7 +156,7 @@ def test_a_summary_that_tells_no_category_is_pointed_out():
     report = put(("账.xlsx", xlsx([TITLE, HEADING, *rows])))
 
     assert lines(report)[1].split(",")[6] == "未分类"
-    assert "sheet-category-unsure" in told(report)
+    assert "sheet-category-unsure" in reported_codes(report)
 
 
 def test_a_category_left_open_in_some_rows_follows_from_their_summaries():
@@ -166,7 +168,7 @@ def test_a_category_left_open_in_some_rows_follows_from_their_summaries():
     report = put(("账.xlsx", xlsx([TITLE, *rows])))
 
     assert lines(report) == LEDGER
-    assert "sheet-categories-blank" in told(report)
+    assert "sheet-categories-blank" in reported_codes(report)
 
 
 def test_days_without_a_year_take_it_from_the_title():
@@ -184,7 +186,7 @@ def test_a_day_that_only_the_order_makes_the_thirtieth_is_told(last: str, is_tol
 
     report = put(("账.csv", text([TITLE, HEADING, *rows], encoding="gbk")))
 
-    assert ("sheet-day-guessed" in told(report)) == is_told
+    assert ("sheet-day-guessed" in reported_codes(report)) == is_told
 
 
 def test_a_day_that_may_be_the_second_or_the_twentieth_is_asked():
@@ -201,7 +203,7 @@ def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register
     report = put(("账.xlsx", xlsx(sheet)))
 
     assert errors(report) == []
-    assert "sheet-nothing" in told(report)
+    assert "sheet-nothing" in reported_codes(report)
     assert [skipped.register for skipped in report.nothing] == ["财务收支,2026-12,1,本期无,,,,,,,"]
     assert "财务收支,2026-12,1,本期无" in "\n".join(report_lines(report, is_dry=True))
 
@@ -279,7 +281,7 @@ def test_a_group_that_is_written_once_holds_for_the_rows_below():
     report = put(("名单.xlsx", xlsx([LIST, *rows])))
 
     assert [row[0] for row in people(report)] == ["一组", "一组"]
-    assert "sheet-group-continued" in told(report)
+    assert "sheet-group-continued" in reported_codes(report)
 
 
 def test_area_and_standard_are_checked_where_they_are_there():
@@ -292,7 +294,7 @@ def test_rows_with_the_newest_on_top_become_a_ledger():
     report = put(("账.xlsx", xlsx([TITLE, HEADING, *ROWS[2:0:-1]])))
 
     assert [line[4:] for line in lines(report)] == [line[4:] for line in LEDGER[1:]]
-    assert "sheet-newest-first" in told(report)
+    assert "sheet-newest-first" in reported_codes(report)
 
 
 def test_debit_and_credit_of_the_bank_are_put_on_the_village_s_sides():
@@ -302,7 +304,7 @@ def test_debit_and_credit_of_the_bank_are_put_on_the_village_s_sides():
         report = put(("账.xlsx", xlsx([TITLE, bank, *(row[:6] for row in ROWS[:3])])))
 
         assert lines(report) == LEDGER
-        assert ("sheet-bank-sides" in told(report)) == (bank is heading)
+        assert ("sheet-bank-sides" in reported_codes(report)) == (bank is heading)
 
 
 @pytest.mark.parametrize(
@@ -318,7 +320,7 @@ def test_debit_and_credit_of_the_bank_are_put_on_the_village_s_sides():
     ids=["a column says it", "signs say it"],
 )
 def test_income_and_expense_in_one_column_are_distinguished(rows: list[list[object]]):
-    report = put(("账.xlsx", xlsx([TITLE, *rows])), confirmed=said(主体="村集体", 账户="银行"))
+    report = put(("账.xlsx", xlsx([TITLE, *rows])), confirmed=constant_mapping(主体="村集体", 账户="银行"))
 
     assert errors(report) == []
     assert [line.split(",")[7:10] for line in lines(report)] == [

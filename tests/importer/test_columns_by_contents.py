@@ -6,7 +6,7 @@ import pytest
 
 from tests.support.importer.columns import ASSETS, LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import text, xlsx
-from tests.support.importer.outcomes import put, told
+from tests.support.importer.outcomes import put, reported_codes
 
 
 @pytest.mark.parametrize(
@@ -168,7 +168,7 @@ def test_a_state_that_the_clerk_leaves_out_is_still_reported():
     report = imported(LIST, "姓名,金额,发放状态;田某甲,150,已发放;李某乙,150,发放失败", 发放状态="")
 
     assert stops(report) == []
-    assert "sheet-state-passed" in told(report)
+    assert "sheet-state-passed" in reported_codes(report)
 
 
 def test_harmless_columns_stop_nothing_and_each_is_listed_with_its_reason():
@@ -274,7 +274,7 @@ def test_a_file_s_name_is_asked_about_only_if_the_title_does_not_tell(title: str
 
     report = put(("合同台账新.xlsx", xlsx([[title], *rows])))
 
-    assert (column(report, "标的"), "sheet-words-unread" in told(report)) == (["鱼塘"], is_asked)
+    assert (column(report, "标的"), "sheet-words-unread" in reported_codes(report)) == (["鱼塘"], is_asked)
 
 
 CONTRACTS = "合同编号,主体,合同名称,承包方,标的物,面积,年租金;2026-01,村集体,租赁合同,农资店,门面,{area},900"
@@ -304,4 +304,4 @@ def test_of_two_headings_the_one_that_holds_the_field_s_name_is_taken():
 def test_a_register_s_title_is_questioned_only_for_an_unknown_place(words, is_asked):
     report = imported(f"2026年{words}台账", CONTRACTS.format(area="2亩"))
 
-    assert (len(report.placed), "sheet-words-unread" in told(report)) == (1, is_asked)
+    assert (len(report.placed), "sheet-words-unread" in reported_codes(report)) == (1, is_asked)

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from tests.support.importer.making import Rows, xlsx
-from tests.support.importer.outcomes import errors, put, said
+from tests.support.importer.outcomes import constant_mapping, errors, put
 
 TITLE = ["青石村2026年10月财务收支明细"]
 HEADING = ["日期", "凭证号", "摘要", "收入", "支出", "余额"]
@@ -189,7 +189,8 @@ def test_a_row_below_a_caption_of_expenses_is_no_income(heading_again: bool):
     income, expense = ["2026-10-09", "收承包费", 12000], ["2026-10-12", "付电费", 236.4]
 
     report = put(
-        ("账.xlsx", xlsx([*above, income, *below, expense])), confirmed=said(主体="村集体", 账户="银行")
+        ("账.xlsx", xlsx([*above, income, *below, expense])),
+        confirmed=constant_mapping(主体="村集体", 账户="银行"),
     )
 
     assert errors(report) == []

@@ -63,7 +63,7 @@ def put(root: Path, *contents: bytes, name: str = "账.xlsx", **wishes: object) 
     return import_tables(sources, load_config(root), ImportOptions(**wishes), date(2026, 4, 9))  # type: ignore[arg-type]
 
 
-def told(report: ImportReport) -> list[str]:
+def cells_and_codes(report: ImportReport) -> list[str]:
     return [f"{finding.cell}:{finding.finding.code}" for _file, finding in report.all_findings()]
 
 
@@ -77,7 +77,7 @@ def test_a_sheet_is_written_as_the_canonical_file(root):
     report = put(root, xlsx(SHEET))
 
     assert (root / MARCH).read_text(encoding="utf-8") == WRITTEN
-    assert told(report) == [":sheet-register-open"]
+    assert cells_and_codes(report) == [":sheet-register-open"]
     assert [imported.state for imported in report.placed] == ["new"]
 
 
@@ -89,7 +89,7 @@ def test_importing_the_same_sheet_twice_changes_nothing(root):
 
     assert tree(root) == before
     assert [imported.state for imported in report.placed] == ["same"]
-    assert told(report) == []
+    assert cells_and_codes(report) == []
 
 
 def test_the_foot_becomes_a_line_of_the_register_with_offices_and_no_names(root):
@@ -99,7 +99,7 @@ def test_the_foot_becomes_a_line_of_the_register_with_offices_and_no_names(root)
 
     line = "财务收支,2026-03,1,公开,报账员,村务监督委员会,,2026-04-08,2026-04-22,村委会公开栏,\n"
     assert (root / REGISTER).read_text(encoding="utf-8") == before + line
-    assert told(report) == []
+    assert cells_and_codes(report) == []
 
 
 def test_a_foot_that_leaves_things_open_is_proposed_and_not_written(root):
@@ -120,7 +120,7 @@ def test_a_dry_run_writes_nothing_and_says_the_same(root):
 
     assert tree(root) == before
     wet = put(root, xlsx([*SHEET, FOOT]))
-    assert told(dry) == told(wet)
+    assert cells_and_codes(dry) == cells_and_codes(wet)
     assert [imported.state for imported in dry.placed] == [imported.state for imported in wet.placed]
 
 
@@ -131,7 +131,7 @@ def test_other_rows_are_never_overwritten_unasked(root):
     report = put(root, xlsx(other))
 
     assert (root / MARCH).read_text(encoding="utf-8") == WRITTEN
-    assert told(report) == [":sheet-differs"]
+    assert cells_and_codes(report) == [":sheet-differs"]
     difference = report.placed[0].target.difference
     assert [(before[0], after[7]) for before, after in difference.changed] == [("003", "1900.00")]
     assert not difference.added
@@ -145,7 +145,7 @@ def test_replacing_is_asked_for_and_proposes_a_correction(root):
     report = put(root, xlsx([*other, FOOT]), replaces=True)
 
     assert "1900.00" in (root / MARCH).read_text(encoding="utf-8")
-    assert told(report) == [":sheet-register-open"]
+    assert cells_and_codes(report) == [":sheet-register-open"]
     assert "2026-03,2,更正" in report.placed[0].register
 
 
@@ -171,7 +171,7 @@ def test_rows_in_another_order_are_another_content(root):
 
     report = put(root, xlsx([*SHEET[:2], ROWS[1], ROWS[0], ROWS[2]]))
 
-    assert told(report)[:1] == [":sheet-differs"] or ":sheet-differs" in told(report)
+    assert cells_and_codes(report)[:1] == [":sheet-differs"] or ":sheet-differs" in cells_and_codes(report)
     assert report.placed[0].target.difference.is_reordered
 
 
@@ -205,7 +205,7 @@ def test_an_error_in_one_sheet_keeps_the_whole_ledger_from_being_written(root):
 
     assert not (root / MARCH).exists()
     assert not (root / MARCH.replace("-03", "-04")).exists()
-    assert "H5:sheet-amount" in told(report)
+    assert "H5:sheet-amount" in cells_and_codes(report)
 
 
 def test_the_check_speaks_of_the_clerks_own_cells(root):
@@ -213,7 +213,7 @@ def test_the_check_speaks_of_the_clerks_own_cells(root):
 
     report = put(root, xlsx([[], *wrong]))
 
-    assert "J6:running-balance" in told(report)
+    assert "J6:running-balance" in cells_and_codes(report)
     assert not (root / MARCH).is_file()
 
 
@@ -227,7 +227,7 @@ def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
 
     report = put(root, xlsx(changed(SHEET, row, column, value)))
 
-    assert told(report)[0] == told_at
+    assert cells_and_codes(report)[0] == told_at
     assert [imported.state for imported in report.placed] == ["held"]
     assert tree(root) == before
 
@@ -235,7 +235,7 @@ def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
 def test_two_sheets_of_one_month_are_reported_and_neither_is_written(root):
     report = put(root, xlsx(SHEET), xlsx(changed(SHEET, 4, 3, "收别的租金")))
 
-    assert ":sheet-twice" in told(report)
+    assert ":sheet-twice" in cells_and_codes(report)
     assert not (root / MARCH).exists()
 
 
@@ -256,7 +256,7 @@ def test_a_county_without_a_private_root_takes_no_list_of_persons(root):
 
     report = put(root, xlsx(LIST))
 
-    assert told(report) == [":sheet-no-private-root"]
+    assert cells_and_codes(report) == [":sheet-no-private-root"]
     assert tree(root) == before
 
 
@@ -278,7 +278,7 @@ def test_a_value_in_a_personal_column_appears_nowhere(root, heading):
 
     report = put(root, xlsx(sheet))
 
-    assert told(report)[0] == "D:sheet-personal-column"
+    assert cells_and_codes(report)[0] == "D:sheet-personal-column"
     assert (root / "content_private/dong/xi/subsidy/2026Q1--elderly.csv").is_file()
     written = b"".join(tree(root).values()).decode("utf-8", "replace") + _all_text(report)
     assert not any(secret in written for secret in secrets)
@@ -312,7 +312,7 @@ def test_a_personal_number_in_the_wrong_place_is_not_repeated(root, place):
 def test_an_office_telephone_in_the_foot_is_no_matter(root):
     report = put(root, xlsx([*SHEET, FOOT, ["监督电话：000-12345678"]]))
 
-    assert told(report) == []
+    assert cells_and_codes(report) == []
     assert "12345678" not in _all_text(report)
 
 
@@ -363,17 +363,17 @@ def test_a_county_or_township_mapping_applies_to_its_villages(root, file):
     report = put(root, xlsx(renamed))
 
     assert (root / MARCH).read_text(encoding="utf-8") == WRITTEN
-    assert told(report) == [":sheet-register-open"]
+    assert cells_and_codes(report) == [":sheet-register-open"]
 
 
 def test_a_column_that_may_be_left_out_is_remembered_too(root):
     sheet = with_column(SHEET, 11, [None, "天气", "甲", "乙", "丙"])
 
-    assert told(put(root, xlsx(sheet)))[:1] == ["L2:sheet-heading-left"]
+    assert cells_and_codes(put(root, xlsx(sheet)))[:1] == ["L2:sheet-heading-left"]
     put(root, xlsx(sheet), confirmed=ColumnMapping({"天气": ""}))
     report = put(root, xlsx(sheet))
 
-    assert told(report) == [":sheet-register-open"]
+    assert cells_and_codes(report) == [":sheet-register-open"]
     assert ("L", "记住的对应：这一列不收") in {
         (skipped.column, skipped.why) for _file, skipped in report.skipped
     }
@@ -415,7 +415,7 @@ def test_a_link_on_the_way_is_not_followed(root, tmp_path):
 
     report = put(root, xlsx(SHEET))
 
-    assert ":file-link" in told(report)
+    assert ":file-link" in cells_and_codes(report)
     assert not list(outside.iterdir())
 
 

@@ -9,7 +9,7 @@ from generator.read.grids.columns.payment_units import units_of_payment_rate
 from generator.read.grids.heading.header_rows import HeadingLabel
 from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
-from tests.support.importer.outcomes import put, told
+from tests.support.importer.outcomes import put, reported_codes
 
 QUARTER = "石桥村2026年第四季度低保公示"
 
@@ -56,7 +56,7 @@ def test_a_proved_supplement_costs_only_its_own_rows_their_rate(sheet: str):
     ],
 )
 def test_other_money_does_not_excuse_a_wrong_product(sheet: str):
-    assert told(imported(LAND, sheet)) & {"product", "sheet-column-matters"}
+    assert reported_codes(imported(LAND, sheet)) & {"product", "sheet-column-matters"}
 
 
 @pytest.mark.parametrize("words", ["拟发放名单", "拟补助对象公示", "待发放名单", "名单 (proposed)"])
@@ -80,7 +80,7 @@ def test_rows_that_are_all_proposed_are_not_paid():
 
 
 def test_a_status_that_confirms_every_payment_gets_no_warning():
-    assert "sheet-heading-left" not in told(
+    assert "sheet-heading-left" not in reported_codes(
         imported(LIST, "姓名,金额,状态;田某甲,150,已结算;李某乙,300,已结算")
     )
 
@@ -133,7 +133,7 @@ def test_a_block_without_a_group_gets_one_warning():
 def test_a_second_row_of_headings_is_not_a_title():
     rows = rows_of("受助人姓名,打款总金额,经销门店备注;姓名,金额,备注;田某甲,150,;李某乙,300,")
 
-    assert "sheet-words-unread" not in told(put(("表.xlsx", xlsx([[LIST], *rows]))))
+    assert "sheet-words-unread" not in reported_codes(put(("表.xlsx", xlsx([[LIST], *rows]))))
 
 
 def test_an_unknown_heading_is_quoted_unless_it_may_be_a_name():

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from tests.support.importer.making import Rows, xlsx
-from tests.support.importer.outcomes import errors, put, told
+from tests.support.importer.outcomes import errors, put, reported_codes
 
 
-def found(title: str, *rows: list[object]) -> tuple[dict[str, str], list[str]]:
+def first_record_and_errors(title: str, *rows: list[object]) -> tuple[dict[str, str], list[str]]:
     """Return the first record of a sheet of 竹园村, where there are no such lists yet, and its errors."""
     report = put(("表.xlsx", xlsx([[title], *rows])))
     return report.placed[0].rows()[0], errors(report)
@@ -18,7 +18,7 @@ def test_an_asset_list_needs_no_more_than_names_and_values():
     heading = ["序号", "资产名称", "规格型号", "购置日期", "原值（元）", "净值（元）"]
     title = "竹园村集体资产台账（2026年12月31日）"
 
-    row, odd = found(title, heading, [1, "抽水机", "五寸", "2021年5月", 3000, 1200])
+    row, odd = first_record_and_errors(title, heading, [1, "抽水机", "五寸", "2021年5月", 3000, 1200])
 
     assert odd == []
     assert (row["主体"], row["购建年"], row["累计折旧"]) == ("村集体", "2021", "1800.00")
@@ -28,7 +28,7 @@ def test_a_contract_list_tells_owner_term_and_unit_in_its_own_words():
     heading = ["发包方", "承包人", "承包项目", "面积", "承包期限", "年承包费"]
     owner = "竹园村股份经济合作社"
 
-    row, odd = found(
+    row, odd = first_record_and_errors(
         "竹园村2026年承包合同一览表", heading, [owner, "养殖户", "水塘", "8.5亩", "2023.1-2027.12", 3400]
     )
 
@@ -40,7 +40,9 @@ def test_a_contract_list_tells_owner_term_and_unit_in_its_own_words():
 def test_a_term_in_years_alone_stays_as_it_is_written():
     heading = ["甲方", "乙方", "合同名称", "承包年限", "年承包费"]
 
-    row, odd = found("竹园村2026年合同台账", heading, ["竹园村民委员会", "养殖户", "水塘", "5年", 3400])
+    row, odd = first_record_and_errors(
+        "竹园村2026年合同台账", heading, ["竹园村民委员会", "养殖户", "水塘", "5年", 3400]
+    )
 
     assert odd == []
     assert (row["期限"], row["开始日"], row["主体"]) == ("5年", "", "村委会")
@@ -49,7 +51,9 @@ def test_a_term_in_years_alone_stays_as_it_is_written():
 def test_a_monthly_rent_is_never_taken_for_that_of_a_year():
     heading = ["甲方", "承租人", "门面", "月租金"]
 
-    _row, odd = found("竹园村2026年出租台账", heading, ["竹园村民委员会", "甲店", "1号", 500])
+    _row, odd = first_record_and_errors(
+        "竹园村2026年出租台账", heading, ["竹园村民委员会", "甲店", "1号", 500]
+    )
 
     assert odd == ["D2:sheet-unit"]
 
@@ -63,7 +67,7 @@ def test_a_contract_without_a_number_keeps_the_one_that_it_had():
     report = put(("合同.xlsx", xlsx([["青石村2027年合同台账"], heading, *rows])))
 
     assert [row["合同号"] for row in report.placed[0].rows()] == ["2024-03", "2027-01", "2026-01"]
-    assert {"sheet-numbers-open"} <= told(report)
+    assert {"sheet-numbers-open"} <= reported_codes(report)
 
 
 def test_a_missing_part_of_a_sum_is_computed_and_reported():
@@ -75,7 +79,7 @@ def test_a_missing_part_of_a_sum_is_computed_and_reported():
 
     row = report.placed[0].rows()[0]
     assert (row["年租金"], row["欠收"]) == ("800.00", "500.00")
-    assert "sheet-amount-reckoned" in told(report)
+    assert "sheet-amount-reckoned" in reported_codes(report)
 
 
 def test_a_title_with_another_kind_of_period_than_the_item_s_is_reported():
@@ -141,7 +145,7 @@ def test_a_term_may_stand_in_two_columns_under_one_heading():
 def test_a_unit_is_known_however_it_is_written():
     heading = ["甲方", "房屋", "承租人", "面积（㎡）", "年租金"]
 
-    row, odd = found("竹园村2026年出租台账", heading, ["村集体", "旧村部", "甲", 260, 900])
+    row, odd = first_record_and_errors("竹园村2026年出租台账", heading, ["村集体", "旧村部", "甲", 260, 900])
 
     assert odd == []
     assert (row["数量"], row["计量单位"]) == ("260", "平方米")

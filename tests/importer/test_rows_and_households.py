@@ -10,7 +10,7 @@ from openpyxl import Workbook
 from generator.read.formats.cells.row_words import Role
 from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
-from tests.support.importer.outcomes import put, told
+from tests.support.importer.outcomes import put, reported_codes
 
 WELFARE = "石桥村2026年10月低保公示名单"
 DEBTS = "石桥村村集体2026年第四季度债权债务明细表"
@@ -78,8 +78,8 @@ def test_a_loan_in_the_section_of_claims_is_a_claim():
 
     assert stops(report) == []
     assert column(report, "种类") == ["其他债权", "借款"]
-    assert "sheet-loan-is-claim" in told(report)
-    assert "sheet-heading-left" not in told(report)
+    assert "sheet-loan-is-claim" in reported_codes(report)
+    assert "sheet-heading-left" not in reported_codes(report)
 
 
 @pytest.mark.parametrize(

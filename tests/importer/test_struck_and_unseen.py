@@ -19,7 +19,7 @@ from generator.importer.import_tables import import_tables
 from generator.importer.staging.verdict import GivenFigure
 from generator.read.formats.cells.row_words import Role
 from tests.support.importer.making import repacked, xls, xlsx
-from tests.support.importer.outcomes import errors, put, told
+from tests.support.importer.outcomes import errors, put, reported_codes
 from tests.support.importer.sheets import LEDGER, LIST, cell, column
 from tests.support.sample import sample_with, since_august
 
@@ -180,7 +180,7 @@ def test_a_conditional_format_that_strikes_out_is_reported():
     def add_rule(page):
         page.conditional_formatting.add("A3:E6", FormulaRule(formula=['$E3="作废"'], font=Font(strike=True)))
 
-    assert "sheet-struck-by-rule" in told(imported(add_rule))
+    assert "sheet-struck-by-rule" in reported_codes(imported(add_rule))
 
 
 def test_white_letters_on_a_dark_ground_are_seen():

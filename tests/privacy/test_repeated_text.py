@@ -12,7 +12,9 @@ from generator.privacy.scan.scan_folder import scan_output, scan_path
 MOBILE = "13912345670"
 
 
-def found(folder: Path, files: dict[str, str], offices: tuple[str, ...] = ()) -> list[tuple[str, int | None]]:
+def leak_places(
+    folder: Path, files: dict[str, str], offices: tuple[str, ...] = ()
+) -> list[tuple[str, int | None]]:
     folder.mkdir(exist_ok=True)
     for name, text in files.items():
         (folder / name).write_text(text, encoding="utf-8")
@@ -29,17 +31,17 @@ def test_each_repeat_of_an_object_with_a_leak_is_reported_at_its_line(tmp_path: 
     objects = [{"name": "摘要"}, {"note": MOBILE}] * 3
     text = "[" + ",\n".join(json.dumps(entry, ensure_ascii=False) for entry in objects) + "]"
 
-    assert found(tmp_path, {"a.json": text}) == [("a.json", 2), ("a.json", 4), ("a.json", 6)]
+    assert leak_places(tmp_path, {"a.json": text}) == [("a.json", 2), ("a.json", 4), ("a.json", 6)]
 
 
 def test_a_repeated_row_is_judged_again_under_another_heading(tmp_path: Path):
     pages = {"a.html": table("数量", "87654321"), "b.html": table("电话", "87654321")}
 
-    assert found(tmp_path, pages) == [("b.html", 32)]
+    assert leak_places(tmp_path, pages) == [("b.html", 32)]
 
 
 def test_a_heading_that_was_seen_before_still_names_the_column_of_a_leak(tmp_path: Path):
-    found(tmp_path, {"a.html": table("备注", "无"), "b.html": table("备注", "无", MOBILE)})
+    leak_places(tmp_path, {"a.html": table("备注", "无"), "b.html": table("备注", "无", MOBILE)})
 
     assert [(leak.file, leak.line, leak.column) for leak in scan_output(tmp_path)] == [("b.html", 33, "备注")]
 
@@ -47,7 +49,7 @@ def test_a_heading_that_was_seen_before_still_names_the_column_of_a_leak(tmp_pat
 def test_a_number_that_one_scan_knew_as_an_office_is_a_leak_in_the_next(tmp_path: Path):
     page = {"a.html": f"<p>电话 {MOBILE}</p>"}
 
-    assert [found(tmp_path, page, (MOBILE,)), found(tmp_path, page)] == [[], [("a.html", 1)]]
+    assert [leak_places(tmp_path, page, (MOBILE,)), leak_places(tmp_path, page)] == [[], [("a.html", 1)]]
 
 
 def test_the_site_scan_agrees_with_the_plain_scan_on_repeated_text(tmp_path: Path):
@@ -70,7 +72,7 @@ def test_attributes_and_the_text_around_them_are_each_judged_at_their_own_line(t
         f'<b title="电话">{MOBILE[:5]}</b><i title="电话">{MOBILE[5:]}</i>',
         f'<script title="电话" src="a.js"></script><b title="{MOBILE}">无</b>',
     )
-    found(tmp_path, {"a.html": table("备注", *cells)})
+    leak_places(tmp_path, {"a.html": table("备注", *cells)})
 
     assert [(leak.line, leak.column, leak.where) for leak in scan_output(tmp_path)] == [
         (33, None, "attribute:title"),
@@ -83,7 +85,7 @@ def test_a_number_that_runs_over_lines_is_found_below_an_unrelated_telling_word(
     plain = "".join(f"<p>第{number}段</p>\n" for number in range(12))
     page = f"<p>电话</p>\n{plain}<p>{MOBILE[:3]}\n{MOBILE[3:7]}\n{MOBILE[7:]}</p>\n{plain}"
 
-    assert found(tmp_path, {"a.html": page}) == [("a.html", 14)]
+    assert leak_places(tmp_path, {"a.html": page}) == [("a.html", 14)]
 
 
 def test_a_number_that_runs_over_lines_is_found_beside_another_suspicious_line(tmp_path: Path):
@@ -92,7 +94,7 @@ def test_a_number_that_runs_over_lines_is_found_beside_another_suspicious_line(t
         f"<p>电话</p>\n<p>村务</p>\n<p>{MOBILE[:3]}\n{MOBILE[3:7]}\n{MOBILE[7:]}</p>\n<p>身份证</p>\n{plain}"
     )
 
-    assert found(tmp_path, {"a.html": page}) == [("a.html", 3)]
+    assert leak_places(tmp_path, {"a.html": page}) == [("a.html", 3)]
 
 
 def test_an_attribute_with_a_leak_is_reported_on_every_page_that_repeats_it(tmp_path: Path):
@@ -103,4 +105,4 @@ def test_an_attribute_with_a_leak_is_reported_on_every_page_that_repeats_it(tmp_
         "c.html": table("备注", f"乙{leaking}", f"{harmless}{MOBILE}"),
     }
 
-    assert found(tmp_path, pages) == [("b.html", 33), ("c.html", 32), ("c.html", 33)]
+    assert leak_places(tmp_path, pages) == [("b.html", 33), ("c.html", 32), ("c.html", 33)]

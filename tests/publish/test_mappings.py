@@ -29,7 +29,7 @@ def county(tmp_path: Path) -> ShownCounty:
 
 
 def test_a_changed_mapping_is_one_correction_and_shows_in_the_diff(county: ShownCounty):
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert "另一种说法" not in county.served(PAGE)
 
     county.edit(MAPPINGS, "甲甲: 摘要, 乙乙: ''", "甲甲: '', 乙乙: 摘要")
@@ -37,7 +37,9 @@ def test_a_changed_mapping_is_one_correction_and_shows_in_the_diff(county: Shown
     county.commit("--message", "Correction-Reason: 摘要选错了列")
     county.publish()
 
-    assert [correction[:2] for correction in county.told()] == [("2026年8月 财务收支", "改动")]
+    assert [correction[:2] for correction in county.correction_summaries()] == [
+        ("2026年8月 财务收支", "改动")
+    ]
     assert "另一种说法" in county.served(PAGE)
     assert "村里改了各列的含义" in county.served("corrections/index.html")
     assert "摘要选错了列" in county.served("corrections/index.html")
@@ -52,7 +54,7 @@ def test_a_broken_or_emptied_mapping_leaves_the_published_table_online(county: S
         county.publish()
 
         assert county.served("data/finance-2026-08.csv") == published
-        assert county.told() == []
+        assert county.correction_summaries() == []
 
 
 @pytest.mark.soak
@@ -73,7 +75,7 @@ def test_a_changed_currency_is_a_correction_of_every_month(county: ShownCounty, 
     county.publish()
 
     months = list((county.root / AUGUST).parent.glob("*.csv"))
-    assert [correction[1] for correction in county.told()] == ["改动"] * len(months)
+    assert [correction[1] for correction in county.correction_summaries()] == ["改动"] * len(months)
     assert "EUR" in county.served(PAGE)
     assert "以 EUR 记账" in (tmp_path / "www/current/index.html").read_text("utf-8")
     assert "村里改了记账币种" in county.served("corrections/index.html")

@@ -88,7 +88,7 @@ def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCount
     county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
     county.publish()
 
-    assert county.told() == [("2026年8月 财务收支", "整份撤下", "1000.00")]
+    assert county.correction_summaries() == [("2026年8月 财务收支", "整份撤下", "1000.00")]
 
 
 def test_an_opening_left_to_a_month_that_is_added_before_it_is_reported(county: ShownCounty):
@@ -96,7 +96,7 @@ def test_an_opening_left_to_a_month_that_is_added_before_it_is_reported(county: 
     county.edit(AUGUST, "期初,,,50000.00,", BLANK)
     county.publish()
 
-    assert county.told() == [("2026年8月 财务收支", "改动", "30000.00")]
+    assert county.correction_summaries() == [("2026年8月 财务收支", "改动", "30000.00")]
 
 
 def test_a_table_moved_to_another_village_is_reported_as_withdrawn(county: ShownCounty):
@@ -247,12 +247,14 @@ def test_an_entry_booked_elsewhere_counts_beside_another_change(county: ShownCou
     county.edit(AUGUST, "002,", "002,2026-08-01,,期初,村集体,银行,期初,,,8000.00,\n003,")
     county.append(AUGUST, "004,2026-08-04,记-002,买纸,村委会,银行,办公费,,10.00,,\n")
     county.publish()
-    before = county.told()
+    before = county.correction_summaries()
     county.edit(AUGUST, old, new)
     county.edit(AUGUST, ",10.00", ",11.00")
     county.publish()
 
-    assert [correction[2] for correction in county.told() if correction not in before] == ["1001.00"]
+    assert [correction[2] for correction in county.correction_summaries() if correction not in before] == [
+        "1001.00"
+    ]
 
 
 @pytest.mark.soak

@@ -76,7 +76,7 @@ def test_other_records_are_published_before_and_after_the_deletion(county: Count
 
     county.git("revert", "--no-commit", mistake)
     assert "too-large" not in county.deploy(method)
-    assert county.told() == []
+    assert county.correction_summaries() == []
     county.run("verify", county.www / "current", "--all")
 
 
@@ -89,12 +89,12 @@ def test_an_oversized_register_or_new_table_is_not_a_correction(county: County):
     assert "超过 32 MB" in county.deploy("by hand")
     county.write(NEW_RULES, SHORT_RULES)
     county.deploy("server")
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
     county.edit(REGISTER, UNSCANNED * 2_000_000, "")
     (county.root / september).unlink()
     county.deploy("server")
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
 
 @pytest.mark.soak

@@ -20,18 +20,20 @@ def test_only_a_line_that_changes_a_shown_sum_is_a_correction(tmp_path: Path):
     county.begin()
     county.edit(AUGUST, "维修养护", "水渠款")
     county.publish()
-    before = county.told()
+    before = county.correction_summaries()
     assert validate(county.www / "current/qingshi/data/datapackage.json").valid
 
     county.write(WORDS, "项目,列,写法,算作\nfinance,类别,水渠款,工程建设\n")
     county.publish()
-    assert county.told() == before
+    assert county.correction_summaries() == before
     assert "水渠款" in county.served(PAGE)
     assert "工程建设" not in county.served(PAGE)
 
     county.append(WORDS, "finance,类别,水渠款,代收代付\n")
     county.publish()
-    assert sorted(county.told()) == sorted([*before, ("2026年8月 财务收支", "改动", "1000.00")])
+    assert sorted(county.correction_summaries()) == sorted(
+        [*before, ("2026年8月 财务收支", "改动", "1000.00")]
+    )
     assert "支出合计：1,000.00 元 → 0.00 元" in county.served("corrections/index.html")
     assert "支出合计：1,000.00 元 → 0.00 元" in str(county.corrections())
     assert "「水渠款」算作代收代付" in county.served(PAGE)

@@ -38,7 +38,7 @@ def county(first: Path, tmp_path: Path) -> ShownCounty:
 
 
 def kinds(county: ShownCounty) -> list[str]:
-    return sorted(kind for _title, kind, _money in county.told())
+    return sorted(kind for _title, kind, _money in county.correction_summaries())
 
 
 def assert_proved(county: ShownCounty) -> None:
@@ -57,19 +57,19 @@ def purge(county: ShownCounty, *options: str, value: str = "") -> None:
 def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "1100.00")
     county.publish()
-    corrections = county.told()
+    corrections = county.correction_summaries()
     # Saved anew, so that git finds the two files unlike.
     (county.root / FREE).write_text((county.root / AUGUST).read_text("utf-8"), "utf-16")
     county.git("rm", AUGUST)
     county.publish()
 
-    assert county.told() == corrections
+    assert county.correction_summaries() == corrections
     assert "维修水渠" not in county.run("diff", "HEAD~1", "HEAD")
 
     county.write(FREE, LEDGER.replace("1000.00", "1300.00"))
     county.publish()
 
-    assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
+    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
     log = county.run("log", "qingshi/finance/2026-08", "--format", "json")
     assert all(amount in log for amount in ("1000", "1100", "1300"))
     assert_proved(county)
@@ -82,7 +82,7 @@ def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCou
 
     assert f"{FREE} 的改动有错误" in county.publish()
     assert "1000.00" in county.served(DOWNLOAD)
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert_proved(county)
 
 
@@ -102,7 +102,7 @@ def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(c
     county.git("rm", FREE)
     county.publish()
 
-    assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
+    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
 
 
 @pytest.mark.soak
@@ -160,7 +160,7 @@ def test_documents_of_each_format_are_corrected_converted_and_purged(county: Sho
     assert kinds(county) == ["改动"] * 3 + ["清除了个人信息"] * 3
     assert_proved(county)
 
-    corrections, (markdown, plain, tally) = county.told(), DOCUMENTS
+    corrections, (markdown, plain, tally) = county.correction_summaries(), DOCUMENTS
     county.git("mv", tally, mistaken := tally.replace(".csv", ".yaml"))
     county.publish()
 
@@ -173,7 +173,7 @@ def test_documents_of_each_format_are_corrected_converted_and_purged(county: Sho
         county.git("rm", file)
     county.publish()
 
-    assert sorted(county.told()) == sorted(corrections)
+    assert sorted(county.correction_summaries()) == sorted(corrections)
     assert_proved(county)
 
 
@@ -240,7 +240,11 @@ def test_sums_keep_their_history_in_either_folder(county: ShownCounty, host, gue
         county.git("rm", file)
     county.publish()
 
-    assert sorted(money for _title, _kind, money in county.told()) == ["10.00", "20.00", whole]
+    assert sorted(money for _title, _kind, money in county.correction_summaries()) == [
+        "10.00",
+        "20.00",
+        whole,
+    ]
 
 
 def test_the_command_for_a_ledger_beside_a_statement_corrects_neither(county: ShownCounty):
@@ -248,14 +252,14 @@ def test_the_command_for_a_ledger_beside_a_statement_corrects_neither(county: Sh
     for amount in ("200", "210"):
         county.write(f"{VILLAGE}/finance/2026年9月汇总.csv", SUMS.replace("200", amount))
         county.publish()
-    corrections = county.told()
+    corrections = county.correction_summaries()
     county.write(file := f"{VILLAGE}/finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-03,买树苗,,70\n")
 
     subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
     county.publish()
 
     assert "买树苗" in county.served("finance/2026-09/index.html")
-    assert county.told() == corrections
+    assert county.correction_summaries() == corrections
     assert "210" in county.run("log", "qingshi/finance_summary/2026-09")
     assert_proved(county)
 
@@ -284,10 +288,10 @@ def test_a_further_book_has_its_own_history_and_leaves_the_first_alone(county: S
     county.write(path, book)
     county.publish()
     # A book that is added to a published month counts with its closing balance.
-    assert [money for _title, _kind, money in county.told()] == ["2920.00"]
+    assert [money for _title, _kind, money in county.correction_summaries()] == ["2920.00"]
 
     county.write(path, book.replace(",80,", ",90,"))
     county.publish()
 
-    assert sorted(money for _title, _kind, money in county.told()) == ["10.00", "2920.00"]
+    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["10.00", "2920.00"]
     assert_proved(county)

@@ -56,7 +56,7 @@ def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(
         page = county.served(f"finance/{stem}/index.html")
         assert amount in page, stem
         assert "公开以后才查出" in page, stem
-    assert (county.told(), errors(county)) == ([], [])
+    assert (county.correction_summaries(), errors(county)) == ([], [])
     county.edit(f"{VILLAGE}/finance/2026-06.csv", "21000", "22000")
     assert [error["code"] for error in errors(county)] == ["unit-doubt"]
 

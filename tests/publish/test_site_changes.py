@@ -60,7 +60,7 @@ def test_a_threshold_is_listed_once_for_the_county_and_a_correction_beside_it_st
         {"key": "title", "old": "", "new": ""},
     ]
     assert newest["files"] == [OTHER_AUGUST]
-    assert county.told() == [(MONTH, "改动", "200.00")]
+    assert county.correction_summaries() == [(MONTH, "改动", "200.00")]
     assert served(county, "index.html").count(LOWERED) == 1
     assert (county.root / "site-audit/corrections/index.html").read_text("utf-8").count(LOWERED) == 1
     assert served(county, "corrections/feed.xml").count("<entry>") == 1
@@ -76,7 +76,7 @@ def test_a_template_that_adds_a_sentence_is_only_a_change_of_the_site(county: Sh
     county.write(TEMPLATE, EXTENDS + "{% block body %}<p>有问题请打 12345</p>{{ super() }}{% endblock %}\n")
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
 
 
@@ -84,7 +84,7 @@ def test_a_new_empty_column_is_only_a_change_of_the_site(county: ShownCounty):
     county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string}\nprimaryKey:")
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
 
 
@@ -102,7 +102,7 @@ def test_a_template_that_changes_a_balance_is_listed_for_the_county_and_the_audi
     county.publish()
 
     assert "94,000" in county.served("finance/2026-08/index.html")
-    assert county.told() == [(MONTH, "外观改了", "0.00")] * 2
+    assert county.correction_summaries() == [(MONTH, "外观改了", "0.00")] * 2
     for listing in (served(county, "index.html"), county.audit(), str(county.site_changes())):
         assert "模板、样式或脚本有改动" in listing
         assert "还可能影响 2 份记录的内容" in listing

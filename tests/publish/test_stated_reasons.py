@@ -274,7 +274,7 @@ def test_a_rename_keeps_its_reason_beside_a_commit_without_one(county: Edited, s
 
     county.publish(DAY)
 
-    assert county.told() == [f"moved {DAY} 期间写错了"]
+    assert county.correction_summaries() == [f"moved {DAY} 期间写错了"]
 
 
 @pytest.mark.parametrize("added", [1, 12], ids=["still similar", "no longer similar"])

@@ -73,7 +73,7 @@ def test_a_book_that_goes_to_another_entity_counts_with_its_closing_balance(coun
     county.write(AUGUST, (county.root / AUGUST).read_text("utf-8").replace("村委会", "村集体"))
     county.publish()
 
-    assert county.told() == [("2026年8月 财务收支", "改动", "49000.00")]
+    assert county.correction_summaries() == [("2026年8月 财务收支", "改动", "49000.00")]
 
 
 def test_a_table_in_the_place_of_nothing_to_report_is_reported_with_its_amount(county: ShownCounty):
@@ -84,7 +84,7 @@ def test_a_table_in_the_place_of_nothing_to_report_is_reported_with_its_amount(c
     county.write(f"{VILLAGE}/finance/2026-09.csv", SEPTEMBER)
     county.publish()
 
-    assert county.told() == [("2026年9月 财务收支", "改动", "700.00")]
+    assert county.correction_summaries() == [("2026年9月 财务收支", "改动", "700.00")]
     assert "支出合计" in county.served("corrections/index.html")
 
 

@@ -37,7 +37,7 @@ def test_joined_books_are_not_called_withdrawn(county: ShownCounty):
     notices = county.publish()
 
     assert "撤下" not in notices
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert "1,500.00" in county.served("finance/2026-08/index.html")
 
 
@@ -49,6 +49,6 @@ def test_a_withdrawn_book_is_the_only_correction_and_explains_the_balances(count
     notices = county.publish()
 
     assert f"写进更正记录：{FINANCE}/2026-07 二组.csv" in notices
-    assert [kind for _title, kind, _money in county.told()] == ["整份撤下"]
+    assert [kind for _title, kind, _money in county.correction_summaries()] == ["整份撤下"]
     assert "这一期公开过的账，有的已经撤下" in county.served("finance/2026-07/index.html")
     assert "2026年7月有账撤下" in county.served("finance/2026-08--book-group-2/index.html")

@@ -34,7 +34,7 @@ def clerk(owner: Office) -> Path:
     return owner.folder / "clerk/county"
 
 
-def said(root: Path, *words: str, code: int = 0) -> str:
+def output_of(root: Path, *words: str, code: int = 0) -> str:
     done = cunwu(*words, cwd=root)
     assert done.returncode == code, done.stdout + done.stderr
     return done.stdout + done.stderr
@@ -42,7 +42,7 @@ def said(root: Path, *words: str, code: int = 0) -> str:
 
 def import_ledger(root: Path) -> str:
     written(root.parent, "账.csv", LEDGER)
-    report = said(root, "import", "../账.csv", "--village=青石村", "--item=finance", "--period=2026-09")
+    report = output_of(root, "import", "../账.csv", "--village=青石村", "--item=finance", "--period=2026-09")
     commit(root)
     return report
 
@@ -70,22 +70,22 @@ def test_a_plain_folder_that_is_named_from_a_repository_is_in_none(tmp_path):
 
 @pytest.mark.soak
 def test_a_clerk_sends_a_ledger_from_a_fresh_clone_and_is_told_to_open_a_request(clerk):
-    assert "名单" not in said(clerk, "sync")
+    assert "名单" not in output_of(clerk, "sync")
     git(clerk, "switch", "--create", "september")
 
     assert "没有记下" in import_ledger(clerk)
-    assert "提合并请求" in said(clerk, "sync")
+    assert "提合并请求" in output_of(clerk, "sync")
     assert has_arrived(clerk, "september")
     assert not has_arrived(clerk)
 
 
 @pytest.mark.soak
 def test_a_fresh_clone_writes_prints_and_builds_but_does_not_publish(clerk):
-    said(clerk, "poster", "青石村", "2026-08")
-    assert "没有名单的仓库" in said(clerk, "build", "--workers=1")
+    output_of(clerk, "poster", "青石村", "2026-08")
+    assert "没有名单的仓库" in output_of(clerk, "build", "--workers=1")
     for words in (("publish", "../www"), ("privacy", "seal"), ("privacy", "expire")):
-        assert "找不到名单的文件夹" in said(clerk, *words, code=3)
-    said(clerk, "new", "青石村", "finance", "2026-09")
+        assert "找不到名单的文件夹" in output_of(clerk, *words, code=3)
+    output_of(clerk, "new", "青石村", "finance", "2026-09")
 
 
 @pytest.mark.soak
@@ -93,33 +93,33 @@ def test_a_build_s_cache_does_not_hide_from_a_publication_that_the_folder_has_go
     owner.run("build", "--workers=1")
     shutil.rmtree(owner.lists)
 
-    assert "找不到名单的文件夹" in said(owner.root, "publish", "../elsewhere", code=3)
+    assert "找不到名单的文件夹" in output_of(owner.root, "publish", "../elsewhere", code=3)
 
 
 @pytest.mark.soak
 def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk):
     written(clerk.parent, "名单.csv", PERSONS)
     words = ("import", "--display", "../名单.csv", "--village=青石村", "--item=subsidy", "--period=2026Q2")
-    assert "cunwu sync" in said(clerk, *words, code=1)
+    assert "cunwu sync" in output_of(clerk, *words, code=1)
     assert not git(clerk, "status", "--porcelain")
 
     Repo(owner.folder / "host/county-private.git", bare=True)
-    said(clerk, "sync")
+    output_of(clerk, "sync")
 
-    said(clerk, *words)
+    output_of(clerk, *words)
 
 
 @pytest.mark.soak
 def test_the_parties_of_a_ledger_stay_behind_without_failing_a_push(owner, clerk):
     (clerk.parent / "county-private/content").mkdir(parents=True)
-    said(clerk, "sync")
+    output_of(clerk, "sync")
     for root, branch in ((clerk, "plain-folder"), (owner.root, "repository")):
         git(root, "switch", "--create", branch)
         import_ledger(root)
 
         git(root, "push", "origin", branch)
 
-        assert "只留在这台电脑上" in said(root, "sync")
+        assert "只留在这台电脑上" in output_of(root, "sync")
         assert (root.parent / "county-private" / VILLAGE / "finance/2026-09.parties.csv").is_file()
 
 
@@ -129,10 +129,10 @@ def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_
     owner.attach()
     commit(owner.root)
 
-    report = said(owner.root, "sync", code=1)
+    report = output_of(owner.root, "sync", code=1)
 
     assert "名单没有传送" in report
     assert "票据图像没有传送" in report
     assert "公开记录已送到" in report
     assert has_arrived(owner.root)
-    assert "没有传送" not in said(clerk, "sync")
+    assert "没有传送" not in output_of(clerk, "sync")

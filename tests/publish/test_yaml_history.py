@@ -31,14 +31,14 @@ def test_converting_a_table_to_yaml_and_back_is_not_a_correction(county: ShownCo
     convert(county)
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert county.served("data/finance-2026-08.csv") == download
 
     (county.root / AS_YAML).unlink()
     county.write(AUGUST, LEDGER)
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
 
 @pytest.mark.soak
@@ -49,19 +49,19 @@ def test_a_conversion_in_two_publications_is_not_a_correction(county: ShownCount
     county.publish()
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
 
 @pytest.mark.soak
 def test_deleting_the_csv_file_beside_a_different_yaml_file_is_a_correction(county: ShownCounty):
     county.write(AS_YAML, converted(LEDGER.replace("1000.00", "1100.00")))
     county.publish()
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
     (county.root / AUGUST).unlink()
     county.publish()
 
-    assert [money for _title, _kind, money in county.told()] == ["100.00"]
+    assert [money for _title, _kind, money in county.correction_summaries()] == ["100.00"]
 
 
 @pytest.mark.soak
@@ -71,7 +71,7 @@ def test_an_amount_is_corrected_during_and_after_a_conversion(county: ShownCount
     county.edit(AS_YAML, "1100.00", "1300.00")
     county.publish()
 
-    assert sorted(money for _title, _kind, money in county.told()) == ["100.00", "200.00"]
+    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
 
 
 def test_a_conversion_with_an_error_leaves_the_published_table_online(county: ShownCounty):
@@ -80,7 +80,7 @@ def test_a_conversion_with_an_error_leaves_the_published_table_online(county: Sh
     county.publish()
 
     assert "维修水渠" in county.served("finance/2026-08/index.html")
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
 
 def test_a_sub_account_in_yaml_appears_in_no_published_file(county: ShownCounty):

@@ -57,18 +57,18 @@ def correct(root: Path, *entries: str, message: str = "改", day: str = "2026-10
     Records(root).commit(day, message)
 
 
-def said(root: Path, *words: str) -> str:
+def flags_output(root: Path, *words: str) -> str:
     done = cunwu("flags", *words, cwd=root)
     assert done.returncode == 0, done.stderr
     return done.stdout
 
 
 def listed(root: Path, *words: str) -> list[dict[str, Any]]:
-    return json.loads(said(root, "--format", "json", *words))
+    return json.loads(flags_output(root, "--format", "json", *words))
 
 
 def test_a_village_with_only_a_ledger_raises_nothing_and_is_not_called_clean(root: Path):
-    text = said(root, "qingshi")
+    text = flags_output(root, "qingshi")
 
     assert listed(root) == []
     assert "列出疑点 0 个" in text
@@ -195,7 +195,7 @@ def test_a_period_has_the_flags_of_tables_that_overlap_it_and_counts_the_others(
     correct(root, PAPER)
 
     assert len(api.flags(root, period="2026-09-15")) == 1
-    assert "另有 1 个没办结的疑点不在" in said(root, "2026-08")
+    assert "另有 1 个没办结的疑点不在" in flags_output(root, "2026-08")
     assert "另有 1 个没办结的疑点不在" in cunwu("flags", "2026-08", "--format", "csv", cwd=root).stderr
 
 
@@ -209,9 +209,9 @@ def test_every_format_and_the_api_give_the_same_most_money_first(root: Path):
         ("180.00", "qingshi", FILE),
     ]
     assert api.flags(root) == flags
-    rows = csv.DictReader(io.StringIO(said(root, "--format", "csv")))
+    rows = csv.DictReader(io.StringIO(flags_output(root, "--format", "csv")))
     assert [(row["id"], row["message"]) for row in rows] == [(f["id"], f["message"]) for f in flags]
-    said(root, "--output", "疑点.txt")
+    flags_output(root, "--output", "疑点.txt")
     text = (root / "疑点.txt").read_text("utf-8")
     assert text.index("1,000.00 元") < text.index("180.00 元")
 
@@ -231,16 +231,16 @@ def test_a_flag_is_asked_answered_and_closed_in_a_private_file(root: Path):
     name = listed(root)[0]["id"]
     before = cunwu("check", cwd=root).stdout
 
-    said(root, "--ask", name, "--as-of", "2026-10-17")
+    flags_output(root, "--ask", name, "--as-of", "2026-10-17")
     assert [(flag["state"], flag["age"]) for flag in listed(root)] == [("asked", 3)]
-    said(root, "--answer", name, "--text", "记重了", "--by", "报账员")
+    flags_output(root, "--answer", name, "--text", "记重了", "--by", "报账员")
     assert cunwu("flags", "--close", name, cwd=root).returncode == 2
-    said(root, "--close", name, "--text", "看过凭证")
+    flags_output(root, "--close", name, "--text", "看过凭证")
 
     assert listed(root)[0]["state"] == "closed"
     assert listed(root, "--open") == []
-    assert "报账员 答复：记重了" in said(root)
-    assert "另有 1 个已办结的疑点没有列出" in said(root, "--open")
+    assert "报账员 答复：记重了" in flags_output(root)
+    assert "另有 1 个已办结的疑点没有列出" in flags_output(root, "--open")
     assert Records(root).git("status", "--porcelain", "--untracked-files=all") == f"?? {LOG}"
     assert cunwu("check", cwd=root).stdout == before
 
@@ -264,7 +264,7 @@ def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
         root, LOG, f"编号,步骤,日期,内容,校验值\n{listed(root)[0]['id']},答复,2026-10-17,记重了,volddigest\n"
     )
 
-    text = said(root)
+    text = flags_output(root)
 
     assert "答复过，重新打开（编号" in text
     assert "：重新打开 1" in text
@@ -277,24 +277,24 @@ def test_a_flag_that_opened_again_says_that_it_was_answered_before(root: Path):
 def test_a_flag_that_was_settled_while_it_was_gone_opens_when_it_is_back(root: Path, step: str, title: str):
     put(root, PAPER, PIPES, PIPES)
     name = next(flag["id"] for flag in listed(root) if flag["flag"] == "paid-twice")
-    said(root, "--ask", name)
+    flags_output(root, "--ask", name)
     put(root, PAPER, PIPES)
-    said(root, step, name, "--text", "已经改正")
+    flags_output(root, step, name, "--text", "已经改正")
     put(root, PAPER, PIPES, PIPES)
 
-    text = said(root, "--open")
+    text = flags_output(root, "--open")
 
     assert f"{title}（编号 {name}" in text
     assert "现在又列出来了" in text
     assert "没有写校验值" not in text
-    assert "已办结" in said(root, "--close", name, "--text", "看过凭证")
+    assert "已办结" in flags_output(root, "--close", name, "--text", "看过凭证")
 
 
 def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
     answer = ("--answer", "abcdefghjk", "--text", "已经改正")
 
     assert "--village" in cunwu("flags", *answer, cwd=root).stderr
-    assert "现在不再出现" in said(root, *answer, "--village", "qingshi")
+    assert "现在不再出现" in flags_output(root, *answer, "--village", "qingshi")
     done = cunwu("flags", "--format", "json", cwd=root)
     assert done.stdout == "[]\n"
     assert "abcdefghjk 现在不再出现" in done.stderr
@@ -304,9 +304,9 @@ def test_an_answer_to_a_flag_that_is_gone_is_kept_with_a_sentence(root: Path):
 def test_a_gap_is_listed_apart_until_the_auditor_asks_about_it(root: Path):
     put(root, PAPER, PIPES, "2026-09-21,购健身器材,其他支出,,28610.00")
     before = {flag["id"] for flag in listed(root)}
-    (gap,) = set(re.findall("编号 ([a-z]{10})", said(root, "qingshi"))) - before
+    (gap,) = set(re.findall("编号 ([a-z]{10})", flags_output(root, "qingshi"))) - before
 
-    said(root, "--ask", gap, "--by", "审计")
+    flags_output(root, "--ask", gap, "--by", "审计")
 
     asked = [(flag["flag"], flag["state"]) for flag in listed(root) if flag["id"] not in before]
     assert asked == [("no-meeting-named", "asked")]
@@ -316,7 +316,7 @@ def test_what_is_held_back_or_missing_is_said(root: Path):
     changed(root, FILE, ("310.00", "三百"))
     shutil.rmtree(root / ".git")
     shutil.rmtree(root / "content_private")
-    text = said(root, "qingshi")
+    text = flags_output(root, "qingshi")
 
     assert f"{FILE} 有错，暂不公开，没有比对" in text
     assert "这里没有不公开的目录" in text
@@ -374,10 +374,10 @@ def test_an_asked_row_that_was_reworded_is_not_put_down_to_missing_tables(root: 
     put(root, PAPER, PIPES, feast)
     written(root, f"content_private/{VILLAGE}/finance/2026-09.parties.csv", payees)
     (flag,) = (entry for entry in listed(root) if entry["flag"] == "hospitality")
-    said(root, "--ask", flag["id"], "--by", "审计", "--text", "招待了谁")
+    flags_output(root, "--ask", flag["id"], "--by", "审计", "--text", "招待了谁")
     put(root, PAPER, PIPES, feast.replace("招待费", "会议费"))
 
-    (line,) = (line for line in said(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in line)
+    (line,) = (line for line in flags_output(root, "qingshi").splitlines() if f"疑点 {flag['id']}" in line)
 
     assert "现在不再出现" in line
     assert "2026-09.parties.csv 里有对不上账的行" in line
@@ -389,7 +389,9 @@ def test_closing_a_flag_says_that_its_rows_changed_since_the_answer(root: Path):
     name = listed(root)[0]["id"]
     written(root, LOG, f"编号,步骤,日期,内容,校验值\n{name},答复,2026-10-17,记重了,volddigest\n")
 
-    first, second = (said(root, "--close", name, "--by", "审计", "--text", "看过") for _turn in range(2))
+    first, second = (
+        flags_output(root, "--close", name, "--by", "审计", "--text", "看过") for _turn in range(2)
+    )
 
     assert "有关的行后来改过" in first
     assert "有关的行后来改过" not in second

@@ -18,7 +18,7 @@ from tests.support.counties import changed, verdict_on, written
 LAST = "2026-02"
 
 
-def told(resources: list[Resource], *nil: str) -> list[str]:
+def continuity_findings(resources: list[Resource], *nil: str) -> list[str]:
     """Return what is found as file:line:code."""
     declared = {(Period.parse(stem.partition("--")[0]), stem.partition("--")[2]) for stem in nil}
     return [line_of(finding) for finding in continuity(resources, declared)]
@@ -78,7 +78,9 @@ BOTH, ONE = {BANK: "100", CASH: "5"}, {BANK: "100"}
 def test_no_money_comes_or_goes_between_periods(
     months: dict[str, dict[str, str]], nil: list[str], expected: list[str]
 ):
-    assert told([ledger(stem, accounts) for stem, accounts in months.items()], *nil) == expected
+    assert (
+        continuity_findings([ledger(stem, accounts) for stem, accounts in months.items()], *nil) == expected
+    )
 
 
 def test_an_account_that_is_left_out_is_named_with_its_sum_and_its_period():
@@ -90,22 +92,32 @@ def test_an_account_that_is_left_out_is_named_with_its_sum_and_its_period():
 def test_an_account_that_is_published_for_the_first_time_says_so():
     months = [ledger("2026-01", ONE), ledger("2026-02", ONE)]
 
-    assert told([*months, ledger("2026-02--group", {GROUP: "9"}, "期初")]) == []
-    assert told([*months, ledger("2026-02--group", {GROUP: "9"})]) == ["2026-02--group:2:balance-unknown"]
+    assert continuity_findings([*months, ledger("2026-02--group", {GROUP: "9"}, "期初")]) == []
+    assert continuity_findings([*months, ledger("2026-02--group", {GROUP: "9"})]) == [
+        "2026-02--group:2:balance-unknown"
+    ]
 
 
 def test_a_held_back_table_is_compared_with_nothing_and_its_accounts_are_not_missed():
     wrong = ledger("2026-02", {BANK: "一百"})
 
     assert wrong.is_held_back
-    assert told([ledger("2026-01", BOTH), wrong, ledger("2026-03", {BANK: "90", CASH: "5"})]) == []
-    assert told([ledger("2026-01", BOTH), wrong, ledger("2026-03", ONE)]) == ["2026-03::balance-missing"]
+    assert (
+        continuity_findings([ledger("2026-01", BOTH), wrong, ledger("2026-03", {BANK: "90", CASH: "5"})])
+        == []
+    )
+    assert continuity_findings([ledger("2026-01", BOTH), wrong, ledger("2026-03", ONE)]) == [
+        "2026-03::balance-missing"
+    ]
 
 
 def test_a_list_that_was_forgotten_has_lost_no_money():
     forgotten = replace(ledger("2026-02", {}), is_forgotten=True)
 
-    assert told([ledger("2026-01", BOTH), forgotten, ledger("2026-03", {BANK: "90", CASH: "5"})]) == []
+    assert (
+        continuity_findings([ledger("2026-01", BOTH), forgotten, ledger("2026-03", {BANK: "90", CASH: "5"})])
+        == []
+    )
 
 
 def test_accounts_that_a_later_version_tells_apart_by_other_columns_are_not_compared():
@@ -129,7 +141,7 @@ def test_no_fund_comes_or_goes_between_quarters(name: str):
     both = file_of(name, "2025Q4", [first.format("8.00"), second.format("3.00")])
 
     def next_with(*rows: str) -> list[str]:
-        return told([both, file_of(name, "2026Q1", list(rows))])
+        return continuity_findings([both, file_of(name, "2026Q1", list(rows))])
 
     assert next_with(first.format("8.00"), second.format("3.00")) == []
     assert next_with(first.format("8.00")) == ["2026Q1::balance-missing"]
@@ -173,6 +185,8 @@ def test_claims_and_gifts_do_not_vanish_either():
         other = row.format(5, 5).replace("01,", "02,", 1)
         before = file_of(name, "2026Q1", [row.format(300, 300), other])
 
-        assert told([before, file_of(name, "2026Q2", [row.format(300, 300), other])]) == []
-        assert told([before, file_of(name, "2026Q2", [other])]) == ["2026Q2::balance-missing"]
-        assert told([before, file_of(name, "2026Q2", [row.format(30, 30), other])]) == ["2026Q2:2:continuity"]
+        assert continuity_findings([before, file_of(name, "2026Q2", [row.format(300, 300), other])]) == []
+        assert continuity_findings([before, file_of(name, "2026Q2", [other])]) == ["2026Q2::balance-missing"]
+        assert continuity_findings([before, file_of(name, "2026Q2", [row.format(30, 30), other])]) == [
+            "2026Q2:2:continuity"
+        ]

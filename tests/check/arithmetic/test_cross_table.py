@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from generator.check.arithmetic.cross_table import nearest
 from generator.core.values.resource import Resource
-from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, read, resource_of, rule_findings
 from tests.support.hypothesis_examples import scaled
 
 NAMED = {"column": "凭证", "item": "other", "to": "凭证号"}
@@ -24,18 +24,18 @@ def test_a_name_in_one_table_must_stand_in_the_other():
     table = read("凭证 事由", "记-001,甲", "记-009,乙", ",丙", "记-002,丁")
     others = [other("凭证号", "记-001"), other("凭证号", "记-002", period="2025")]
 
-    assert found("reference", NAMED, table, context_of(others=others)) == ["3:凭证:reference-missing"]
+    assert rule_findings("reference", NAMED, table, context_of(others=others)) == ["3:凭证:reference-missing"]
 
 
 def test_a_cross_check_is_skipped_when_the_other_item_is_not_disclosed():
-    assert found("reference", NAMED, read("凭证", "记-009")) == []
+    assert rule_findings("reference", NAMED, read("凭证", "记-009")) == []
 
 
 def test_only_the_rows_of_which_a_rule_speaks_are_known():
     others = [other("凭证号 类别", "记-001,支出", "记-002,收入")]
     rule = {**NAMED, "other_where": {"类别": ["支出"]}}
 
-    assert found("reference", rule, read("凭证", "记-001", "记-002"), context_of(others=others)) == [
+    assert rule_findings("reference", rule, read("凭证", "记-001", "记-002"), context_of(others=others)) == [
         "3:凭证:reference-missing"
     ]
 
@@ -73,7 +73,7 @@ def test_sums_are_compared_only_where_the_other_tables_cover_the_period(
     others = [other("支出:number", "1", period=name) for name in periods]
     resource = resource_of(read("金额:number", "1000"), period=period)
 
-    found_in = found("cross_total", SUM, resource, context_of(others=others))
+    found_in = rule_findings("cross_total", SUM, resource, context_of(others=others))
 
     assert found_in == (["2:金额:cross-total"] if is_compared else [])
 
@@ -84,7 +84,7 @@ def test_a_list_whose_sum_is_that_of_the_ledger_is_silent():
 
     for paid, holds in (("300.10", True), ("300.01", False)):
         context = context_of(others=[other("支出:number 类别", f"{paid},补贴", "9,办公")])
-        found_in = found("cross_total", {**rule, "other_where": {"类别": ["补贴"]}}, table, context)
+        found_in = rule_findings("cross_total", {**rule, "other_where": {"类别": ["补贴"]}}, table, context)
         assert found_in == ([] if holds else ["3:金额:cross-total"])
 
 
@@ -93,8 +93,8 @@ def test_the_total_of_the_other_table_is_not_added_to_what_it_totals():
     laws = {"total": {"label": "项目", "total": "合计", "of": ["支出"]}}
     context = context_of(others=[resource_of(table, item="other", laws=laws)])
 
-    assert found("cross_total", SUM, read("金额:number", "3"), context) == []
-    assert found("cross_total", SUM, read("金额:number", "6"), context) == ["2:金额:cross-total"]
+    assert rule_findings("cross_total", SUM, read("金额:number", "3"), context) == []
+    assert rule_findings("cross_total", SUM, read("金额:number", "6"), context) == ["2:金额:cross-total"]
 
 
 def test_sums_are_taken_series_by_series():
@@ -144,7 +144,7 @@ def test_the_last_balance_of_each_series_counts_at_the_end_of_the_period(
     resource = resource_of(read("账 金额:number", "甲,11"), period="2026Q1")
     others = [ledger(period, *rows) for period, rows in ledgers]
 
-    assert found("cross_total", BALANCE, resource, context_of(others=others)) == [
+    assert rule_findings("cross_total", BALANCE, resource, context_of(others=others)) == [
         f"{line}:金额:cross-total" for line in lines
     ]
 
@@ -153,7 +153,7 @@ def test_two_ledgers_of_one_village_have_balances_of_their_own():
     resource = resource_of(read("账 金额:number", "甲,11"), period="2026Q1")
     others = [ledger("2026-03", "甲,银行,7"), ledger("2026-03", "甲,银行,4", slug="a")]
 
-    assert found("cross_total", BALANCE, resource, context_of(others=others)) == []
+    assert rule_findings("cross_total", BALANCE, resource, context_of(others=others)) == []
 
 
 def test_sums_and_parts_in_the_other_table_are_not_added_again():
@@ -164,8 +164,10 @@ def test_sums_and_parts_in_the_other_table_are_not_added_again():
 
     for where, total in (({}, "5"), ({"项目": ["合计"]}, "5"), ({"项目": ["其中：利息"]}, "2")):
         rule = {**SUM, "other_where": where}
-        assert found("cross_total", rule, read("金额:number", total), context) == []
-        assert found("cross_total", rule, read("金额:number", "12"), context) == ["2:金额:cross-total"]
+        assert rule_findings("cross_total", rule, read("金额:number", total), context) == []
+        assert rule_findings("cross_total", rule, read("金额:number", "12"), context) == [
+            "2:金额:cross-total"
+        ]
 
 
 ONE_LIST = {"columns": ["编号"], "schemes": ["a", "b"]}
@@ -203,7 +205,7 @@ def test_only_the_rows_of_which_the_rule_speaks_exclude_each_other():
     resources = lists(("2026-01", "a"), ("2026-01", "b"))
     rule = {**ONE_LIST, "where": {"账户": ["现金"]}}
 
-    assert [found("exclusive", rule, r, context_of(others=resources)) for r in resources] == [[], []]
+    assert [rule_findings("exclusive", rule, r, context_of(others=resources)) for r in resources] == [[], []]
 
 
 BEFORE = {"column": "公布日", "item": "other", "other": "选举日", **LAW}
@@ -227,7 +229,9 @@ def test_a_step_comes_before_the_nearest_one_of_another_item(own_row: str, holds
         other("选举日:date 事", "2021-01-08,a", ",b", period="2021"),
     ]
 
-    found_in = found("precedes", BEFORE, read("公布日:date", own_row), context_of(article(), others=others))
+    found_in = rule_findings(
+        "precedes", BEFORE, read("公布日:date", own_row), context_of(article(), others=others)
+    )
 
     assert found_in == ([] if holds else ["2:公布日:too-late"])
 
@@ -235,9 +239,9 @@ def test_a_step_comes_before_the_nearest_one_of_another_item(own_row: str, holds
 def test_without_a_day_to_compare_nothing_is_too_late():
     table = read("公布日:date 事", ",a", "2026-02-09,b")
 
-    assert found("precedes", BEFORE, table, context_of(article())) == []
+    assert rule_findings("precedes", BEFORE, table, context_of(article())) == []
     empty = context_of(article(), others=[other("选举日:date 事", ",a")])
-    assert found("precedes", BEFORE, table, empty) == []
+    assert rule_findings("precedes", BEFORE, table, empty) == []
 
 
 @given(offsets=st.sets(st.integers(0, 60), max_size=8), at=st.integers(0, 60))

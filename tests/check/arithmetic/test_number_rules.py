@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from generator.check.arithmetic.number_rules import rounded
 from generator.check.figures import money_or_count
-from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, table_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, read, rule_findings, table_of
 from tests.support.hypothesis_examples import scaled
 
 WIDE = Context(prec=200)
@@ -66,13 +66,13 @@ def test_a_ratio_is_never_further_than_half_a_place_from_the_true_one(of: int, b
 def test_a_percentage_follows_from_its_counts_to_the_places_written(row: str, holds: bool):
     table = read("率:number 数:number 基数:number", row)
 
-    assert found("ratios", RATIO, table) == ([] if holds else ["2:率:ratio"])
+    assert rule_findings("ratios", RATIO, table) == ([] if holds else ["2:率:ratio"])
 
 
 def test_an_average_is_a_ratio_that_is_not_multiplied():
     table = read("率:number 数:number 基数:number", "1500.00,36000,24", "150000,36000,24")
 
-    assert found("ratios", {**RATIO, "times": "1"}, table) == ["3:率:ratio"]
+    assert rule_findings("ratios", {**RATIO, "times": "1"}, table) == ["3:率:ratio"]
 
 
 def test_the_largest_cells_are_judged_and_not_too_large_for_arithmetic():
@@ -121,19 +121,19 @@ PARTS = {"label": "项目", "of": ["金额"]}
 def test_parts_may_fall_short_of_their_whole_and_not_exceed_it(rows: list[str], lines: list[int]):
     table = read("项目 金额:number", *rows)
 
-    assert found("of_which", PARTS, table) == [f"{line}:金额:of-which" for line in lines]
+    assert rule_findings("of_which", PARTS, table) == [f"{line}:金额:of-which" for line in lines]
 
 
 def test_parts_belong_to_the_whole_of_their_own_series():
     table = read("主体 项目 金额:number", "甲,捐款,9", "乙,捐款,1", "甲,其中：实物,8", "乙,其中：实物,2")
 
-    assert found("of_which", {**PARTS, "by": ["主体"]}, table) == ["5:金额:of-which"]
+    assert rule_findings("of_which", {**PARTS, "by": ["主体"]}, table) == ["5:金额:of-which"]
 
 
 def test_each_of_two_columns_has_its_own_whole():
     table = read("项目 本期:number 累计:number", "捐款,5,9", "其中：实物,6,9", "其中：现金,1,1")
 
-    found_in = found("of_which", {"label": "项目", "of": ["本期", "累计"]}, table)
+    found_in = rule_findings("of_which", {"label": "项目", "of": ["本期", "累计"]}, table)
 
     assert found_in == ["3:本期:of-which", "4:累计:of-which"]
 
@@ -141,21 +141,21 @@ def test_each_of_two_columns_has_its_own_whole():
 def test_less_than_nothing_cannot_be_held_in_a_hand():
     table = read("现金:number 事", "0,a", "0.01,b", "-0.01,c", ",d")
 
-    assert found("not_negative", {"column": "现金"}, table) == ["4:现金:not-negative"]
+    assert rule_findings("not_negative", {"column": "现金"}, table) == ["4:现金:not-negative"]
 
 
 def test_more_may_not_be_spent_than_planned_unseen():
     table = read("预算:number 决算:number", "36000,34500", "36000,36000", "36000,36000.01", ",1", "1,")
 
     rule = {"plan": "预算", "actual": "决算"}
-    assert found("budget", rule, table) == ["4:决算:budget-exceeded"]
+    assert rule_findings("budget", rule, table) == ["4:决算:budget-exceeded"]
     assert "多 0.01" in findings_of("budget", rule, table)[0].message
 
 
 def test_a_ceiling_may_be_reached_and_not_exceeded():
     table = read("筹资:number 事", "300,a", "300.01,b", ",c")
 
-    assert found("ceilings", {"column": "筹资", **LAW}, table, context_of(article(most=300))) == [
+    assert rule_findings("ceilings", {"column": "筹资", **LAW}, table, context_of(article(most=300))) == [
         "3:筹资:threshold-exceeded"
     ]
 
@@ -163,15 +163,15 @@ def test_a_ceiling_may_be_reached_and_not_exceeded():
 def test_an_article_that_sets_no_ceiling_forbids_nothing():
     table = read("筹资:number", "1")
 
-    assert found("ceilings", {"column": "筹资", **LAW}, table, context_of(article())) == []
+    assert rule_findings("ceilings", {"column": "筹资", **LAW}, table, context_of(article())) == []
 
 
 def test_only_a_threshold_that_the_county_set_is_checked():
     table, rule = read("合同价:number", "200000", "200000.01"), {"column": "合同价", "threshold": "招投标"}
 
-    assert found("ceilings", rule, table) == []
+    assert rule_findings("ceilings", rule, table) == []
     context = context_of(thresholds={"招投标": 200000})
-    assert found("ceilings", rule, table, context) == ["3:合同价:threshold-exceeded"]
+    assert rule_findings("ceilings", rule, table, context) == ["3:合同价:threshold-exceeded"]
 
 
 def test_a_threshold_of_nothing_is_a_threshold():
@@ -180,4 +180,6 @@ def test_a_threshold_of_nothing_is_a_threshold():
         {"column": "合同价", "threshold": "甲"},
     )
 
-    assert found("ceilings", rule, table, context_of(thresholds={"甲": 0})) == ["2:合同价:threshold-exceeded"]
+    assert rule_findings("ceilings", rule, table, context_of(thresholds={"甲": 0})) == [
+        "2:合同价:threshold-exceeded"
+    ]

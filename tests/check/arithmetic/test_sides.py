@@ -14,7 +14,7 @@ from tests.support.counties import changed, verdict_on
 OPENING = "001,2026-02-01,,上月结转,村集体,银行,上月结转,,,100.00,"
 
 
-def found(*rows: str) -> list[str]:
+def side_findings(*rows: str) -> list[str]:
     """Return what the finance ledger's own laws say of these rows after an opening of 100."""
     resource = file_of("finance", "2026-02", [OPENING, *rows])
     return [
@@ -47,7 +47,7 @@ def found(*rows: str) -> list[str]:
     ],
 )
 def test_every_amount_stands_where_its_category_says(row: str, expected: list[str]):
-    assert sorted(found(f"002,2026-02-03,,{row},")) == sorted(expected)
+    assert sorted(side_findings(f"002,2026-02-03,,{row},")) == sorted(expected)
 
 
 def test_a_published_table_is_not_held_back_for_a_category(county: Path):

@@ -9,7 +9,7 @@ import pytest
 from generator.check.calendar.dates import ageing_days
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
-from tests.support.checks.small import LAW, article, context_of, findings_of, found, read, resource_of
+from tests.support.checks.small import LAW, article, context_of, findings_of, read, resource_of, rule_findings
 
 STEP = {"from": "起", "to": "止", **LAW}
 HEAD = "起:date 止:date"
@@ -47,21 +47,21 @@ HEAD = "起:date 止:date"
 def test_two_dates_lie_as_far_apart_as_the_article_asks(
     law: str, numbers: dict[str, int], row: str, holds: bool
 ):
-    assert (found(law, STEP, read(HEAD, row), context_of(article(**numbers))) == []) is holds
+    assert (rule_findings(law, STEP, read(HEAD, row), context_of(article(**numbers))) == []) is holds
 
 
 def test_a_short_gap_is_reported_at_the_first_date_and_a_long_gap_at_the_second():
     table = read(HEAD, "2026-01-01,2026-01-08")
     context = context_of(article(days=10, most_days=5, most_workdays=3))
 
-    assert found("gaps", STEP, table, context) == ["2:起:gap-short"]
-    assert found("within", STEP, table, context) == ["2:止:gap-long", "2:止:gap-long-workdays"]
+    assert rule_findings("gaps", STEP, table, context) == ["2:起:gap-short"]
+    assert rule_findings("within", STEP, table, context) == ["2:止:gap-long", "2:止:gap-long-workdays"]
 
 
 def test_dates_in_order_may_be_equal_or_empty():
     table = read("甲:date 乙:date 丙:date", "2026-01-05,,2026-01-05", "2026-01-05,2026-01-04,2026-01-06")
 
-    assert found("date_order", {"dates": ["甲", "乙", "丙"]}, table) == ["3:乙:date-order"]
+    assert rule_findings("date_order", {"dates": ["甲", "乙", "丙"]}, table) == ["3:乙:date-order"]
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,7 @@ def test_dates_in_order_may_be_equal_or_empty():
 def test_the_first_and_last_day_of_a_period_belong_to_it(period: str, outside: list[int]):
     table = read("日期:date 事", "2026-01-31,a", "2026-02-01,b", "2026-02-28,c", "2026-12-31,d", ",e")
 
-    found_in = found("in_period", {"dates": ["日期"]}, resource_of(table, period=period))
+    found_in = rule_findings("in_period", {"dates": ["日期"]}, resource_of(table, period=period))
 
     assert found_in == [f"{line}:日期:date-outside" for line in outside]
 
@@ -91,7 +91,7 @@ def debts(period: str = "2026", cadence: str = "standing", slug: str = "") -> Re
 def test_on_the_last_day_nothing_is_overdue_and_on_the_next_it_is(as_of: str, lines: list[int]):
     context = context_of(as_of=date.fromisoformat(as_of))
 
-    assert found("ageing", DUE, debts(), context) == [f"{line}:限期:row-overdue" for line in lines]
+    assert rule_findings("ageing", DUE, debts(), context) == [f"{line}:限期:row-overdue" for line in lines]
 
 
 @pytest.mark.parametrize(("period", "lines"), [("2026-02", []), ("2026-03", [2, 3]), ("2026Q1", [2, 3])])
@@ -99,7 +99,7 @@ def test_a_table_tells_the_state_at_the_end_of_its_period(period: str, lines: li
     cadence = "quarterly" if "Q" in period else "monthly"
     context = context_of(as_of=date(2026, 10, 1))
 
-    found_in = found("ageing", DUE, debts(period, cadence), context)
+    found_in = rule_findings("ageing", DUE, debts(period, cadence), context)
 
     assert found_in == [f"{line}:限期:row-overdue" for line in lines]
 
@@ -108,15 +108,15 @@ def test_only_the_newest_table_of_a_series_is_asked_what_is_open():
     old, new, of_others = debts("2025"), debts("2026"), debts("2027", slug="a")
     context = context_of(others=[old, new, of_others], as_of=date(2026, 3, 20))
 
-    assert found("ageing", DUE, old, context) == []
-    assert len(found("ageing", DUE, new, context)) == 2
+    assert rule_findings("ageing", DUE, old, context) == []
+    assert len(rule_findings("ageing", DUE, new, context)) == 2
 
 
 def test_a_row_not_marked_as_done_is_open():
     table = read("限期:date 状态", "2026-03-01,办理中", "2026-03-01,办结")
 
     rule = {"due": "限期", "where": {"状态": ["办理中"]}}
-    assert found("ageing", rule, table) == ["2:限期:row-overdue"]
+    assert rule_findings("ageing", rule, table) == ["2:限期:row-overdue"]
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,8 @@ def test_the_days_on_which_the_judgement_changes_are_announced(resource: Resourc
     assert ageing_days(resource) == days
 
     signs = {
-        day: found("ageing", DUE, resource, context_of(as_of=date(2026, 3, day))) for day in range(5, 20)
+        day: rule_findings("ageing", DUE, resource, context_of(as_of=date(2026, 3, day)))
+        for day in range(5, 20)
     }
     assert {date(2026, 3, day) for day in range(6, 20) if signs[day] != signs[day - 1]} == days
 

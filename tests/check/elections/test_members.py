@@ -15,9 +15,9 @@ from tests.support.checks.small import (
     article,
     context_of,
     findings_of,
-    found,
     read,
     resource_of,
+    rule_findings,
     table_of,
 )
 from tests.support.hypothesis_examples import scaled
@@ -36,7 +36,7 @@ def test_a_share_is_reached_exactly_when_fractions_say_so(
     votes = max(0, share[0] * members // share[1] + more)
     rule = {**VOTES, "more_than" if is_strict else "at_least": f"{share[0]}/{share[1]}"}
 
-    codes = found("shares", rule, table_of(HEAD, [[members, votes]]))
+    codes = rule_findings("shares", rule, table_of(HEAD, [[members, votes]]))
 
     part, asked = Fraction(votes, members), Fraction(*share)
     holds = part > asked if is_strict else part >= asked
@@ -51,7 +51,7 @@ def test_a_group_is_large_enough_exactly_when_fractions_say_so(share: tuple[int,
     rule = {"column": "性别", "words": ["女"], **LAW}
     table = table_of("性别", [[word] for word in words])
 
-    found_in = found("includes", rule, table, context_of(article(share=f"{share[0]}/{share[1]}")))
+    found_in = rule_findings("includes", rule, table, context_of(article(share=f"{share[0]}/{share[1]}")))
 
     holds = not words or Fraction(words.count("女"), len(words)) >= Fraction(*share)
     assert found_in == ([] if holds else ["2:性别:members-include"])
@@ -73,7 +73,7 @@ def test_a_group_is_large_enough_exactly_when_fractions_say_so(share: tuple[int,
     ],
 )
 def test_a_share_is_counted_from_the_members(key: str, share: str, row: str, holds: bool):
-    assert (found("shares", {**VOTES, key: share}, read(HEAD, row)) == []) is holds
+    assert (rule_findings("shares", {**VOTES, key: share}, read(HEAD, row)) == []) is holds
 
 
 def test_a_share_of_an_article_is_cited_and_one_without_a_source_is_not():
@@ -91,7 +91,7 @@ def test_a_share_of_an_article_is_cited_and_one_without_a_source_is_not():
 
 
 def test_an_article_that_sets_no_share_asks_for_none():
-    assert found("shares", {**VOTES, **LAW}, read(HEAD, "37,0"), context_of(article())) == []
+    assert rule_findings("shares", {**VOTES, **LAW}, read(HEAD, "37,0"), context_of(article())) == []
 
 
 def list_of(size: int) -> Table:
@@ -123,7 +123,8 @@ def test_a_body_has_as_many_members_as_its_article_asks(numbers: dict[str, int],
 
 def test_a_list_without_any_member_says_nothing_of_the_body():
     assert (
-        found("sizes", {"where": {"机构": ["监委"]}, **LAW}, list_of(0), context_of(article(least=3))) == []
+        rule_findings("sizes", {"where": {"机构": ["监委"]}, **LAW}, list_of(0), context_of(article(least=3)))
+        == []
     )
 
 
@@ -141,8 +142,8 @@ def test_the_members_of_a_document_are_the_rows_of_its_part():
     resource = resource_of(read("名称", "监委"), parts={"成员": members})
     context = context_of(article(least=3))
 
-    assert found("sizes", {"part": "成员", **LAW}, resource, context) == ["2::members-number"]
-    assert found(
+    assert rule_findings("sizes", {"part": "成员", **LAW}, resource, context) == ["2::members-number"]
+    assert rule_findings(
         "includes", {"part": "成员", "column": "性别", "words": ["女"], **LAW}, resource, context
     ) == ["2:性别:members-include"]
 
@@ -151,13 +152,13 @@ def test_an_article_of_another_province_asks_nothing_here():
     table = read("姓名", "甲")
     context = context_of(article(least=3, province="zhejiang"))
 
-    assert found("sizes", {"where": {"姓名": ["甲"]}, **LAW}, table, context) == []
+    assert rule_findings("sizes", {"where": {"姓名": ["甲"]}, **LAW}, table, context) == []
 
 
 def test_a_rule_for_villages_asks_nothing_of_a_community():
     rule = {"where": {"姓名": ["甲"]}, "articles": {"community": ["T-1"]}}
 
-    assert found("sizes", rule, read("姓名", "甲"), context_of(article(least=3))) == []
+    assert rule_findings("sizes", rule, read("姓名", "甲"), context_of(article(least=3))) == []
 
 
 @pytest.mark.parametrize(
@@ -168,7 +169,9 @@ def test_somebody_must_be_among_them_and_an_empty_cell_tells_nothing(rows: list[
     # The first column keeps a row from being blank.
     table = read("姓名 性别", *(f"甲{number},{word}" for number, word in enumerate(rows)))
 
-    found_in = found("includes", {"column": "性别", "words": ["女"], **LAW}, table, context_of(article()))
+    found_in = rule_findings(
+        "includes", {"column": "性别", "words": ["女"], **LAW}, table, context_of(article())
+    )
 
     assert (found_in == []) is holds
 
@@ -179,13 +182,16 @@ def test_a_part_of_the_list_is_judged_by_itself():
 
     for body, holds in (("村委", True), ("监委", False)):
         assert (
-            found("includes", {**rule, "where": {"机构": [body]}}, table, context_of(article())) == []
+            rule_findings("includes", {**rule, "where": {"机构": [body]}}, table, context_of(article())) == []
         ) is holds
 
 
 def test_decimal_counts_are_counts():
     assert (
-        found("shares", {**VOTES, "at_least": "2/3"}, table_of(HEAD, [[Decimal("36.0"), Decimal(24)]])) == []
+        rule_findings(
+            "shares", {**VOTES, "at_least": "2/3"}, table_of(HEAD, [[Decimal("36.0"), Decimal(24)]])
+        )
+        == []
     )
 
 
@@ -217,4 +223,7 @@ def test_an_overlong_list_is_reported_at_its_first_extra_row(numbers: dict[str, 
 def test_an_article_says_whether_its_share_must_be_exceeded(strict: int, votes: int, codes: list[str]):
     table = read(HEAD, f"40,{votes}")
 
-    assert found("shares", {**VOTES, **LAW}, table, context_of(article(share="1/2", strict=strict))) == codes
+    assert (
+        rule_findings("shares", {**VOTES, **LAW}, table, context_of(article(share="1/2", strict=strict)))
+        == codes
+    )

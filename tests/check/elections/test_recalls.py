@@ -12,7 +12,7 @@ RECALL = "content/dong/xi/election/2026-02-08.yaml"
 SOUND = EXAMPLES / "good" / "recall-by-exactly-one-fifth"
 
 
-def found(
+def recall_findings(
     folder: Path, *edits: tuple[str, str], kind: str = "village", profile: str = "chongqing"
 ) -> list[str]:
     root = county_at(folder, SOUND)
@@ -44,7 +44,7 @@ def test_enough_voters_or_representatives_ask_for_a_recall(
         ('联名人数: "120", 有权联名: "600"', f'联名人数: "{signers}", 有权联名: "{eligible}"'),
     ]
 
-    assert found(tmp_path, *edits, kind=kind) == codes
+    assert recall_findings(tmp_path, *edits, kind=kind) == codes
 
 
 @pytest.mark.parametrize(
@@ -62,18 +62,18 @@ def test_a_recall_passes_with_more_than_half_of_those_who_voted(
 ):
     edits = [('同意: "251", 反对: "240"', votes), ("结果: 罢免通过", f"结果: {outcome}")]
 
-    assert found(tmp_path, *edits) == codes
+    assert recall_findings(tmp_path, *edits) == codes
 
 
 @pytest.mark.parametrize(("registered", "codes"), [(999, []), (1000, ["参加投票:majority-turnout"])])
 def test_a_recall_needs_more_than_half_of_the_voters(tmp_path: Path, registered: int, codes: list[str]):
-    assert found(tmp_path, ('登记选民: "600"', f'登记选民: "{registered}"')) == codes
+    assert recall_findings(tmp_path, ('登记选民: "600"', f'登记选民: "{registered}"')) == codes
 
 
 def test_a_recall_that_too_few_voted_on_may_fail_whatever_the_votes(tmp_path: Path):
     edits = [('登记选民: "600"', '登记选民: "1000"'), ("结果: 罢免通过", "结果: 罢免未通过")]
 
-    assert found(tmp_path, *edits) == ["参加投票:majority-turnout"]
+    assert recall_findings(tmp_path, *edits) == ["参加投票:majority-turnout"]
 
 
 @pytest.mark.parametrize(
@@ -88,7 +88,7 @@ def test_a_recall_that_too_few_voted_on_may_fail_whatever_the_votes(tmp_path: Pa
 def test_only_a_province_says_how_soon_a_recall_is_voted_on(
     tmp_path: Path, asked: str, profile: str, codes: list[str]
 ):
-    assert found(tmp_path, ('提出日: "2026-01-20"', f'提出日: "{asked}"'), profile=profile) == codes
+    assert recall_findings(tmp_path, ('提出日: "2026-01-20"', f'提出日: "{asked}"'), profile=profile) == codes
 
 
 @pytest.mark.parametrize(
@@ -110,4 +110,4 @@ def test_a_community_recalls_by_enough_of_those_who_elected(
         ('同意: "251", 反对: "240"', votes),
     ]
 
-    assert found(tmp_path, *edits, kind="community") == codes
+    assert recall_findings(tmp_path, *edits, kind="community") == codes

@@ -16,7 +16,7 @@ REPRESENTATIVES = EXAMPLES / "good" / "representatives-of-exactly-fifteen-househ
 AUDIT = f"{VILLAGE}/audit_result/2025-12-30.yaml"
 
 
-def found(root: Path) -> list[str]:
+def columns_and_codes(root: Path) -> list[str]:
     findings = [f for f in verdict_on(root).findings if f.code != "publication-missing"]
     return [f"{finding.place.column or ''}:{finding.code}" for finding in findings]
 
@@ -37,7 +37,7 @@ def test_a_by_election_by_representatives_fills_the_rest_of_the_term(
     root = county_at(tmp_path, BY_ELECTION)
     changed(root, f"{VILLAGE}/election/2026-03-05.yaml", edit)
 
-    assert found(root) == codes
+    assert columns_and_codes(root) == codes
 
 
 @pytest.mark.parametrize(
@@ -59,7 +59,7 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
     root = county_at(tmp_path, REPRESENTATIVES)
     changed(root, f"{VILLAGE}/roster/2026.yaml", edit)
 
-    assert found(root) == codes
+    assert columns_and_codes(root) == codes
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_the_deadline_of_the_leaving_audit_depends_on_the_profile(
     counts = '问题数: "0"\n已整改数: "0"\n涉及金额: "0.00"\n'
     written(root, AUDIT, head + days + counts)
 
-    assert found(root) == codes
+    assert columns_and_codes(root) == codes
 
 
 @pytest.mark.parametrize(
@@ -108,7 +108,7 @@ def test_a_supervision_committee_has_the_provinces_number_and_no_relatives(
     ]
     written(root, f"{VILLAGE}/supervision_committee/2026.yaml", head + "".join(rows))
 
-    judged = [line for line in found(root) if "period" not in line and "display" not in line]
+    judged = [line for line in columns_and_codes(root) if "period" not in line and "display" not in line]
     assert judged == codes
 
 
@@ -129,7 +129,7 @@ def test_an_office_ends_when_its_holder_fails_twice_in_a_row(
     row = f"委员,甲氏青松,2025-12-26,42,30,0,4,6,20,不称职,{before},{note}\n"
     written(root, f"{VILLAGE}/appraisal/2025.csv", head + row)
 
-    assert [line for line in found(root) if "period" not in line] == codes
+    assert [line for line in columns_and_codes(root) if "period" not in line] == codes
 
 
 TERM = {"item": "other", "from": "起", "to": "止", "other_from": "起", "other_to": "止", **LAW}

@@ -67,7 +67,7 @@ def test_a_second_change_of_the_day_does_not_take_the_reason_and_review_of_the_f
     county.step("2026-10-11")
 
     assert county.reasons() == [("600.00", "", ""), ("72.00", "抄错了", "监委会")]
-    assert county.told() == ["changed 2026-10-11", "changed 2026-10-11 抄错了"]
+    assert county.correction_summaries() == ["changed 2026-10-11", "changed 2026-10-11 抄错了"]
 
 
 def test_a_register_line_published_later_explains_no_earlier_change(county: Audited):
@@ -243,7 +243,11 @@ def test_a_line_that_takes_the_number_of_a_reverted_one_explains_its_own_change(
         county.county.register(LINE, *lines)
         county.step("2026-10-11")
 
-    assert county.told() == ["changed 2026-10-11 漏了票", "changed 2026-10-11", "changed 2026-10-11"]
+    assert county.correction_summaries() == [
+        "changed 2026-10-11 漏了票",
+        "changed 2026-10-11",
+        "changed 2026-10-11",
+    ]
 
 
 def test_the_home_page_calls_a_withdrawn_record_withdrawn(county: Audited):

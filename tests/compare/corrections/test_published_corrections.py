@@ -56,7 +56,7 @@ def test_joining_a_book_from_an_unpublished_name_is_not_a_correction(tmp_path: P
     county.commit({main: COLLECTIVE, interim: GROUP})
     county.commit({main: (*COLLECTIVE, *GROUP)})
 
-    upcoming = county.told()
+    upcoming = county.correction_summaries()
     county.publish(DAY)
 
-    assert (upcoming, county.told()) == ([], [])
+    assert (upcoming, county.correction_summaries()) == ([], [])

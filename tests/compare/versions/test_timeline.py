@@ -27,7 +27,7 @@ def timeline(records: Records, revision: str = "HEAD") -> Timeline:
     return read_timeline(records.root / "content", "content", revision)
 
 
-def told(versions: tuple[FileVersion, ...]) -> list[tuple[str, str, str]]:
+def version_facts(versions: tuple[FileVersion, ...]) -> list[tuple[str, str, str]]:
     return [(version.since.isoformat(), version.role, version.trailers.reason) for version in versions]
 
 
@@ -38,7 +38,7 @@ def test_every_version_of_a_file_is_reported_with_its_day_its_role_and_its_reaso
     records.commit("2026-02-09", "补登\n\n更正原因: 票据迟到\n审核: 监委会\n编制: 会计\n")
 
     versions = timeline(records).of(LEDGER)
-    assert told(versions) == [("2026-02-01", "报账员", ""), ("2026-02-09", "会计", "票据迟到")]
+    assert version_facts(versions) == [("2026-02-01", "报账员", ""), ("2026-02-09", "会计", "票据迟到")]
     assert versions[1].trailers.reviewed == "监委会"
 
 
@@ -110,7 +110,7 @@ def test_a_merge_is_one_change_with_the_reasons_of_its_branch(records: Records):
 
     versions = timeline(records).of(LEDGER)
     assert [version.commit.id for version in versions][1:] == [merge]
-    assert told(versions)[1:] == [("2026-02-05", "文书", "抄错")]
+    assert version_facts(versions)[1:] == [("2026-02-05", "文书", "抄错")]
     assert versions[1].source is not None
     assert versions[1].source.id == brought
 
@@ -124,7 +124,7 @@ def test_a_merge_s_own_reason_goes_before_its_branch_s(records: Records):
     records.git("checkout", "--quiet", "main")
     records.merge("submission", "2026-02-05", "采用\n\n更正原因: 抄错\n编制: 报账员\n审核: 监委会")
 
-    assert told(timeline(records).of(LEDGER))[1:] == [("2026-02-05", "报账员", "抄错")]
+    assert version_facts(timeline(records).of(LEDGER))[1:] == [("2026-02-05", "报账员", "抄错")]
 
 
 def test_a_change_before_a_merge_is_reported_once(records: Records):
@@ -204,7 +204,7 @@ def test_settings_of_the_reader_change_nothing(records: Records):
     records.git("config", "core.quotePath", "true")
     records.git("config", "log.date", "relative")
 
-    assert told(timeline(records).of(LEDGER)) == [("2026-02-01", "甲", "")]
+    assert version_facts(timeline(records).of(LEDGER)) == [("2026-02-01", "甲", "")]
 
 
 def test_no_address_is_kept_of_anybody(records: Records):

@@ -15,7 +15,7 @@ MESSAGE = "更正付款单位\n\n更正原因：漏了一个字，多付 30 元�
 REASON = "漏了一个字，多付 30 元（凭证 12 号）"
 
 
-def told(records: Records, message: bytes, *options: str, author: str = "报账员") -> Commit:
+def commit_with(records: Records, message: bytes, *options: str, author: str = "报账员") -> Commit:
     """Return the commit that git makes of a message in a file."""
     file = records.root.parent / "message"
     file.write_bytes(message)
@@ -37,26 +37,26 @@ def test_a_commit_s_day_is_china_s_as_a_publication_s_is(records: Records):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "gbk", "gb18030"])
 def test_a_reason_is_read_in_the_encoding_in_which_an_editor_saved_it(records: Records, encoding: str):
-    commit = told(records, MESSAGE.encode(encoding))
+    commit = commit_with(records, MESSAGE.encode(encoding))
 
     assert (commit.trailers.reason, commit.trailers.reviewed) == (REASON, "村监委会 陈婷")
 
 
 @pytest.mark.parametrize("written", ["gbk", "utf-8"])
 def test_a_commit_that_names_gbk_is_read_whether_that_is_true_or_not(records: Records, written: str):
-    commit = told(records, MESSAGE.encode(written), "-c", "i18n.commitEncoding=GBK")
+    commit = commit_with(records, MESSAGE.encode(written), "-c", "i18n.commitEncoding=GBK")
 
     assert commit.trailers.reason == REASON
 
 
 def test_lines_of_two_encodings_are_read_each_in_its_own(records: Records):
-    commit = told(records, MESSAGE.encode("gbk") + "编制: 报账员\n".encode())
+    commit = commit_with(records, MESSAGE.encode("gbk") + "编制: 报账员\n".encode())
 
     assert (commit.trailers.reason, commit.trailers.prepared) == (REASON, "报账员")
 
 
 def test_a_written_commit_text_reaches_the_guard_too(records: Records):
-    told(records, MESSAGE.encode("gbk"))
+    commit_with(records, MESSAGE.encode("gbk"))
 
     assert [message.text.strip() for message in list_messages(records.root, ["HEAD"])] == [MESSAGE.strip()]
 
@@ -65,7 +65,7 @@ def test_a_written_commit_text_reaches_the_guard_too(records: Records):
     "name", ["José Müller", "créée par Zoë", "Þóra Ångström", "A·B", "25 °C ± 1", "Łukasz"]
 )
 def test_names_of_other_languages_stay_what_they_are(records: Records, name: str):
-    assert told(records, f"{name}\n\n编制: {name}\n".encode(), author=name).author == name
+    assert commit_with(records, f"{name}\n\n编制: {name}\n".encode(), author=name).author == name
     assert list_commits(records.root)[0].trailers.prepared == name
 
 
@@ -78,4 +78,4 @@ def test_names_of_other_languages_stay_what_they_are(records: Records, name: str
     ],
 )
 def test_reasons_that_clerks_give_survive_gits_taking_them_for_latin(records: Records, reason: str):
-    assert told(records, f"更正\n\n更正原因: {reason}\n".encode("gbk")).trailers.reason == reason
+    assert commit_with(records, f"更正\n\n更正原因: {reason}\n".encode("gbk")).trailers.reason == reason

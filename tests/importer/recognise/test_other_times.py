@@ -8,7 +8,7 @@ from generator.core.values.period import Period
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.read.formats.cells.row_words import Role
 from tests.support.importer.cash_books import lines
-from tests.support.importer.outcomes import errors, told
+from tests.support.importer.outcomes import errors, reported_codes
 from tests.support.importer.sheets import LIST, column, hint, sheet
 
 BOOK = ("石桥村村集体2023年10月现金日记账", "日期|摘要|收入|支出")
@@ -309,4 +309,4 @@ def test_a_month_chosen_at_the_desk_overrules_an_old_title_with_a_warning():
     report = sheet("石桥村村集体2023年9月现金日记账", BOOK[1], "|上月结转|100|", *ENTRIES, asked=chosen)
 
     assert report.placed[0].draft.period.text == "2023-10"
-    assert "sheet-title-overruled" in told(report)
+    assert "sheet-title-overruled" in reported_codes(report)

@@ -56,7 +56,7 @@ def column(report: ImportReport, name: str = "类别") -> list[str]:
     return [record.cells[name] for record in report.placed[0].draft.records]
 
 
-def told(report: ImportReport) -> set[str]:
+def reported_codes(report: ImportReport) -> set[str]:
     return {finding.finding.code for _file, finding in (*report.all_findings(), *report.read_back())}
 
 
@@ -86,7 +86,7 @@ def public_text(root: Path) -> str:
 def test_pay_is_the_cadres_only_where_the_summary_says_so(summary, category, is_sure):
     report = sample([summary, None, 100])
 
-    assert (column(report), UNSURE not in told(report)) == ([category], is_sure)
+    assert (column(report), UNSURE not in reported_codes(report)) == ([category], is_sure)
 
 
 def test_general_words_in_a_countys_own_list_accuse_nobody():
@@ -123,7 +123,7 @@ def test_wages_stay_as_written_and_under_a_closed_list_do_not_say_whose(root: Pa
 def test_the_counter_account_is_the_category_whatever_the_description_suggests(row, category, is_sure):
     report = sample(row, more=("对方科目",))
 
-    assert (column(report), UNSURE not in told(report)) == ([category], is_sure)
+    assert (column(report), UNSURE not in reported_codes(report)) == ([category], is_sure)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_the_counter_account_is_the_category_whatever_the_description_suggests(r
 def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts, code):
     report = sample(["付电费", *amounts])
 
-    assert code in told(report)
+    assert code in reported_codes(report)
     assert not [finding for _file, finding in report.read_back() if finding.finding.place.column == "类别"]
 
 
@@ -156,7 +156,11 @@ def test_a_confirmed_category_is_known_next_month_and_only_proposed_elsewhere(ro
     elsewhere = put(root, ledger(later, title="坝上村村集体{}银行存款日记账"))
 
     assert column(october)[-1] == column(november)[-1] == column(elsewhere)[-1] == "公益事业"
-    assert [UNSURE in told(report) for report in (october, november, elsewhere)] == [False, False, True]
+    assert [UNSURE in reported_codes(report) for report in (october, november, elsewhere)] == [
+        False,
+        False,
+        True,
+    ]
     assert "张有财" not in public_text(root)
     assert "answers.yaml" not in cunwu("check", "--root", root).stdout
 
@@ -180,7 +184,7 @@ def test_without_a_private_root_the_clerk_is_informed_that_nothing_is_remembered
 
     report = put(root, ledger(["收租金", 900, None], [RANGER, None, 100]), confirmed=answer)
 
-    assert "sheet-answers-forgotten" in told(report)
+    assert "sheet-answers-forgotten" in reported_codes(report)
     assert "张有财" not in public_text(root)
 
 
@@ -245,5 +249,5 @@ def test_an_answer_about_a_monthly_rate_is_not_remembered(root):
     answered = put(root, welfare("三"), confirmed=ColumnMapping({"金额（元/月）": "金额"}))
 
     assert column(answered, "金额") == ["100.00"]
-    assert "sheet-amount-meaning" not in told(answered)
-    assert "sheet-amount-meaning" in told(put(root, welfare("四")))
+    assert "sheet-amount-meaning" not in reported_codes(answered)
+    assert "sheet-amount-meaning" in reported_codes(put(root, welfare("四")))

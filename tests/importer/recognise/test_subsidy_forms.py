@@ -18,7 +18,7 @@ from generator.read.tables.table_reader import TableReader
 from generator.subjects.subsidies.batch import scheme_key
 from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import Rows, xlsx
-from tests.support.importer.outcomes import put, sample_item, told
+from tests.support.importer.outcomes import put, reported_codes, sample_item
 
 MONTH = "石桥村2026年10月高龄津贴发放花名册"
 WELFARE = "石桥村2026年第四季度低保公示"
@@ -96,7 +96,7 @@ def test_a_lump_sum_has_no_quantity():
 def test_a_wrong_amount_is_still_found_beside_a_second_quantity():
     report = imported(WELFARE, "户主,保障人数,月数,标准（元/人/月）,金额;田某甲,3,3,50,450;李某乙,2,3,50,330")
 
-    assert "product" in told(report)
+    assert "product" in reported_codes(report)
 
 
 @pytest.mark.parametrize("title", [LIST, WELFARE])
@@ -277,7 +277,7 @@ def test_a_subheading_in_a_text_file_is_part_of_the_header():
 def test_a_township_column_gets_no_warning():
     sheet = "乡镇,姓名,金额;白云镇,田某甲,100;白云镇,李某乙,120"
 
-    assert "sheet-heading-left" not in told(imported(LAND, sheet))
+    assert "sheet-heading-left" not in reported_codes(imported(LAND, sheet))
     assert committed(LAND, sheet).findings == []
 
 

@@ -107,13 +107,13 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     assert stays or "姓名暂时显示不了" in county.page(LATER)
     assert ("令牌过期" if address else "没有 CUNWU_PRIVATE") in capsys.readouterr().err
     assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")
-    assert county.told() == []
+    assert county.correction_summaries() == []
     county.verify()
 
     assert county.deploy(road)[1] == 0
     assert county.shows() == (False, True, True)
     assert not (county.root / PROBLEMS_NOTE).exists()
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert "暂无更正" in county.page("qingshi/corrections/index.html")
     county.verify()
 
@@ -150,7 +150,9 @@ def test_a_list_that_was_deleted_meanwhile_is_reported_once_that_is_known(county
 
     county.deploy("staged")
 
-    assert [(kind, money) for _title, kind, money in county.told()] == [("整份撤下", "250.00")]
+    assert [(kind, money) for _title, kind, money in county.correction_summaries()] == [
+        ("整份撤下", "250.00")
+    ]
 
 
 @pytest.mark.soak
@@ -189,7 +191,7 @@ def test_a_first_list_without_the_secret_fails_the_run_and_is_no_correction(tmp_
     assert "没有 CUNWU_PRIVATE" in capsys.readouterr().err
     assert county.deploy(road) == (Outcome.PUBLISHED, 0)
     assert county.shows()[:2] == (True, True)
-    assert county.told() == []
+    assert county.correction_summaries() == []
     county.verify()
 
 
@@ -204,7 +206,7 @@ def test_a_list_that_is_pushed_late_is_not_shown_again(tmp_path: Path):
     county.deploy("gitea")
 
     assert county.shows() == (True, True, True)
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
 
 @pytest.mark.soak

@@ -36,7 +36,7 @@ def site(tmp_path: Path) -> Path:
     return folder
 
 
-def said(folder: Path) -> list[tuple[str, str]]:
+def verify_findings(folder: Path) -> list[tuple[str, str]]:
     def read(path: str) -> bytes | None:
         return (folder / path).read_bytes() if (folder / path).is_file() else None
 
@@ -91,7 +91,7 @@ def test_copies_do_not_count_as_files_that_a_release_changed(site: Path, tmp_pat
 def test_an_older_release_with_copies_of_its_pages_is_sound(site: Path, tmp_path: Path):
     put_out(site, tmp_path / "www", 1, precompress_release)
 
-    assert said(tmp_path / "www/current") == []
+    assert verify_findings(tmp_path / "www/current") == []
 
 
 @pytest.mark.parametrize("ending", [".gz", ".br"])
@@ -106,7 +106,7 @@ def test_a_copy_that_says_something_else_is_named(site: Path, tmp_path: Path, en
     path = tmp_path / f"www/current/data/a.csv{ending}"
     path.write_bytes(pack(planted))
 
-    assert said(tmp_path / "www/current") == [(f"data/a.csv{ending}", "site-file-changed")]
+    assert verify_findings(tmp_path / "www/current") == [(f"data/a.csv{ending}", "site-file-changed")]
 
 
 @pytest.mark.parametrize("ending", [".gz", ".br"])
@@ -120,14 +120,14 @@ def test_a_copy_that_is_torn_or_has_something_after_it_is_named(
     path = tmp_path / f"www/current/index.html{ending}"
     path.write_bytes(spoil(path.read_bytes()))
 
-    assert said(tmp_path / "www/current") == [(f"index.html{ending}", "site-file-changed")]
+    assert verify_findings(tmp_path / "www/current") == [(f"index.html{ending}", "site-file-changed")]
 
 
 def test_a_copy_of_nothing_is_a_file_too_many(site: Path, tmp_path: Path):
     put_out(site, tmp_path / "www", 1, precompress_release)
     (tmp_path / "www/current/secret.html.gz").write_bytes(gzip.compress(LONG))
 
-    assert said(tmp_path / "www/current") == [("secret.html.gz", "site-file-extra")]
+    assert verify_findings(tmp_path / "www/current") == [("secret.html.gz", "site-file-extra")]
 
 
 def test_a_changed_file_is_named_once_and_not_again_by_its_copies(site: Path, tmp_path: Path):
@@ -135,7 +135,7 @@ def test_a_changed_file_is_named_once_and_not_again_by_its_copies(site: Path, tm
     path = tmp_path / "www/current/index.html"
     path.write_bytes(b"?" + LONG[1:])
 
-    assert said(tmp_path / "www/current") == [("index.html", "site-file-changed")]
+    assert verify_findings(tmp_path / "www/current") == [("index.html", "site-file-changed")]
 
 
 def test_a_manifest_has_a_copy_that_is_held_against_it(site: Path, tmp_path: Path):
@@ -145,11 +145,11 @@ def test_a_manifest_has_a_copy_that_is_held_against_it(site: Path, tmp_path: Pat
     (site / "manifest.json").write_bytes(manifest_of(starmap(File, every.items())).content())
     put_out(site, tmp_path / "www", 1, precompress_release)
     current = tmp_path / "www/current"
-    assert said(current) == []
+    assert verify_findings(current) == []
 
     (current / "manifest.json.gz").write_bytes(gzip.compress(Manifest({}).content()))
 
-    assert said(current) == [("manifest.json.gz", "site-file-changed")]
+    assert verify_findings(current) == [("manifest.json.gz", "site-file-changed")]
 
 
 def test_a_download_that_is_itself_packed_is_no_copy():

@@ -26,7 +26,7 @@ def clone(tmp_path: Path) -> Repo:
     return repo
 
 
-def told(clone: Repo) -> str:
+def reminders(clone: Repo) -> str:
     return "".join(left_behind(clone.root, load_settings(clone.root, needs_private=False), "origin"))
 
 
@@ -40,24 +40,24 @@ def told(clone: Repo) -> str:
 def test_a_file_of_the_county_that_is_not_committed_is_left_behind(clone: Repo, file: str):
     append(clone.root / file, "\n")
 
-    assert "没有送出" in told(clone)
+    assert "没有送出" in reminders(clone)
 
 
 @pytest.mark.parametrize("file", ["名单.xlsx", "content/qingxi/~$账.csv"])
 def test_a_file_that_is_not_the_county_s_is_not_missed(clone: Repo, file: str):
     append(clone.root / file, "\n")
 
-    assert told(clone) == ""
+    assert reminders(clone) == ""
 
 
 def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
     waiting = clone.git("commit-tree", "-p", "HEAD", "-m", "待审核", "HEAD^{tree}").strip()
     clone.git("branch", "desk/qingshi", waiting)
-    assert "等待审核" in told(clone)
+    assert "等待审核" in reminders(clone)
 
     clone.git("update-ref", "refs/remotes/origin/desk/qingshi", waiting)
 
-    assert told(clone) == ""
+    assert reminders(clone) == ""
 
 
 @pytest.mark.soak

@@ -41,7 +41,7 @@ def first_line(villages: int, records: int) -> LogEntry:
     )
 
 
-def said(entry: LogEntry | None) -> object:
+def entry_facts(entry: LogEntry | None) -> object:
     if entry is None:
         return None
     tables = [[(key, table[key]) for key in table] for table in (entry.changes, entry.shown, entry.by)]
@@ -54,7 +54,11 @@ def test_a_line_that_is_read_in_pieces_says_what_the_whole_does(folder: str):
     entry = first_line(6, 3)
     line = replace(entry, shown={"a": {}, folder: {".": None}, **entry.shown}, reason="理由").line()
 
-    assert said(read_long_line(line, 0, len(line), 200)) == said(read_line(line, 0, len(line))) is not None
+    assert (
+        entry_facts(read_long_line(line, 0, len(line), 200))
+        == entry_facts(read_line(line, 0, len(line)))
+        is not None
+    )
 
 
 @pytest.mark.parametrize("turns", with_soak((150, 600), 600))
@@ -69,7 +73,7 @@ def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole(turns: int):
             line[:place] + draw.choice([b"", b" ", b'"', b",", b"}", b"a"]) + line[place + 1 :],
         ):
             whole = read_line(damaged, 0, len(damaged))
-            assert said(read_long_line(damaged, 0, len(damaged), 200)) == said(whole), damaged
+            assert entry_facts(read_long_line(damaged, 0, len(damaged), 200)) == entry_facts(whole), damaged
 
 
 @pytest.mark.soak

@@ -52,7 +52,7 @@ def test_a_template_that_hides_the_rows_is_reported_everywhere_with_their_amount
     county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
     county.publish()
 
-    assert county.told() == [(MONTH, "外观改了", "1000.00")]
+    assert county.correction_summaries() == [(MONTH, "外观改了", "1000.00")]
     for page in (county.served("corrections/index.html"), county.audit()):
         assert "本县的模板没有照原样显示这一份的内容" in page
     county.run("verify", county.www / "current")
@@ -63,7 +63,7 @@ def test_a_schema_that_changes_the_unit_is_reported_with_the_difference(county: 
     county.publish()
 
     # The opening of 50,000 and the payment of 1,000 each grow by 9,999 times their amount.
-    assert county.told() == [(MONTH, "规则改了", "509949000.00")]
+    assert county.correction_summaries() == [(MONTH, "规则改了", "509949000.00")]
     assert "支出合计：1,000.00 元 → 10,000,000.00 元" in county.served("finance/2026-08/index.html")
 
 
@@ -72,7 +72,7 @@ def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCoun
     county.publish()
     county.edit(AUGUST, "1000.00", "1002.00")
 
-    assert county.told() == [(MONTH, "规则改了", "5049000.00"), (MONTH, "改动", "200.00")]
+    assert county.correction_summaries() == [(MONTH, "规则改了", "5049000.00"), (MONTH, "改动", "200.00")]
 
 
 def add_column(county: ShownCounty, heading: str, cell: str = "") -> None:
@@ -82,7 +82,7 @@ def add_column(county: ShownCounty, heading: str, cell: str = "") -> None:
 
 
 def changes_of_rules(county: ShownCounty) -> list[str]:
-    return [title for title, kind, _money in county.told() if kind == "规则改了"]
+    return [title for title, kind, _money in county.correction_summaries() if kind == "规则改了"]
 
 
 @pytest.mark.soak
@@ -152,7 +152,7 @@ def test_a_version_that_an_error_stops_is_no_correction(
     county.edit(september, "4o", "")
     county.publish()
 
-    assert county.told() == [(MONTH, "改动", "200.00")]
+    assert county.correction_summaries() == [(MONTH, "改动", "200.00")]
     assert "7000" not in county.served("corrections/index.html")
     county.run("verify", county.www / "current")
 
@@ -172,7 +172,7 @@ def test_site_wide_changes_are_not_corrections_of_a_village(county: ShownCounty)
     county.edit(f"{VILLAGE}/village.yaml", "青石村", "白石村")
     county.publish()
 
-    assert county.told() == [("村的基本情况", "改动", "0.00")]
+    assert county.correction_summaries() == [("村的基本情况", "改动", "0.00")]
     (change,) = county.site_changes()
     assert [setting["key"] for setting in change["settings"]] == ["theme", "title"]
 
@@ -193,7 +193,7 @@ def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: Show
     )
     county.publish()
 
-    assert county.told() == []
+    assert county.correction_summaries() == []
     assert county.site_changes() == []
 
 
@@ -208,7 +208,7 @@ def test_a_corrected_table_is_one_correction_however_many_follow(county: ShownCo
     county.publish()
 
     assert "41,000.00" in county.served("finance/2027-04/index.html")
-    assert county.told() == [(MONTH, "改动", "8000.00")]
+    assert county.correction_summaries() == [(MONTH, "改动", "8000.00")]
     assert len(county.last_line()) <= 1_000
 
 
@@ -221,13 +221,13 @@ def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCount
     county.append(REGISTER, POSTED_LIST.replace(",1,公开,", ",2,更正,").replace("\n", "月数记错\n"))
     county.run("privacy", "seal")
     county.publish()
-    corrected = county.told()
+    corrected = county.correction_summaries()
     county.edit(SETTINGS, "2026-09-25", "2026-12-01")
     county.run("privacy", "expire")
     county.publish()
 
     assert corrected[0] == (QUARTER, "改动", "50.00")
-    assert county.told() == corrected
+    assert county.correction_summaries() == corrected
     assert "某" not in county.served("corrections/index.html") + json.dumps(
         county.corrections(), ensure_ascii=False
     )
@@ -241,7 +241,7 @@ def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
     county.edit(LIST, "2.00,月,50.00,100.00", "4.00,月,50.00,200.00")
     county.publish()
 
-    assert county.told() == [(QUARTER, "改动", "100.00")]
+    assert county.correction_summaries() == [(QUARTER, "改动", "100.00")]
 
 
 def test_a_receipt_that_leaves_the_store_is_reported(county: ShownCounty):
@@ -261,7 +261,10 @@ def test_a_rollback_of_a_look_is_reported_and_verifies(county: ShownCounty):
     county.publish()
     county.run("rollback", county.www)
 
-    assert sorted(kind for _title, kind, _money in county.told()) == ["外观改了", "退回到以前公开的"]
+    assert sorted(kind for _title, kind, _money in county.correction_summaries()) == [
+        "外观改了",
+        "退回到以前公开的",
+    ]
     county.run("verify", county.www / "current")
 
 
@@ -283,7 +286,7 @@ def test_a_name_that_a_clerk_has_masked_stands_in_no_correction(county: ShownCou
     county.publish()
 
     served = b"".join(path.read_bytes() for path in (county.www / "current" / "qingshi").rglob("*.*"))
-    assert len(county.told()) == 2
+    assert len(county.correction_summaries()) == 2
     assert "建国".encode() not in served
     assert "建国" not in json.dumps(county.corrections(), ensure_ascii=False) + county.audit()
 
@@ -325,7 +328,7 @@ def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: Shown
     county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
     county.commit()
 
-    assert county.told() == [(MONTH, "改动", "8000.00")]
+    assert county.correction_summaries() == [(MONTH, "改动", "8000.00")]
 
 
 def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(county: ShownCounty):
@@ -358,14 +361,14 @@ def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):
     shutil.rmtree(county.root / VILLAGE)
     county.publish("--drop", "qingshi")
 
-    assert county.told() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
+    assert county.correction_summaries() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
 
 
 def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(county: ShownCounty):
     county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
     county.publish("--drop", "qingshi")
 
-    assert county.told() == [(MONTH, "整份撤下", "1000.00")]
+    assert county.correction_summaries() == [(MONTH, "整份撤下", "1000.00")]
     assert "网站上不再有这一份" in county.served("corrections/index.html")
     county.run("verify", county.www / "current")
 
@@ -376,11 +379,11 @@ def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCou
     for folder in (county.root, county.www / "current"):
         (folder / LOG).write_bytes(replace(entry, shown={}).line() + b"\n")
     county.publish()
-    assert county.told() == []
+    assert county.correction_summaries() == []
 
     county.edit(REGISTER, "村委会公开栏", "村口")
     county.publish()
-    assert county.told() == [(MONTH, "登记改了", "0.00")]
+    assert county.correction_summaries() == [(MONTH, "登记改了", "0.00")]
     county.run("verify", county.www / "current")
 
 
@@ -393,7 +396,7 @@ def test_a_correction_line_may_only_gain_its_posting_or_be_reverted(county: Show
     county.publish()
     county.edit(REGISTER, ",,,,抄错了", ",2026-09-25,2026-10-09,村口,抄错了")
     county.publish()
-    assert [kind for _title, kind, _money in county.told()] == ["改动"]
+    assert [kind for _title, kind, _money in county.correction_summaries()] == ["改动"]
 
     def kinds_after(*edits: tuple[str, str, str]) -> list[str]:
         for edit in edits:
@@ -426,7 +429,7 @@ def test_a_revert_and_the_next_correction_in_one_publication_raise_no_alarm(coun
     county.commit("--message", "更正原因: 漏了票")
     county.publish()
 
-    assert county.told() == [(MONTH, "改动", "200.00"), (MONTH, "改动", "100.00")]
+    assert county.correction_summaries() == [(MONTH, "改动", "200.00"), (MONTH, "改动", "100.00")]
 
 
 @pytest.mark.soak
@@ -442,4 +445,4 @@ def test_a_posting_that_is_filled_in_later_is_reported_only_if_it_is_dated_back(
     county.edit(REGISTER, "2026-09-09,,,,", f"2026-09-09,{first_day},2026-10-20,村口,")
     county.publish()
 
-    assert [kind for _title, kind, _money in county.told()] == kinds
+    assert [kind for _title, kind, _money in county.correction_summaries()] == kinds

@@ -50,7 +50,7 @@ def site() -> dict[str, bytes]:
     return FILES | {"manifest.json": top.content(), "qingshi/manifest.json": part.content()}
 
 
-def said(files: dict[str, bytes]) -> list[tuple[str, str]]:
+def verify_findings(files: dict[str, bytes]) -> list[tuple[str, str]]:
     return [(finding.place.file, finding.code) for finding in verify_site(files.get, files)]
 
 
@@ -95,7 +95,7 @@ def test_a_clone_with_another_log_is_reported():
 
 
 def test_verify_reports_nothing_for_an_intact_site():
-    assert said(site()) == []
+    assert verify_findings(site()) == []
 
 
 @pytest.mark.parametrize("path", [HOME, PAGE, SHEET])
@@ -103,7 +103,7 @@ def test_one_flipped_byte_is_named_by_its_page(path: str):
     files = site()
     files[path] = bytes([files[path][0] ^ 1]) + files[path][1:]
 
-    assert said(files) == [(path, "site-file-changed")]
+    assert verify_findings(files) == [(path, "site-file-changed")]
 
 
 def test_a_file_that_is_gone_or_was_slipped_in_is_named():
@@ -111,14 +111,14 @@ def test_a_file_that_is_gone_or_was_slipped_in_is_named():
     del files[SHEET]
     files["qingshi/list.csv"] = b""
 
-    assert said(files) == [(SHEET, "site-file-missing"), ("qingshi/list.csv", "site-file-extra")]
+    assert verify_findings(files) == [(SHEET, "site-file-missing"), ("qingshi/list.csv", "site-file-extra")]
 
 
 def test_a_part_that_was_made_anew_for_a_changed_page_does_not_fit_the_whole():
     files = site() | {PAGE: b"<h2>0"}
     files["qingshi/manifest.json"] = manifest_of(File(p, files[p]) for p in (PAGE, SHEET)).content()
 
-    assert said(files) == [("qingshi/manifest.json", "site-part-changed")]
+    assert verify_findings(files) == [("qingshi/manifest.json", "site-part-changed")]
 
 
 @pytest.mark.parametrize("content", [None, b"", b"{}"])
@@ -128,18 +128,18 @@ def test_verify_proves_nothing_without_a_manifest(content: bytes | None):
     if content is not None:
         files["manifest.json"] = content
 
-    assert said(files) == [("manifest.json", "site-no-manifest")]
+    assert verify_findings(files) == [("manifest.json", "site-no-manifest")]
 
 
 @pytest.mark.parametrize(
     "path", ["disclosure-log.jsonl", "disclosure-log.sig.jsonl", "disclosure-log.tsr/000001.tsr"]
 )
 def test_the_log_and_what_proves_it_beside_the_site_are_no_stray_files(path: str):
-    assert said(site() | {path: b""}) == []
+    assert verify_findings(site() | {path: b""}) == []
 
 
 def test_anything_else_beside_the_log_is_a_stray_file():
-    assert said(site() | {"disclosure-log.tsr/a.html": b""}) == [
+    assert verify_findings(site() | {"disclosure-log.tsr/a.html": b""}) == [
         ("disclosure-log.tsr/a.html", "site-file-extra")
     ]
 

@@ -109,4 +109,4 @@ def test_published_records_keep_their_figures_and_show_a_doubt(tmp_path):
         page = county.served(f"{path}/index.html")
         assert amount in page, path
         assert "写着作废或没有收付" in page, path
-    assert county.told() == []
+    assert county.correction_summaries() == []

@@ -31,7 +31,7 @@ def test_a_change_on_the_day_of_publication_is_a_correction(public: Public):
     public.records.commit("2026-10-09", "更新")
     public.publish("2026-10-09")
 
-    assert public.told() == ["changed 2026-10-09"]
+    assert public.correction_summaries() == ["changed 2026-10-09"]
     assert "办公用品：380元 → 308元" in public.list()
     assert "<del>380元</del> → <b>308元</b>" in public.content()
 
@@ -39,10 +39,10 @@ def test_a_change_on_the_day_of_publication_is_a_correction(public: Public):
 def test_a_commit_that_claims_an_earlier_day_hides_nothing(public: Public):
     public.put(*RIGHT)
     public.records.commit("2026-09-01", "更新")
-    assert public.told() == ["changed 2026-10-20"]
+    assert public.correction_summaries() == ["changed 2026-10-20"]
 
     public.publish("2026-10-15")
-    assert public.told() == ["changed 2026-10-15"]
+    assert public.correction_summaries() == ["changed 2026-10-15"]
 
 
 def test_the_page_says_the_same_before_and_after_the_publication_that_registers_it(public: Public):
@@ -60,7 +60,7 @@ def test_a_month_that_is_taken_away_with_its_line_in_the_register_is_reported(pu
     public.records.commit("2026-10-09", "更新")
 
     for _times in range(2):
-        assert public.told() == ["removed 2026-10-20"]
+        assert public.correction_summaries() == ["removed 2026-10-20"]
         assert "2026年9月 财务收支" in public.list()
         public.publish("2026-10-20")
 
@@ -89,13 +89,13 @@ def test_a_village_whose_folder_moves_keeps_its_record_and_its_corrections(publi
     ledger_now = public.county.root / "content/dongshan/liuhe/finance/2026-09.csv"
     public.county.write("content/dongshan/liuhe/notice/2026-10-11.yaml", "标题: 通知\n")
     public.records.commit("2026-10-11", "移")
-    assert public.told() == ["changed 2026-10-10"]
+    assert public.correction_summaries() == ["changed 2026-10-10"]
 
     ledger_now.write_text(ledger(*ROWS), encoding="utf-8")
     public.records.commit("2026-10-12", "改回")
-    assert public.told() == ["changed 2026-10-20", "changed 2026-10-10"]
+    assert public.correction_summaries() == ["changed 2026-10-20", "changed 2026-10-10"]
     public.publish("2026-10-12")
-    assert public.told() == ["changed 2026-10-12", "changed 2026-10-10"]
+    assert public.correction_summaries() == ["changed 2026-10-12", "changed 2026-10-10"]
 
 
 def test_a_village_that_is_gone_with_its_folder_is_reported_its_township(public: Public):
@@ -117,7 +117,7 @@ def test_an_uncommitted_publication_is_reported_with_what_the_log_proves(public:
     public.put(*RIGHT)
     public.publish("2026-10-11")
 
-    assert public.told() == ["changed 2026-10-11", "changed 2026-10-10"]
+    assert public.correction_summaries() == ["changed 2026-10-11", "changed 2026-10-10"]
     assert "在记录历史里找不到。公开日志证明：2026年10月10日公开，校验值" in public.list()
 
 
@@ -137,11 +137,11 @@ def test_a_commit_that_was_never_published_is_no_correction(public: Public):
     public.records.commit("2026-10-10", "改\n\n更正原因: 抄错\n")
     public.put(*ROWS)
     public.records.commit("2026-10-11", "改回")
-    assert public.told() == []
+    assert public.correction_summaries() == []
 
     public.put(*RIGHT)
     public.records.commit("2026-10-12", "改\n\n更正原因: 核对票据\n")
-    assert public.told() == ["changed 2026-10-20 核对票据"]
+    assert public.correction_summaries() == ["changed 2026-10-20 核对票据"]
 
 
 def test_a_version_that_was_published_from_a_branch_is_found_after_the_merge(public: Public):
@@ -164,7 +164,7 @@ def test_an_encoding_that_changed_is_no_correction(public: Public):
     public.records.commit("2026-10-10")
     public.publish("2026-10-10")
 
-    assert public.told() == []
+    assert public.correction_summaries() == []
     assert len(public.book().corrections.replaced) == 1
 
 
@@ -183,7 +183,7 @@ def test_a_list_of_persons_whose_display_is_over_was_not_corrected(public: Publi
     public.publish("2026-10-10")
     (county.root / "content_private/yunxi/liuhe/subsidy/2026Q3--elderly.csv").unlink()
     public.publish("2026-10-11")
-    assert public.told() == []
+    assert public.correction_summaries() == []
 
     seal = f'rows: "2"\ntotals:\n  金额: "200.00"\nroot: {"b" * 64}\n'
     county.put("subsidy/2026Q3--elderly.sealed.yaml", seal)
@@ -196,17 +196,17 @@ def test_a_correction_in_the_register_is_listed(public: Public):
     second = LINE.replace(",1,公开,", ",2,更正,").replace("2026-10-09,2026-10-14", "2026-10-11,2026-10-12")
     public.county.register(LINE, f"{second}票据录入错误")
     public.records.commit("2026-10-11")
-    assert public.told() == ["registered 2026-10-20 票据录入错误"]
+    assert public.correction_summaries() == ["registered 2026-10-20 票据录入错误"]
     assert "更正 1 次" in words(page_at(draw(public.book()), "finance/").content)
 
     public.put(*RIGHT)
     public.records.commit("2026-10-11")
     public.publish("2026-10-12")
-    assert public.told() == ["changed 2026-10-12 票据录入错误"]
+    assert public.correction_summaries() == ["changed 2026-10-12 票据录入错误"]
 
     public.put(*ROWS)
     public.records.commit("2026-10-19")
-    assert public.told() == ["changed 2026-10-20", "changed 2026-10-12 票据录入错误"]
+    assert public.correction_summaries() == ["changed 2026-10-20", "changed 2026-10-12 票据录入错误"]
 
 
 def test_a_site_that_was_put_back_is_reported_as_such(public: Public):
@@ -215,7 +215,7 @@ def test_a_site_that_was_put_back_is_reported_as_such(public: Public):
     public.publish("2026-10-10")
     public.put_back("2026-10-11", 1)
 
-    assert public.told() == [
+    assert public.correction_summaries() == [
         "changed 2026-10-20 抄错",
         "put back 2026-10-11",
         "changed 2026-10-10 抄错",

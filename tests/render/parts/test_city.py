@@ -63,7 +63,7 @@ def titles_of(summary: VillageSummary) -> dict[str, Any]:
     return {"name": summary.name, "pages": pages}
 
 
-def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
+def make_city(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
     marks = dict.fromkeys(MARKS)
     names = [f"{first}{other}村" for first, other in islice(permutations(marks, 2), villages)]
     count = -(-villages // per_township)
@@ -85,7 +85,7 @@ def made(config: Any, villages: int, per_township: int = PER_TOWNSHIP) -> City:
 
 @pytest.fixture(scope="module")
 def city(config: Any) -> City:
-    return made(config, VILLAGES)
+    return make_city(config, VILLAGES)
 
 
 def targets(site: Site, url: str) -> set[str]:
@@ -176,7 +176,7 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
 @pytest.mark.soak
 @pytest.mark.parametrize("villages", [340, VILLAGES])
 def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
-    city = made(config, villages)
+    city = make_city(config, villages)
     rows = Counter(
         row[0]
         for page in city.board.pages
@@ -208,7 +208,7 @@ def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(
 
 
 def test_the_boards_of_a_township_lead_to_one_another_and_to_their_parts(config: Any):
-    city = made(config, 240, per_township=120)
+    city = make_city(config, 240, per_township=120)
     urls = [page.url for page in city.board.pages if page.url.startswith("townships/t000/")]
 
     assert len(urls) > 1
@@ -233,7 +233,7 @@ def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_boa
 
 @pytest.mark.soak
 def test_the_home_page_is_split_above_a_hundred_villages(config: Any):
-    small, big = made(config, MAX_VILLAGES_ON_ONE_PAGE), made(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
+    small, big = make_city(config, MAX_VILLAGES_ON_ONE_PAGE), make_city(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
 
     assert {f"{village.slug}/" for village in small.villages} <= targets(small.portal, "")
     assert not {f"{village.slug}/" for village in big.villages} & targets(big.portal, "")

@@ -116,7 +116,7 @@ def findings_of(
     return list(run_checks(rules, resource, context or context_of()))
 
 
-def found(
+def rule_findings(
     law: str, rule: Mapping[str, Any], table: Table | Resource, context: CheckContext | None = None
 ) -> list[str]:
     """Return what ``law`` with this one rule finds, as line:column:code."""

@@ -49,9 +49,9 @@ def errors(report: ImportReport) -> list[str]:
     return [f"{finding.cell}:{finding.finding.code}" for finding in errors]
 
 
-def told(report: ImportReport) -> set[str]:
+def reported_codes(report: ImportReport) -> set[str]:
     return {finding.finding.code for _file, finding in (*report.all_findings(), *report.read_back())}
 
 
-def said(**constants: str) -> ColumnMapping:
+def constant_mapping(**constants: str) -> ColumnMapping:
     return ColumnMapping(constants=constants)

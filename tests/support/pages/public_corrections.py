@@ -52,7 +52,7 @@ class Public(Corrections):
         )
         log.write_bytes(content + entry.line() + b"\n")
 
-    def told(self) -> list[str]:
+    def correction_summaries(self) -> list[str]:
         """Return kind, day and reason of each correction, newest first."""
         return [f"{entry.kind} {entry.day} {entry.reason}".strip() for entry in self.entries()]
 

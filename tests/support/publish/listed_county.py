@@ -22,4 +22,4 @@ def county_with_list(folder: Path, line: str = POSTED_LIST, *, seals: bool = Tru
 
 
 def amounts(county: ShownCounty) -> list[tuple[str, str]]:
-    return sorted((kind, money) for _title, kind, money in county.told())
+    return sorted((kind, money) for _title, kind, money in county.correction_summaries())

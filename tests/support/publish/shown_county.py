@@ -101,7 +101,7 @@ class ShownCounty:
         report = self.run("diff", "--corrections", "2026-01-01", "2099-12-31", "--format", "json")
         return json.loads(report)["site_changes"]
 
-    def told(self) -> list[tuple[str, str, str]]:
+    def correction_summaries(self) -> list[tuple[str, str, str]]:
         """Return title, kind and amount of each correction in the auditor's report."""
         return [
             (correction["title"], correction["kind"], correction["money"])

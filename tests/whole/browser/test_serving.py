@@ -91,7 +91,7 @@ def paths_of(work: Path) -> list[str]:
     return files_below(work / "www/current")
 
 
-def one(work: Path, pattern: str) -> str:
+def first_path(work: Path, pattern: str) -> str:
     return "/" + next(path for path in paths_of(work) if re.search(pattern, path))
 
 
@@ -117,7 +117,7 @@ def one(work: Path, pattern: str) -> str:
 def test_every_kind_of_file_says_what_it_is_and_how_long_it_may_be_kept(
     server: Server, work: Path, pattern: str, kind: str, cache: str
 ):
-    answer = server.get(one(work, pattern))
+    answer = server.get(first_path(work, pattern))
 
     assert answer.status == 200
     assert answer.headers["content-type"].lower() == kind
@@ -161,7 +161,7 @@ def test_every_page_that_shows_persons_for_a_while_is_kept_by_nobody(server: Ser
 def test_the_copies_made_beforehand_are_sent(
     server: Server, work: Path, pattern: str, accepted: str, coding: str, opened
 ):
-    path = one(work, pattern)
+    path = first_path(work, pattern)
     answer = server.get(path, Accept_Encoding=accepted)
     ending = {"gzip": ".gz", "br": ".br"}[coding]
 
@@ -202,7 +202,7 @@ def test_an_unchanged_file_is_not_sent_again(server: Server, path: str, coding: 
 
 @pytest.mark.parametrize("pattern", [r"\.pdf$", r"\.csv$"])
 def test_a_download_that_broke_off_goes_on_where_it_stopped(server: Server, work: Path, pattern: str):
-    path = one(work, pattern)
+    path = first_path(work, pattern)
     whole = (work / f"www/current{path}").read_bytes()
 
     answer = server.get(path, Range="bytes=10-19")

@@ -129,7 +129,7 @@ def root(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def told(page: str, heading: str) -> list[str]:
+def documented_names(page: str, heading: str) -> list[str]:
     return [name.replace("×", "*") for name in named_below(page, heading)]
 
 
@@ -141,7 +141,7 @@ def test_every_setting_of_the_county_is_documented(root: Path):
     }
 
     assert threshold_names
-    assert sorted(told("reference/settings", "county.yaml")) == sorted(
+    assert sorted(documented_names("reference/settings", "county.yaml")) == sorted(
         asked - {"thresholds.*"} | threshold_names
     )
 
@@ -157,8 +157,8 @@ def test_every_key_of_a_village_and_a_township_is_documented(root: Path):
     with noted() as of_township:
         read_township(root / "content/dong", config)
 
-    assert sorted(told("reference/settings", "village.yaml")) == sorted(of_village)
-    assert sorted(told("reference/settings", "township.yaml")) == sorted(of_township)
+    assert sorted(documented_names("reference/settings", "village.yaml")) == sorted(of_village)
+    assert sorted(documented_names("reference/settings", "township.yaml")) == sorted(of_township)
 
 
 def test_every_key_of_people_allowances_and_profiles_is_documented(root: Path):
@@ -169,17 +169,17 @@ def test_every_key_of_people_allowances_and_profiles_is_documented(root: Path):
     with noted() as profile:
         load_profile(root, "somewhere", 15)
 
-    assert sorted(told("reference/settings", "people.yaml")) == sorted(people)
-    assert sorted(told("reference/settings", "privacy_allow.yaml")) == sorted(allowed)
-    assert sorted(told("reference/settings", "profiles")) == sorted(profile)
+    assert sorted(documented_names("reference/settings", "people.yaml")) == sorted(people)
+    assert sorted(documented_names("reference/settings", "privacy_allow.yaml")) == sorted(allowed)
+    assert sorted(documented_names("reference/settings", "profiles")) == sorted(profile)
 
 
 def test_every_key_of_the_base_configuration_is_documented():
     # The file offers further keys as comments.
     text = re.sub(r"^( *)# (?=[a-z_]+:)", r"\1", template_text("mkdocs.yml"), flags=re.MULTILINE)
 
-    assert set(leaves(yaml.safe_load(text))) <= set(told("guides/theming", "Settings"))
-    assert told("zh/guides/theming", "设置") == told("guides/theming", "Settings")
+    assert set(leaves(yaml.safe_load(text))) <= set(documented_names("guides/theming", "Settings"))
+    assert documented_names("zh/guides/theming", "设置") == documented_names("guides/theming", "Settings")
 
 
 @pytest.mark.parametrize("verdict", ["yes", "no"])
@@ -208,7 +208,7 @@ def test_every_variable_of_the_environment_is_documented():
     texts = [path for path in (ROOT / "generator").rglob("*") if path.suffix in (".py", ".sh", ".yml", ".j2")]
     used = {name for path in texts for name in _VARIABLE.findall(path.read_text(encoding="utf-8"))}
 
-    assert sorted(told("reference/settings", "Environment variables")) == sorted(used - _INWARD)
+    assert sorted(documented_names("reference/settings", "Environment variables")) == sorted(used - _INWARD)
 
 
 def test_every_property_of_a_schema_is_documented(root: Path):
@@ -231,25 +231,29 @@ def test_every_property_of_a_schema_is_documented(root: Path):
         else:
             item.add(key)
 
-    assert sorted(told("reference/schemas", "Top level")) == sorted(item | {"fields", "parts", "disclosure"})
-    assert sorted(told("reference/schemas", "Parts")) == sorted(part)
-    assert sorted(told("reference/schemas", "Collapsed rows")) == sorted(row)
-    assert sorted(told("reference/schemas", "Fields")) == sorted((column - bounds) | {"constraints"})
-    assert sorted(told("reference/schemas", "Constraints")) == sorted(bounds)
-    assert sorted(told("reference/schemas", "Disclosure")) == sorted(disclosure)
+    assert sorted(documented_names("reference/schemas", "Top level")) == sorted(
+        item | {"fields", "parts", "disclosure"}
+    )
+    assert sorted(documented_names("reference/schemas", "Parts")) == sorted(part)
+    assert sorted(documented_names("reference/schemas", "Collapsed rows")) == sorted(row)
+    assert sorted(documented_names("reference/schemas", "Fields")) == sorted(
+        (column - bounds) | {"constraints"}
+    )
+    assert sorted(documented_names("reference/schemas", "Constraints")) == sorted(bounds)
+    assert sorted(documented_names("reference/schemas", "Disclosure")) == sorted(disclosure)
 
 
 def test_every_property_of_an_act_is_documented(root: Path):
     with noted() as asked:
         load_statutes(root)
 
-    assert sorted(told("reference/schemas", "Statutes")) == sorted(asked)
+    assert sorted(documented_names("reference/schemas", "Statutes")) == sorted(asked)
 
 
 def test_every_role_is_documented():
     texts = [path.read_text(encoding="utf-8") for path in (ROOT / "schemas").glob("*.yaml")]
 
-    assert sorted(told("reference/schemas", "Roles")) == sorted(
+    assert sorted(documented_names("reference/schemas", "Roles")) == sorted(
         {role for text in texts for role in _ROLE.findall(text)}
     )
 

@@ -34,7 +34,7 @@ def moves(*entries: str, end: str = "2026-06") -> dict[str, str]:
     return files
 
 
-def found(tmp_path, files, private=None):
+def transfer_flags(tmp_path, files, private=None):
     """Return what is raised as its kind, its amount and, of a flag, the number of its rows."""
     return [
         ("flag", flag.amount, len(flag.rows)) if isinstance(flag, Flag) else ("gap", flag.amount)
@@ -69,7 +69,7 @@ CASES = {
 @pytest.mark.parametrize("case", CASES)
 def test_a_transfer_without_its_other_half_is_flagged_or_a_gap(tmp_path, case):
     entries, expected = CASES[case]
-    assert found(tmp_path, moves(*entries)) == expected
+    assert transfer_flags(tmp_path, moves(*entries)) == expected
 
 
 @pytest.mark.parametrize(
@@ -78,4 +78,6 @@ def test_a_transfer_without_its_other_half_is_flagged_or_a_gap(tmp_path, case):
 )
 def test_a_fixed_deposit_is_flagged_if_it_was_paid_to_a_person(tmp_path, payee, kind):
     private = parties(f"2026-05-05,转存定期,50000,{payee},,")
-    assert [flag[0] for flag in found(tmp_path, moves("05-05,转存定期,银行,,50000"), private)] == [kind]
+    assert [flag[0] for flag in transfer_flags(tmp_path, moves("05-05,转存定期,银行,,50000"), private)] == [
+        kind
+    ]

@@ -67,10 +67,10 @@ def preload(folder: Path, deed: str) -> list[str]:
 
 @pytest.fixture(scope="module")
 def expected(sample_once: Path) -> dict[str, bytes]:
-    return made(sample_once)
+    return built_files(sample_once)
 
 
-def made(county: Path) -> dict[str, bytes]:
+def built_files(county: Path) -> dict[str, bytes]:
     return tree_of(county / "site") | {f"audit/{k}": v for k, v in tree_of(county / "site-audit").items()}
 
 
@@ -88,7 +88,7 @@ def test_a_cluster_that_loses_a_worker_builds_what_one_machine_does(
 
     assert (report.built, report.failures) == (5, [])
     assert workers[0].wait() == -signal.SIGKILL
-    assert made(county) == expected
+    assert built_files(county) == expected
     assert built(county, cluster).unchanged == 5
 
 
@@ -108,7 +108,7 @@ def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, 
     report = built(there, cluster, remote=str(tmp_path / "county.git"))
 
     assert (report.built, report.failures) == (5, [])
-    assert made(there) == made(here)
+    assert built_files(there) == built_files(here)
 
 
 def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster):
@@ -151,7 +151,7 @@ def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expect
     assert messages
     assert all("8 秒没有动静" in text for text in messages)
     assert (report.built, report.failures) == (5, [])
-    assert made(county) == expected
+    assert built_files(county) == expected
 
 
 def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
