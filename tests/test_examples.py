@@ -61,7 +61,7 @@ def test_every_code_has_exactly_one_home():
     of_mistakes += ["transfer-half", "account-unknown"]
     of_mistakes += ["amount-direction", "notation-unconfirmed"]  # tests/importer/test_accepted_mappings.py
     of_mistakes += ["days-missing"]  # tests/importer/test_accepted_mappings.py
-    of_mistakes += ["closing-includes"]  # tests/check/test_one_set_of_books.py
+    of_mistakes += ["closing-includes"]  # tests/check/test_consolidated_balance.py
 
     assert sorted([*folders, *MAKERS, *on_request, *of_links, *of_shown, *of_mistakes]) == sorted(others)
 

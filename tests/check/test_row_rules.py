@@ -26,9 +26,9 @@ def test_more_is_asked_above_the_threshold_that_the_county_set(thresholds: dict[
     table = read("支出:number 会议", "5000.00,", "5000.01,", "9000,村民会议", ",村民会议")
     rule = {"filled": ["会议"], "over": "支出", "threshold": "大额"}
 
-    found_in = rule_findings("requires", rule, table, context_of(thresholds=thresholds))
+    findings = rule_findings("requires", rule, table, context_of(thresholds=thresholds))
 
-    assert found_in == [f"{line}:会议:required-when" for line in lines]
+    assert findings == [f"{line}:会议:required-when" for line in lines]
 
 
 def test_a_nought_does_not_satisfy_a_required_amount():

@@ -73,9 +73,9 @@ def test_sums_are_compared_only_where_the_other_tables_cover_the_period(
     others = [other("支出:number", "1", period=name) for name in periods]
     resource = resource_of(read("金额:number", "1000"), period=period)
 
-    found_in = rule_findings("cross_total", SUM, resource, context_of(others=others))
+    findings = rule_findings("cross_total", SUM, resource, context_of(others=others))
 
-    assert found_in == (["2:金额:cross-total"] if is_compared else [])
+    assert findings == (["2:金额:cross-total"] if is_compared else [])
 
 
 def test_a_list_whose_sum_is_that_of_the_ledger_is_silent():
@@ -84,8 +84,8 @@ def test_a_list_whose_sum_is_that_of_the_ledger_is_silent():
 
     for paid, holds in (("300.10", True), ("300.01", False)):
         context = context_of(others=[other("支出:number 类别", f"{paid},补贴", "9,办公")])
-        found_in = rule_findings("cross_total", {**rule, "other_where": {"类别": ["补贴"]}}, table, context)
-        assert found_in == ([] if holds else ["3:金额:cross-total"])
+        findings = rule_findings("cross_total", {**rule, "other_where": {"类别": ["补贴"]}}, table, context)
+        assert findings == ([] if holds else ["3:金额:cross-total"])
 
 
 def test_the_total_of_the_other_table_is_not_added_to_what_it_totals():
@@ -229,11 +229,11 @@ def test_a_step_comes_before_the_nearest_one_of_another_item(own_row: str, holds
         other("选举日:date 事", "2021-01-08,a", ",b", period="2021"),
     ]
 
-    found_in = rule_findings(
+    findings = rule_findings(
         "precedes", BEFORE, read("公布日:date", own_row), context_of(article(), others=others)
     )
 
-    assert found_in == ([] if holds else ["2:公布日:too-late"])
+    assert findings == ([] if holds else ["2:公布日:too-late"])
 
 
 def test_without_a_day_to_compare_nothing_is_too_late():

@@ -133,9 +133,9 @@ def test_parts_belong_to_the_whole_of_their_own_series():
 def test_each_of_two_columns_has_its_own_whole():
     table = read("项目 本期:number 累计:number", "捐款,5,9", "其中：实物,6,9", "其中：现金,1,1")
 
-    found_in = rule_findings("of_which", {"label": "项目", "of": ["本期", "累计"]}, table)
+    findings = rule_findings("of_which", {"label": "项目", "of": ["本期", "累计"]}, table)
 
-    assert found_in == ["3:本期:of-which", "4:累计:of-which"]
+    assert findings == ["3:本期:of-which", "4:累计:of-which"]
 
 
 def test_less_than_nothing_cannot_be_held_in_a_hand():

@@ -71,9 +71,9 @@ def test_dates_in_order_may_be_equal_or_empty():
 def test_the_first_and_last_day_of_a_period_belong_to_it(period: str, outside: list[int]):
     table = read("日期:date 事", "2026-01-31,a", "2026-02-01,b", "2026-02-28,c", "2026-12-31,d", ",e")
 
-    found_in = rule_findings("in_period", {"dates": ["日期"]}, resource_of(table, period=period))
+    findings = rule_findings("in_period", {"dates": ["日期"]}, resource_of(table, period=period))
 
-    assert found_in == [f"{line}:日期:date-outside" for line in outside]
+    assert findings == [f"{line}:日期:date-outside" for line in outside]
 
 
 DUE = {"due": "限期", "open": "欠款", "done": "办结日"}
@@ -99,9 +99,9 @@ def test_a_table_tells_the_state_at_the_end_of_its_period(period: str, lines: li
     cadence = "quarterly" if "Q" in period else "monthly"
     context = context_of(as_of=date(2026, 10, 1))
 
-    found_in = rule_findings("ageing", DUE, debts(period, cadence), context)
+    findings = rule_findings("ageing", DUE, debts(period, cadence), context)
 
-    assert found_in == [f"{line}:限期:row-overdue" for line in lines]
+    assert findings == [f"{line}:限期:row-overdue" for line in lines]
 
 
 def test_only_the_newest_table_of_a_series_is_asked_what_is_open():

@@ -1,4 +1,4 @@
-"""Pieces: a number is found however people part it, in one text and over neighbouring cells."""
+"""A number is found however people part it, in one text and over neighbouring cells."""
 
 from __future__ import annotations
 

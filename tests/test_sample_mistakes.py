@@ -1,4 +1,4 @@
-"""Slips: for every institution, a clerk's mistake in the sample that its check finds, alone and in place."""
+"""For every institution, a clerk's mistake in the sample that its check finds, alone and in place."""
 
 from __future__ import annotations
 

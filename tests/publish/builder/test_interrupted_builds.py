@@ -1,4 +1,4 @@
-"""Sudden ends: a build that is killed, a disk that is full or read-only, a clock that goes back."""
+"""A build that is killed, a disk that is full or read-only, a clock that goes back."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Small questions of a publication: how two sites differ, what the web answers, how a host is spoken to."""
+"""The comparison of two built sites, and the clients that read a site or call a code host."""
 
 from __future__ import annotations
 
