@@ -245,7 +245,7 @@ class CountyRecords:
             if period:
                 self._require_period(name, period)
             config = self._config
-            if name and config.settings.lacks_lists and config.catalogue.versions[name][-1].is_private:
+            if name and config.settings.lists.is_missing and config.catalogue.versions[name][-1].is_private:
                 # Without a warning, the missing tables would look as if nothing had been paid.
                 message = _("The private repository is not available, so {item} cannot be read")
                 _warn(message.format(item=self.items[name]), stacklevel=3)
@@ -471,7 +471,7 @@ class RecordTable:
         self._warn_if_rows_missing(stacklevel=4)
 
     def _warn_if_rows_missing(self, *, stacklevel: int) -> None:
-        if self.resource.is_forgotten:
+        if self.resource.private_list.is_forgotten:
             with self._wording.applied():
                 message = _("{file}: the list was deleted or is not on this machine, so it has no rows")
                 _warn(message.format(file=self.path), stacklevel=stacklevel)

@@ -122,7 +122,8 @@ def _checked_resources(package: Package, context: CheckContext) -> tuple[Resourc
         checked.extend(_with_amendment_findings(of_item, package) if name == RULES else of_item)
     context = replace(context, others=_usable_by_item(checked))
     return tuple(
-        r if r.is_forgotten else _with_findings(r, check_resource(r, context, across=True)) for r in checked
+        r if r.private_list.is_forgotten else _with_findings(r, check_resource(r, context, across=True))
+        for r in checked
     )
 
 
@@ -136,7 +137,7 @@ def _ledger_periods(resources: Iterable[Resource]) -> dict[tuple[str, Period], P
 
 def _single_table_findings(resource: Resource, context: CheckContext) -> list[Finding]:
     """Return the findings of the checks that need no other table."""
-    if resource.is_forgotten:
+    if resource.private_list.is_forgotten:
         return []
     if resource.item.schema.currency:
         context = replace(context, thresholds={})  # they are in yuan
@@ -170,7 +171,7 @@ def _usable_by_item(resources: Iterable[Resource]) -> dict[str, list[Resource]]:
     """Return each item's resources, without those held back, expired or in a currency of their own."""
     by_item: dict[str, list[Resource]] = {}
     for resource in resources:
-        if not (resource.is_held_back or resource.is_forgotten or resource.item.schema.currency):
+        if not (resource.is_held_back or resource.private_list.is_forgotten or resource.item.schema.currency):
             by_item.setdefault(resource.item.name, []).append(resource)
     return by_item
 

@@ -71,7 +71,7 @@ def _with_entry_doubts(package: Package) -> Iterator[Resource]:
             if (
                 table.item.has_check(RunningBalance)
                 and _derived_fields(table.item)
-                and not table.is_forgotten
+                and not table.private_list.is_forgotten
             ):
                 book = table.strand, table.slug
                 entry_doubts = findings_of(
@@ -193,11 +193,11 @@ def _complete_item(
     }
     # A book that moves to another set carries its balance there too.
     for resource in resources:
-        for former_set in resource.taken_over.values() if resource.table.unknown_columns else ():
+        for former_set in resource.filing.taken_over.values() if resource.table.unknown_columns else ():
             last_period = last_period_with_gaps.get(former_set, resource.period)
             last_period_with_gaps[former_set] = max(last_period, resource.period)
     for resource in in_order_of_parts(resources):
-        if not _derived_fields(resource.item) or resource.is_forgotten:
+        if not _derived_fields(resource.item) or resource.private_list.is_forgotten:
             yield resource, {}, _has_readable_numbers(resource)
             continue
         slug, period = resource.book_set, resource.period
@@ -205,7 +205,7 @@ def _complete_item(
         if gap := balances.gap_before(resource):
             chain.lose(gap)
         openings = balances.openings(resource)
-        chain.accounts.update(resource.taken_over)
+        chain.accounts.update(resource.filing.taken_over)
 
         amounts = _amounts_of_derived_columns(resource, openings, others)
         completed = _completed(resource, amounts)
@@ -230,7 +230,7 @@ def _complete_item(
             chain.lose(period)
             balances.lose(resource, openings, periods[period].files)
         if openings and _is_first_cell_derived(resource, amounts):
-            completed = replace(completed, continues=True)
+            completed = replace(completed, chain=completed.chain._replace(continues=True))
         yield completed, amounts, is_reliable and _has_readable_numbers(completed)
 
 
@@ -278,7 +278,7 @@ def _with_carries(
         return completed
     start = openings if completed.table.is_completed else {}
     carries = {key: amount - start.get(key, ZERO) for key, amount in closings.items()}
-    return replace(completed, carries=carries)
+    return replace(completed, chain=completed.chain._replace(carries=carries))
 
 
 def _is_first_cell_derived(resource: Resource, amounts: Amounts) -> bool:
@@ -332,11 +332,13 @@ def _completed(resource: Resource, amounts: Amounts) -> Resource:
     if unstated and balance and not table.texts[balance][-1]:
         unstated |= {balance}
     completed = replace(table, values=values, texts=texts, is_completed=True, unstated=unstated)
-    if balance and table.states_closing is None:
+    if balance and table.balances.states_closing is None:
         last_balances = dict(
             zip(table.keys(series_columns(resource.item)), table.texts[balance], strict=True)
         )
-        completed = replace(completed, states_closing=all(last_balances.values()))
+        completed = replace(
+            completed, balances=completed.balances._replace(states_closing=all(last_balances.values()))
+        )
     return replace(resource, table=completed, findings=(*resource.findings, *findings))
 
 

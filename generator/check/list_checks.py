@@ -28,9 +28,9 @@ def commitment_findings(resource: Resource) -> Iterator[Finding]:
     """Yield a finding when a list of persons has no commitment (a salted hash), or no longer matches it."""
     if not resource.item.is_private:
         return
-    if resource.commitment is None or not resource.salt:
+    if resource.private_list.commitment is None or not resource.private_list.salt:
         yield Finding.of("seal-missing", Place(resource.path))
-    elif not resource.commitment.binds(resource.table, resource.salt):
+    elif not resource.private_list.commitment.binds(resource.table, resource.private_list.salt):
         yield Finding.of("seal-stale", Place(resource.path))
 
 
@@ -42,7 +42,11 @@ def unconfirmed_schemes(package: Package) -> Iterator[Finding]:
 def unconfirmed_lists(resources: Iterable[Resource]) -> Iterator[Finding]:
     """Yield the warnings of ``unconfirmed_schemes`` for ``resources``."""
     for resource in resources:
-        if resource.item.is_private and not resource.is_forgotten and (name := resource.unconfirmed_scheme):
+        if (
+            resource.item.is_private
+            and not resource.private_list.is_forgotten
+            and (name := resource.unconfirmed_scheme)
+        ):
             quoted = translate_message(HIDDEN) if resource.lists_anyone_in(name) else name
             facts = unconfirmed_facts(resource.item, quoted)
             yield Finding.of("sheet-scheme-withheld", Place(resource.path), **facts)
@@ -67,7 +71,12 @@ def missing_lists(
         return
     for obligation in obligations:
         resource, display = obligation.resource, obligation.display
-        if resource is not None and resource.is_forgotten and display is not None and display.is_running:
+        if (
+            resource is not None
+            and resource.private_list.is_forgotten
+            and display is not None
+            and display.is_running
+        ):
             yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
 
 
@@ -77,7 +86,7 @@ def lists_without_end_date(
     """Yield a warning for each list of persons that stays hidden because its posting has no end date."""
     for resource in package.resources:
         item = resource.item
-        if not item.is_private or item.names_during == item.names_after:
+        if not item.is_private or item.name_display.during == item.name_display.after:
             continue
         key = (item.name, resource.stem)
         lines = (line for line in package.publications if (line.item, line.stem) == key)

@@ -58,18 +58,18 @@ def merged_version(
     stored: Resource, register: Sequence[Publication], versions: ListVersions, config: CountyConfig
 ) -> Resource | None:
     """Return the version of a list to publish, which may be ``stored`` itself; None if none is merged."""
-    if stored.commitment is None:
+    if stored.private_list.commitment is None:
         return _without_commitment(stored, register, versions, config)
-    if version := versions.bound_by(stored, stored.commitment):
+    if version := versions.bound_by(stored, stored.private_list.commitment):
         return stored if version.sha256 == stored.sha256 else version
-    if stored.salt and versions.was_deleted(stored):
-        return _totals_only(stored, stored.commitment, config)
+    if stored.private_list.salt and versions.was_deleted(stored):
+        return _totals_only(stored, stored.private_list.commitment, config)
     return stored
 
 
 def _may_be_unmerged(checked: Resource) -> bool:
     # A list that does not match its commitment is held back.
-    return checked.item.is_private and (checked.commitment is None or checked.is_held_back)
+    return checked.item.is_private and (checked.private_list.commitment is None or checked.is_held_back)
 
 
 def _without_commitment(
@@ -85,8 +85,8 @@ def _without_commitment(
     )
     if not is_registered and not shown.was_shown_unsealed(path):
         # A draft that has not left this computer is built, as an uncommitted public file is.
-        return None if stored.salt or versions.is_committed(stored) else stored
-    if not stored.salt or shown.was_published(path):
+        return None if stored.private_list.salt or versions.is_committed(stored) else stored
+    if not stored.private_list.salt or shown.was_published(path):
         return stored
     if unsealed := versions.before_sealing(stored):
         return unsealed
@@ -102,8 +102,7 @@ def _totals_only(stored: Resource, commitment: ListCommitment, config: CountyCon
         table=Table.empty(stored.item.schema),
         findings=(),
         committed=commitment.written,
-        salt="",
-        is_forgotten=True,
+        private_list=stored.private_list._replace(salt="", is_forgotten=True),
     )
 
 
@@ -114,7 +113,7 @@ def _commitment_path(stored: Resource, config: CountyConfig) -> str:
 
 def _findings_of_unmerged(checked: Resource, versions: ListVersions) -> Iterator[Finding]:
     """Yield the findings of a file that is not published. An uncommitted edit keeps its error."""
-    if checked.commitment is not None and not versions.is_committed(checked):
+    if checked.private_list.commitment is not None and not versions.is_committed(checked):
         yield from checked.findings
         return
     yield Finding.of("list-waiting", Place(checked.path))

@@ -94,7 +94,7 @@ def settings_without_lists(root: Path) -> Settings:
     from generator.core.config.settings import load_settings
 
     settings = load_settings(root)
-    if settings.lacks_lists:
+    if settings.lists.is_missing:
         warn(_("The private repository is not available, so lists of people were not checked"))
     return settings
 

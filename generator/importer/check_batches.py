@@ -60,8 +60,12 @@ def _hold_stale_titles(tables: Iterable[ImportedTable], package: Package) -> Non
     stored = {(resource.item.name, resource.stem) for resource in package.resources}
     for table in tables:
         draft = table.draft
-        if draft.paid_outside and (draft.item.name, draft.stem) in stored:
-            facts = {"stated": draft.period.title, "paid": draft.paid_outside, "period": draft.period.text}
+        if draft.coverage.paid_outside and (draft.item.name, draft.stem) in stored:
+            facts = {
+                "stated": draft.period.title,
+                "paid": draft.coverage.paid_outside,
+                "period": draft.period.text,
+            }
             table.hold(Finding.of("sheet-batch-dates", Place(table.file), **facts))
 
 
@@ -172,7 +176,7 @@ def _may_be_renamed(batch: Batch, other: Batch, *, is_stored: bool) -> bool:
         is_first = other.kind is BatchKind.REGULAR and not other.label
         return is_stored and is_first and other.period == batch.period and other.rows == batch.rows
     # A corrected list may have gained or lost some rows. Of an expired list only the total can be compared.
-    if other.resource.is_forgotten:
+    if other.resource.private_list.is_forgotten:
         return other.rows == batch.rows
     return 2 * batch.rows > other.rows
 

@@ -100,9 +100,9 @@ class PublicationRegisters:
     def hides_more(self, item: str, file_stem: str, *, is_displayed: bool) -> bool:
         """Return whether a list must reveal less about its persons once its display period is over."""
         schema = self.config.catalogue.governing(item, read_stem(file_stem)[0])
-        if schema is None or schema.names_after != "mask":
+        if schema is None or schema.name_display.after != "mask":
             return True
-        return is_displayed and schema.names_during != schema.names_after
+        return is_displayed and schema.name_display.during != schema.name_display.after
 
 
 def names_expire(posting: Publication, config: CountyConfig) -> bool:
@@ -111,7 +111,7 @@ def names_expire(posting: Publication, config: CountyConfig) -> bool:
     item = config.catalogue.governing(posting.item, period)
     if item is None or not item.is_private:
         return False
-    return item.names_during != item.names_after and not item.withholds(slug)
+    return item.name_display.during != item.name_display.after and not item.withholds(slug)
 
 
 def lists_on_display(

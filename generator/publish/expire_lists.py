@@ -54,7 +54,11 @@ def commit_to_lists(
     package_reader = PackageReader(config)
     for village in county.villages:
         for resource in package_reader.read_package(village).resources:
-            if resource.item.is_private and not resource.is_forgotten and not resource.is_held_back:
+            if (
+                resource.item.is_private
+                and not resource.private_list.is_forgotten
+                and not resource.is_held_back
+            ):
                 committed = write_commitment(config, village, resource, new_salt)
                 if committed is not None:
                     yield committed
@@ -65,15 +69,15 @@ def write_commitment(
 ) -> CommittedList | None:
     """Write the commitment to one list, and its salt if it has none; None where the present one matches."""
     if (
-        resource.commitment is not None
-        and resource.salt
-        and not is_outdated(resource.commitment, resource)
-        and resource.commitment.binds(resource.table, resource.salt)
+        resource.private_list.commitment is not None
+        and resource.private_list.salt
+        and not is_outdated(resource.private_list.commitment, resource)
+        and resource.private_list.commitment.binds(resource.table, resource.private_list.salt)
     ):
         return None
-    salt = resource.salt or new_salt()
+    salt = resource.private_list.salt or new_salt()
     commitment = new_commitment(resource, salt)
-    if not resource.salt:
+    if not resource.private_list.salt:
         # The salt is written first: a commitment without its salt proves nothing.
         write_atomic(_private_file(config, village, resource, SALT_SUFFIX), f"{salt}\n".encode("ascii"))
     folder = config.settings.content / village.folder / resource.item.name
@@ -130,16 +134,19 @@ def _last_days(
     folder = config.display_path(config.settings.content / package.village.folder)
     awaited = {(line.item, line.stem) for line in package.publications if key_of(folder, line) in waiting}
     for stored in package.resources:
-        if not stored.salt or stored.item.names_after != "totals":
+        if not stored.private_list.salt or stored.item.name_display.after != "totals":
             continue
         if (stored.item.name, stored.stem) in awaited:
             continue
         until = _last_display_day(package, stored)
         merged = merged_version(stored, package.publications, versions, config)
         if merged is stored:
-            if stored.commitment is None or versions.bound_by(stored, stored.commitment) is None:
+            if (
+                stored.private_list.commitment is None
+                or versions.bound_by(stored, stored.private_list.commitment) is None
+            ):
                 continue
-        elif merged is None or (until and merged.commitment and versions.is_committed(stored)):
+        elif merged is None or (until and merged.private_list.commitment and versions.is_committed(stored)):
             until = last_day_of_unmerged(stored, until, versions, config)
         else:
             # Deleting the list would lose an uncommitted edit, or totals that no commitment records.

@@ -88,10 +88,10 @@ def _can_be_rewritten(resource: Resource) -> bool:
     if resource.table.written_accounts:
         return False
     # Converting a ledger to yuan would hide a wrong unit from the check that compares it with the balance.
-    if resource.table.unconfirmed_unit and resource.item.is_ledger:
+    if resource.table.money.unconfirmed_unit and resource.item.is_ledger:
         return False
     # The commitment (salted hash) of a list may have been computed over the file's original spelling. Rewrite
     # the list only if the hash also matches the canonical spelling.
-    return resource.commitment is None or resource.commitment.binds(
-        replace(resource.table, written=None), resource.salt
+    return resource.private_list.commitment is None or resource.private_list.commitment.binds(
+        replace(resource.table, written=None), resource.private_list.salt
     )

@@ -29,13 +29,13 @@ class ListVersions:
 
     def bound_by(self, resource: Resource, commitment: ListCommitment) -> Resource | None:
         """Return the version of a list that matches ``commitment``; None if it is not available."""
-        resource = replace(resource, commitment=commitment)
-        if resource.is_forgotten or not resource.salt:
+        resource = replace(resource, private_list=resource.private_list._replace(commitment=commitment))
+        if resource.private_list.is_forgotten or not resource.private_list.salt:
             return None
-        if not resource.is_held_back and commitment.binds(resource.table, resource.salt):
+        if not resource.is_held_back and commitment.binds(resource.table, resource.private_list.salt):
             return resource
         for version in self.versions(resource):
-            if not version.is_held_back and commitment.binds(version.table, version.salt):
+            if not version.is_held_back and commitment.binds(version.table, version.private_list.salt):
                 # A value that was erased from the present file must not come back.
                 return version if _erasures(version) >= _erasures(resource) else None
         return None
@@ -50,7 +50,9 @@ class ListVersions:
         for commit, content in self._contents(resource):
             salt = f"{commit}:./{resource.stem}{SALT_SUFFIX}"
             if not git_output(self.folder_of(resource), "rev-parse", "--verify", "--quiet", salt):
-                return self._reader.read_version(replace(resource, salt=""), content)
+                return self._reader.read_version(
+                    replace(resource, private_list=resource.private_list._replace(salt="")), content
+                )
         return None
 
     def content_of(self, version: Resource) -> bytes:
@@ -71,7 +73,7 @@ class ListVersions:
 
     def changes(self, resource: Resource) -> list[FileRevision]:
         """Return the commits that wrote or deleted the list, under any of its names, newest first."""
-        if resource.is_forgotten or not self._has_own_repository:
+        if resource.private_list.is_forgotten or not self._has_own_repository:
             return []
         if resource.path not in self._changes:
             self._changes[resource.path] = file_changes(self.folder_of(resource), resource.stem, record_key)

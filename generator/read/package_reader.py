@@ -251,14 +251,19 @@ class PackageReader:
         version = self._read_resource(resource.village, file)
         if isinstance(version, Finding):
             return None
-        version = replace(version, commitment=resource.commitment, salt=resource.salt)
+        version = replace(
+            version,
+            private_list=version.private_list._replace(
+                commitment=resource.private_list.commitment, salt=resource.private_list.salt
+            ),
+        )
         return self._with_meaning(self._as_shown([version], [file])[0])
 
     def _with_meaning(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:
         """Return a record with the names of its books, and the findings about what its words mean."""
         resource = with_unpaid_questions(resource, self._shown)
         resource = with_stated_books(resource, self._shown)
-        if resource.table.other_currency and not resource.errors:
+        if resource.table.money.other_currency and not resource.errors:
             # Only a published file has no error for its currency.
             return resource.left_out_of_totals()
         return self.with_checked_titles(resource, listing)
@@ -280,10 +285,11 @@ class PackageReader:
         A question that the reader did not ask at the time must not take a published table offline.
         """
         for index, resource in enumerate(resources):
-            has_earlier_units = resource.table.has_scale_word and self._may_have_earlier_units(resource)
+            has_scale_word = resource.table.former.has_scale_word
+            has_earlier_units = has_scale_word and self._may_have_earlier_units(resource)
             if not resource.is_held_back and not has_earlier_units:
                 continue
-            was_published = resource.commitment or resource in self._shown
+            was_published = resource.private_list.commitment or resource in self._shown
             if not was_published:
                 continue
             file = next(file for file in files if file.display_path == resource.path)
@@ -310,14 +316,14 @@ class PackageReader:
             table, findings = as_published
             # The publication log identifies a list of persons by its commitment (salted hash). Accept the
             # lenient reading only if it matches that hash, and so is what was published.
-            commitment = resource.commitment
-            if commitment is None or (resource.salt and commitment.binds(table, resource.salt)):
+            commitment, salt = resource.private_list.commitment, resource.private_list.salt
+            if commitment is None or (salt and commitment.binds(table, salt)):
                 resources[index] = replace(resource, table=table, findings=tuple(findings))
         return resources
 
     def _may_have_earlier_units(self, resource: Resource) -> bool:
         """Return whether a table may have been published by a version that understood fewer units."""
-        if resource.commitment is not None:
+        if resource.private_list.commitment is not None:
             return not resource.matches_commitment
         edition = self._shown.first_reader(resource.unique_path, resource.sha256)
         return reading_options(edition).has_earlier_units
@@ -373,21 +379,29 @@ class PackageReader:
             if isinstance(salt, Finding):
                 return salt
             # The salt of a deleted list is ignored; expiry removes both files.
-            return None if resource is None else replace(resource, salt=salt)
+            if resource is None:
+                return None
+            return replace(resource, private_list=resource.private_list._replace(salt=salt))
         commitment = read_commitment(content, file.display_path, file.parse_yaml)
         if isinstance(commitment, Finding):
             return commitment
         listed = resource or self._expired_list(village, file, content)
         if isinstance(listed, Finding):
             return listed
-        return replace(listed, commitment=with_schema_names(commitment, listed.item.schema))
+        commitment = with_schema_names(commitment, listed.item.schema)
+        return replace(listed, private_list=listed.private_list._replace(commitment=commitment))
 
     def _expired_list(self, village: Village, file: SourceFile, content: bytes) -> Resource | Finding:
         empty = self._empty_resource(village, file, "csv")
         if isinstance(empty, Finding):
             return empty
         digest = hashlib.sha256(content).hexdigest()
-        return replace(empty, sha256=digest, committed=content, is_forgotten=True)
+        return replace(
+            empty,
+            sha256=digest,
+            committed=content,
+            private_list=empty.private_list._replace(is_forgotten=True),
+        )
 
     def _records(
         self, village: Village, files: Iterable[SourceFile], findings: list[Finding]
@@ -530,7 +544,7 @@ class PackageReader:
 def _display_order(resource: Resource) -> tuple[str, date, Period, str]:
     # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest comes last.
     period = resource.period
-    day = period.end if resource.item.also_covers else period.start
+    day = period.end if resource.item.accepts.also_covers else period.start
     return resource.item.name, day, period, resource.slug
 
 
@@ -554,7 +568,7 @@ def _without_personal_slugs(resources: Iterable[Resource], findings: list[Findin
     """
     for resource in resources:
         name = resource.item.unconfirmed_name(resource.slug)
-        if name and resource.commitment is None and resource.lists_anyone_in(name):
+        if name and resource.private_list.commitment is None and resource.lists_anyone_in(name):
             findings.append(Finding.of("scheme-names-person", Place(resource.path)))
         else:
             yield resource

@@ -172,7 +172,7 @@ def _with_guest(subject: RecordPath, config: CountyConfig) -> RecordPath:
     # A file in the private folder is always a list of persons, whatever its headings are.
     if item.is_private and not path.startswith(f"{config.display_path(config.settings.content)}/"):
         return subject
-    return replace(subject, guest=config.catalogue.governing(item.also_holds, subject.period))
+    return replace(subject, guest=config.catalogue.governing(item.accepts.also_holds, subject.period))
 
 
 def in_other_folder(path: str, config: CountyConfig) -> str:
@@ -183,7 +183,9 @@ def in_other_folder(path: str, config: CountyConfig) -> str:
     *above, folder, name = f"/{path}".split("/")
     versions = config.catalogue.versions
     guest = config.catalogue.guest_of(folder) if folder in versions else None
-    hosts = (host for host, item_versions in versions.items() if item_versions[-1].also_holds == folder)
+    hosts = (
+        host for host, item_versions in versions.items() if item_versions[-1].accepts.also_holds == folder
+    )
     other = guest.name if guest else next(hosts, "")
     return "/".join((*above, other, name))[1:] if other and folder in versions else ""
 

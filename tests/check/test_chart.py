@@ -332,6 +332,6 @@ def test_a_receipt_changes_neither_the_accounts_nor_what_stored_digests_were_mad
 
     after = committed(edited).table
     assert after.texts["票据"][0] == receipt
-    assert after.digested_categories == before.digested_categories
+    assert after.former.digested_categories == before.former.digested_categories
     assert after.written_accounts == before.written_accounts
     assert after.column("类别") == before.column("类别")

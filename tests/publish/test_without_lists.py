@@ -55,7 +55,7 @@ def test_a_missing_folder_of_lists_is_an_error_only_for_work_that_needs_it(tmp_p
     written(tmp_path, "site_config/county.yaml", SETTINGS)
     (tmp_path / "content").mkdir()
 
-    assert load_settings(tmp_path).lacks_lists
+    assert load_settings(tmp_path).lists.is_missing
     with pytest.raises(SetupError) as refused:
         load_settings(tmp_path, needs_private=True)
     assert refused.value.key == "private_content"

@@ -28,12 +28,12 @@ def save_published(config: CountyConfig, top: Path, folder: Path) -> None:
         register = reader.read_publications(village)
         for stored in reader.read_lists(village):
             merged = merged_version(stored, register, versions, config)
-            if merged is None or merged is stored or merged.is_forgotten:
+            if merged is None or merged is stored or merged.private_list.is_forgotten:
                 continue
             path = folder / versions.folder_of(stored).resolve().relative_to(top) / Path(stored.path).name
             write_unflushed(path, versions.content_of(merged))
-            if merged.salt:
-                write_unflushed(_salt_beside(path), f"{merged.salt}\n".encode())
+            if merged.private_list.salt:
+                write_unflushed(_salt_beside(path), f"{merged.private_list.salt}\n".encode())
 
 
 @contextmanager

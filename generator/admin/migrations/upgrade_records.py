@@ -202,8 +202,8 @@ def _published(logged: str) -> Iterator[tuple[str, str]]:
 def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) -> Iterator[UpgradeStep]:
     """Yield a new commitment for each list whose old one is outdated, since it outlasts the names."""
     for resource in resources:
-        old = resource.commitment
-        salt = resource.salt
+        old = resource.private_list.commitment
+        salt = resource.private_list.salt
         if not old or not salt or resource.is_held_back:
             continue
         if is_outdated(old, resource) and old.binds(resource.table, salt):

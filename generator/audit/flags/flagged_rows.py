@@ -130,10 +130,10 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         key=keys.keys[row.index],
         title=resource.title,
         # The salt keeps a list's names from being guessed by their digest once the list is deleted.
-        digest=short_digest(resource.salt, *entered),
+        digest=short_digest(resource.private_list.salt, *entered),
         cells=tuple(cells),
         receipts=tuple(receipt.sha256 for receipt in row.receipts),
-        unsealed=short_digest("", *entered) if resource.salt else "",
+        unsealed=short_digest("", *entered) if resource.private_list.salt else "",
         lead_column=row.table.schema.name_of("lead") or "",
         is_in_table=row.table is resource.table,
     )

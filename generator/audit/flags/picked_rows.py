@@ -64,9 +64,11 @@ def row_subjects(resource: Resource, commits: Sequence[Correction]) -> Iterator[
     lives = lives_by_row(commits, table) if commits[1:] else {}
     columns = [*schema.primary_key, schema.name_of("date"), schema.name_of("lead")]
     if resource.item.is_private or resource.item.is_document:
-        columns = [schema.name_of("group"), schema.name_of("person")] if resource.salt else []
+        columns = [schema.name_of("group"), schema.name_of("person")] if resource.private_list.salt else []
     for index, texts in enumerate(zip(*table.texts.values(), strict=True)):
         cells = lives[index].first if index in lives else dict(zip(table.texts, texts, strict=True))
-        name = short_digest(resource.salt, *(cells.get(column, "") for column in columns if column))
+        name = short_digest(
+            resource.private_list.salt, *(cells.get(column, "") for column in columns if column)
+        )
         seen[name] += 1
         yield f"{resource.item.name}/{resource.stem}/{name}/{seen[name]}"

@@ -237,9 +237,9 @@ def unknown_series(resource: Resource) -> list[Series]:
 def no_balance_text(*resources: Resource) -> str:
     """Return a sentence on why the first table with an unknown balance lacks it; "" if all are known."""
     for resource in filter(unknown_series, resources):
-        if resource.gap is None:
+        if resource.chain.gap is None:
             return _("The opening balance is unknown, so the balance cannot be calculated.")
         return _("The ledger for {period} is missing, so the balance cannot be calculated.").format(
-            period=resource.gap.title
+            period=resource.chain.gap.title
         )
     return ""

@@ -25,7 +25,7 @@ class BookBalances:
     def openings(self, table: Resource) -> dict[Key, Decimal]:
         """Return the known balances with which a table opens, also of books that it takes from other sets."""
         openings = dict(self._balances(table.book_set, table.period))
-        for book, former_set in table.taken_over.items():
+        for book, former_set in table.filing.taken_over.items():
             openings.pop(book, None)
             former = self._balances(former_set, table.period)
             if book in former:
@@ -42,7 +42,7 @@ class BookBalances:
         """Forget the balances that an unreliable table may have changed. ``files`` are all of its period."""
         others = (file for file in files if file is not table and file.book_set == table.book_set)
         books = {key for file in others for key in file.table.keys(series_columns(file.item))}
-        if table.split:
+        if table.filing.split:
             books.difference_update(table.table.keys(series_columns(table.item)))
         kept = {key: amount for key, amount in openings.items() if key in books}
         self._by_book_set[table.book_set] = table.period, kept

@@ -171,7 +171,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         latest = dict(closings)
         interrupted: set[Account] = set()
         for table in tables:
-            if table.split and table.is_held_back:
+            if table.filing.split and table.is_held_back:
                 interrupted |= {
                     (table.book_set, account) for account in table.table.keys(_check_of(table).by)
                 }
@@ -179,7 +179,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                     account: closing for account, closing in latest.items() if account not in interrupted
                 }
             # An expired list has no rows left to compare.
-            if table.is_held_back or table.is_forgotten:
+            if table.is_held_back or table.private_list.is_forgotten:
                 continue
             readable.append(table)
             for flow, last_closing, difference in _wrong_openings(table, latest, nil):
@@ -204,7 +204,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
                 if not follows and _breaks_published_part(last_closing.table, table):
                     stopped.add(last_closing.table.path)
                     yield _closing_finding(last_closing, table, flow)
-            if table.split:
+            if table.filing.split:
                 _record_closings([table], latest, behind)
         valid_tables = [table for table in readable if table.path not in stopped]
         is_period_valid = len(valid_tables) == len(tables)
@@ -259,15 +259,15 @@ def opens_as_closed(resource: Resource) -> bool:
 def _move_taken_over(tables: Sequence[Resource], closings: _Closings) -> None:
     """Move the closing of each account that continues in a file with another slug to that file's set."""
     for table in tables:
-        for series, former_set in table.taken_over.items():
+        for series, former_set in table.filing.taken_over.items():
             if closing := closings.pop((former_set, series), None):
                 closings[table.book_set, series] = closing
 
 
 def _may_be_another_book(table: Resource, flow: Flow, last: _Closing) -> bool:
     """Return whether the clerk may have meant a further file, or another slug, to start a new book."""
-    is_further_file = table.split and (table.slug or last.table.period == table.period)
-    return bool(is_further_file) or flow.series in table.taken_over
+    is_further_file = table.filing.split and (table.slug or last.table.period == table.period)
+    return bool(is_further_file) or flow.series in table.filing.taken_over
 
 
 def _breaks_published_part(earlier: Resource, later: Resource) -> bool:
@@ -303,7 +303,7 @@ def _first_flows(tables: Sequence[Resource]) -> dict[Account, tuple[Resource, Fl
     for table in tables:
         for flow in carried_flows(table):
             account = table.book_set, flow.series
-            if not (table.split and account in first):
+            if not (table.filing.split and account in first):
                 first[account] = table, flow
     return first
 
@@ -367,7 +367,7 @@ def _new_accounts(
         elif account in renamed:
             yield _opening_finding("balance-renamed", table, flow, renamed[account])
         elif balances_known and opened.get(account):
-            if not (flow.is_declared or table.table.states_opening):
+            if not (flow.is_declared or table.table.balances.states_opening):
                 yield _opening_finding("opening-undeclared", table, flow, unit=translate_term(unit_of(table)))
             elif before is not None and flow.opening_line in carried[table.path]:
                 yield _opening_finding("balance-unknown", table, flow, period=before.title)
@@ -459,7 +459,9 @@ def _missing_accounts(
         if closing.is_missed or not closing.flow.closing or last.period == period:
             continue
         # Do not report the accounts of a quarterly ledger as missing from a monthly table.
-        if (last.period.kind != period.kind and not last.item.also_covers) or _is_nil(period, nil, slug):
+        if (last.period.kind != period.kind and not last.item.accepts.also_covers) or _is_nil(
+            period, nil, slug
+        ):
             continue
         closings[slug, series] = closing._replace(is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.book_set == slug), tables[0])

@@ -42,7 +42,7 @@ def _copied_within_period(derived: DerivedTable, names: list[str]) -> Iterator[F
     others = derived.siblings.once(_without_own_slug) if _has_own_slug(resource) else derived.siblings.files
     for other in others:
         # Files that are named after different books may have an equal entry, such as a bank's fee.
-        is_other_book = len({other.book_label, resource.book_label} - {()}) > 1
+        is_other_book = len({other.filing.book_label, resource.filing.book_label} - {()}) > 1
         if other is resource or is_other_book:
             continue
         unstated = {None, *table.unstated, *other.table.unstated}
@@ -55,7 +55,7 @@ def _copied_within_period(derived: DerivedTable, names: list[str]) -> Iterator[F
 
 def _has_own_slug(ledger: Resource) -> bool:
     """Return whether a slug describes a whole book. Two such ledgers may have equal entries."""
-    return bool(ledger.slug) and not ledger.slug.isdecimal() and not ledger.split
+    return bool(ledger.slug) and not ledger.slug.isdecimal() and not ledger.filing.split
 
 
 def _without_own_slug(files: Sequence[Resource]) -> list[Resource]:

@@ -296,7 +296,7 @@ def _has_unclear_books(ledger: Resource, columns: Sequence[str]) -> bool:
     """
     table = ledger.table
     return any(
-        ledger.book_label or not field.is_standard(field.standard_name(name))
+        ledger.filing.book_label or not field.is_standard(field.standard_name(name))
         for field in table.schema.book_fields
         if field.name in columns
         for name in set(table.texts[field.name])

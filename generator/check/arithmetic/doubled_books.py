@@ -19,11 +19,11 @@ def doubled_books(ledgers: Sequence[Resource], shown: Container[Resource]) -> It
     """Yield a finding for each file whose opening balance may be money that another file has too."""
     counted = [ledger for ledger in ledgers if not ledger.is_held_back and ledger.table.schema.book_fields]
     for ledger in counted:
-        if ledger.is_kept_apart and (other := _nearest_namesake(ledger, counted)):
+        if ledger.filing.is_kept_apart and (other := _nearest_namesake(ledger, counted)):
             # The second book was published before this check existed, so its later files are not refused.
             yield as_note(_finding(ledger, other))
     for _period, group in groupby(counted, key=lambda ledger: ledger.period):
-        files = [ledger for ledger in group if not ledger.is_kept_apart]
+        files = [ledger for ledger in group if not ledger.filing.is_kept_apart]
         for ledger, other in permutations(files, 2):
             is_newer = (ledger not in shown, ledger.slug) > (other not in shown, other.slug)
             if is_newer and _repeats_balance(ledger, other, counted):

@@ -71,7 +71,9 @@ class LedgerChain:
             if gap and gap != self._reported and not ledger.is_held_back:
                 self._reported = gap
                 findings.append(Finding.of("balance-gap", Place(ledger.path), period=gap.title))
-            ledger = replace(ledger, findings=(*ledger.findings, *findings), gap=gap)
+            ledger = replace(
+                ledger, findings=(*ledger.findings, *findings), chain=ledger.chain._replace(gap=gap)
+            )
         self._current += keys
         self.is_lost = is_lost
         return ledger
@@ -88,7 +90,7 @@ class LedgerChain:
             *(key for resource in others for key in resource.table.keys(series_columns(resource.item))),
         }
         free = [key for key in self._last if key not in taken]
-        named = [key for key in free if set(ledger.book_label) <= set(key)]
+        named = [key for key in free if set(ledger.filing.book_label) <= set(key)]
         return named if named or others else free
 
 

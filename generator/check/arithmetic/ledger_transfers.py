@@ -212,9 +212,9 @@ def _halves_in(ledger: Resource) -> Iterator[tuple[Half, _Row]]:
         summary = table.texts[lead][row]
         side = "income" if came > went else "expense"
         has_category = stated in transfers
-        proposed = proposed_category(summary, item.suggested.get(side, {}), ())
+        proposed = proposed_category(summary, item.category_rules.suggested.get(side, {}), ())
         # Money that is invested or recovered is a transfer if the village publishes the deposit's book.
-        is_unexplained = not proposed or item.natures.get(proposed) is Nature.INVESTED
+        is_unexplained = not proposed or item.category_rules.natures.get(proposed) is Nature.INVESTED
         half = Half(
             day=table.column(day)[row],
             owner=owners[row],
@@ -232,7 +232,7 @@ def _halves_in(ledger: Resource) -> Iterator[tuple[Half, _Row]]:
 
 
 def _transfer_keywords(item: DisclosureItem, side: str) -> Sequence[str]:
-    return item.suggested.get(side, {}).get(transfer_categories(item)[0], ())
+    return item.category_rules.suggested.get(side, {}).get(transfer_categories(item)[0], ())
 
 
 def _categorised(ledger: Resource, rows: Collection[int]) -> Resource:

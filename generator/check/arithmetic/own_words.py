@@ -64,7 +64,9 @@ def _standardised(table: Table, item: DisclosureItem, lines: Sequence[WordLine])
         table = replace(
             table,
             values={**table.values, name: list(map(meant.get, cells))},
-            digested_words={**table.digested_words, name: {word: word for word in english}},
+            former=table.former._replace(
+                digested_words={**table.former.digested_words, name: {word: word for word in english}}
+            ),
         )
     return table
 
@@ -108,7 +110,7 @@ def _has_other_sides(table: Table, item: DisclosureItem, name: str) -> bool:
     return any(
         set(compress(table.texts.get(name, ()), table.values.get(table.schema.name_of(side) or "", ())))
         - categories.keys()
-        for side, categories in item.suggested.items()
+        for side, categories in item.category_rules.suggested.items()
     )
 
 
@@ -132,7 +134,7 @@ def set_apart(item: DisclosureItem) -> set[str]:
     transfers = (item.check(RunningBalance) or RunningBalance()).transfers
     return {
         *item.schema.rows.openings,
-        *item.natures,
+        *item.category_rules.natures,
         *transfers.get(item.schema.name_of("category") or "", ()),
     }
 
@@ -172,15 +174,15 @@ def proposal_for(item: DisclosureItem, word: str, side: str) -> str:
 @per_village
 def _proposer(item: DisclosureItem, side: str) -> Callable[[str], str]:
     """Return ``proposed_category`` with a cache, because most entries repeat a few words."""
-    propose = partial(proposed_category, keywords=_keywords(item, side), first=item.natures)
+    propose = partial(proposed_category, keywords=_keywords(item, side), first=item.category_rules.natures)
     return lru_cache(maxsize=1_024)(propose)
 
 
 @per_village
 def _keywords(item: DisclosureItem, side: str) -> Mapping[str, Sequence[str]]:
-    keywords: dict[str, Sequence[str]] = dict(item.suggested.get(side, {}))
+    keywords: dict[str, Sequence[str]] = dict(item.category_rules.suggested.get(side, {}))
     openings = item.schema.rows.openings
-    for category, words in item.proposed.items():
+    for category, words in item.category_rules.proposed.items():
         if category in keywords or category in openings:
             keywords[category] = (*keywords.get(category, ()), *words)
     return keywords
@@ -250,7 +252,7 @@ def _doubtful_meaning(item: DisclosureItem, word: str, side: str) -> str:
         return likely if likely in set_apart(item.ledger) else ""
     # A ledger's totals are money in and money out. They include loans, but not openings and transfers.
     likely = proposed_category(word.casefold(), _keywords(item, side), ())
-    return likely if likely in set_apart(item).difference(item.natures) else ""
+    return likely if likely in set_apart(item).difference(item.category_rules.natures) else ""
 
 
 def doubted_rows(resource: Resource, meanings: Container[str]) -> set[int]:

@@ -119,7 +119,7 @@ def possible_openings(resource: Resource, rows: Iterable[int]) -> Iterator[Findi
 def receipt_is_first_balance(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
     """Ask about the first row of a book without an opening balance, if that row may be the balance."""
     table = ledger.table
-    if ledger.is_held_back or table.states_opening or not len(table):
+    if ledger.is_held_back or table.balances.states_opening or not len(table):
         return
     if not all(map(table.schema.name_of, ("lead", "category", "income", "balance"))):
         return

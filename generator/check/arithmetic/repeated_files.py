@@ -67,7 +67,7 @@ def _is_repeated(first: _Filed, second: _Filed) -> bool:
     ledger, figures = first
     other, other_figures = second
     if ledger.book_set == other.book_set and figures.book == other_figures.book:
-        return not (ledger.split and other.split)
+        return not (ledger.filing.split and other.filing.split)
     # Slugs such as "east" and "west" may stand for two groups, which may well have equal entries.
     has_own_slugs = all(resource.book_set and not resource.slug.isdecimal() for resource in (ledger, other))
     if has_own_slugs and not _owner_key(figures.book):

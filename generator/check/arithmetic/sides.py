@@ -118,7 +118,7 @@ def _late_openings(resource: Resource, where: Where) -> Iterator[Finding]:
     ledger = check.series(table)
     first = {series_rows[0] for series_rows in ledger.rows.values()}
     # In a ledger that covers several months, each month may begin with a row that repeats the balance.
-    is_longer = resource.period.kind in resource.item.also_covers
+    is_longer = resource.period.kind in resource.item.accepts.also_covers
     for index in rows:
         if not (index in first or is_longer) or ledger.income[index] or ledger.expense[index]:
             place = Place(resource.path, table.lines[index], next(iter(where)))

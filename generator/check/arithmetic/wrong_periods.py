@@ -86,7 +86,7 @@ def _entry_dates(ledger: Resource) -> list[date]:
 
 def _has_no_date_in_period(ledger: Resource) -> bool:
     table = ledger.table
-    written = table.values.get(table.schema.name_of("date") or "", ())[table.undated_openings :]
+    written = table.values.get(table.schema.name_of("date") or "", ())[table.balances.undated_openings :]
     return all(day and not ledger.period.start <= day <= ledger.period.end for day in written)
 
 

@@ -20,13 +20,13 @@ _SUSPECT_AMOUNT = Decimal(1_000_000)
 def implausible_scale(ledger: Resource, ledgers: Sequence[Resource]) -> Iterator[Finding]:
     """Yield an error if a file's unit makes its amounts hundreds of times the balance before them."""
     table = ledger.table
-    if not table.unconfirmed_unit or ledger.is_held_back:
+    if not table.money.unconfirmed_unit or ledger.is_held_back:
         return
     sides = (table.amounts(table.schema.name_of(role) or "") for role in ("income", "expense"))
     amount = max(sum(side, ZERO) for side in sides)
     balance = _balance_before(ledger, ledgers)
     if balance and amount >= max(_SUSPECT_AMOUNT, _SUSPECT_RATIO * abs(balance)):
-        facts = {"unit": table.unconfirmed_unit, "amount": money(amount), "balance": money(balance)}
+        facts = {"unit": table.money.unconfirmed_unit, "amount": money(amount), "balance": money(balance)}
         yield Finding.of("unit-doubt", Place(ledger.path), **facts)
 
 

@@ -189,8 +189,8 @@ def _books_by_month(books: Books) -> Iterator[tuple[Period, dict[str, LedgerMont
     for ledger in in_order_of_parts([file.resource for file in files.values()]):
         for period, month in _file_months(files[ledger.path]):
             # Only the first part of a split book has the month's opening balance.
-            is_later_part = ledger.split and (period, month.book) in split_books
-            if ledger.split:
+            is_later_part = ledger.filing.split and (period, month.book) in split_books
+            if ledger.filing.split:
                 split_books.add((period, month.book))
             added = replace(month, opening=ZERO) if is_later_part else month
             _add(listed.setdefault(period, {}), month.name, added)

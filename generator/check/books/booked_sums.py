@@ -246,7 +246,7 @@ class _Sharing:
 
     def _counts(self, kind: BookingKind, entry: LedgerEntry) -> bool:
         """Return whether a linked entry is money of ``kind``: a contract's deposit is not rent."""
-        nature = entry.row.resource.item.natures.get(entry.category)
+        nature = entry.row.resource.item.category_rules.natures.get(entry.category)
         is_other = entry.category in _BESIDE or (nature is not None and nature not in kind.categories)
         return entry.is_income == kind.is_income and (kind.repeats or not is_other)
 

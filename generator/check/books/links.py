@@ -74,7 +74,7 @@ class Link:
     @cached_property
     def nature(self) -> Nature | None:
         """Return why the entry is neither income nor expense, such as being a loan; else None."""
-        natures = self._entry.row.resource.item.natures
+        natures = self._entry.row.resource.item.category_rules.natures
         is_linked = any(thing.item != "debts" for thing in self.stated_things)
         return natures.get(self._entry.category if is_linked else self.category)
 
@@ -266,7 +266,9 @@ def _suggested_category(entry: LedgerEntry) -> str:
     item = entry.row.resource.item
     side = "income" if entry.is_income else "expense"
     # The reader may have cut a sub-account, which says more about the money than its account does.
-    words = entry.row.table.digested_categories
+    words = entry.row.table.former.digested_categories
     word = words[entry.row.index] if words else entry.filed_as
     by_word = "" if entry.category else proposal_for(item, word, side)
-    return by_word or proposed_category(entry.summary, item.suggested.get(side, {}), item.natures)
+    return by_word or proposed_category(
+        entry.summary, item.category_rules.suggested.get(side, {}), item.category_rules.natures
+    )

@@ -63,7 +63,7 @@ def category_reminders(books: Books) -> Iterator[Finding]:
 def _likelier_category(entry: LedgerEntry) -> str:
     item, table = entry.row.resource.item, entry.row.table
     written = table.texts[table.schema.name_of("category") or ""][entry.row.index]
-    if entry.category not in item.natures or written == entry.category:
+    if entry.category not in item.category_rules.natures or written == entry.category:
         return ""
     meaning = meaning_of(written, "income" if entry.is_income else "expense")
     if meaning is not None and meaning.category == entry.category:
@@ -131,7 +131,7 @@ def statement_reminders(books: Books) -> Iterator[Finding]:
                 for tables in ([statement], ledgers)
             )
             if stated != booked and stated - booked != _under([statement], side, set_apart(ledger)) - _under(
-                ledgers, side, ledger.natures
+                ledgers, side, ledger.category_rules.natures
             ):
                 facts = {"side": translate_term(word), "stated": money(stated), "booked": money(booked)}
                 yield Finding.of("statement-differs", Place(statement.path), **facts)

@@ -40,7 +40,9 @@ class Books:
             # A budget or another body's ledger is not a record of the village's money, and leaves no gap.
             if resource.is_uncounted:
                 continue
-            is_unusable = resource.is_held_back or resource.is_forgotten or resource.item.schema.currency
+            is_unusable = (
+                resource.is_held_back or resource.private_list.is_forgotten or resource.item.schema.currency
+            )
             kept = self._unusable if is_unusable else self._usable
             kept.setdefault(resource.item.name, []).append(resource)
         self._rows: dict[tuple[str, str], list[Row]] = {}

@@ -179,7 +179,7 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
     resources = [resource for resource in package.resources if not resource.is_recovery]
     covered = {(resource.item.name, resource.period) for resource in resources}
     for name, versions in config.catalogue.versions.items():
-        if versions[-1].also_covers:
+        if versions[-1].accepts.also_covers:
             covered |= {(name, period) for period in _covered_by_others(package, versions[-1])}
     for resource in resources:
         item, period = resource.item, resource.period
@@ -192,9 +192,11 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
             if covered.isdisjoint(parts):
                 covered |= parts - {(item.name, _nil_period(line)) for line in nil_lines(package, item.name)}
     for host in config.catalogue.latest():
-        if host.is_private and host.also_holds and host.period_kind:
+        if host.is_private and host.accepts.also_holds and host.period_kind:
             totals = (
-                hosted.period for hosted in package.of_item(host.also_holds) if host.takes(hosted.period.kind)
+                hosted.period
+                for hosted in package.of_item(host.accepts.also_holds)
+                if host.takes(hosted.period.kind)
             )
             parts = {(host.name, part) for period in totals for part in period.parts(host.period_kind)}
             covered |= parts - {(host.name, _nil_period(line)) for line in nil_lines(package, host.name)}
@@ -206,7 +208,10 @@ def _covered_by_others(package: Package, item: DisclosureItem) -> set[Period]:
     others = [resource.period for resource in package.of_item(item.name) if not resource.is_recovery]
     others += map(_nil_period, nil_lines(package, item.name))
     months = {
-        month for period in others if period.kind in item.also_covers for month in period.parts("month")
+        month
+        for period in others
+        if period.kind in item.accepts.also_covers
+        for month in period.parts("month")
     }
     owed = {Period.holding(month.start, item.period_kind or "month") for month in months}
     return {period for period in owed if months.issuperset(period.parts("month"))}
@@ -345,7 +350,7 @@ def _obligation_without_file(
 
 def _is_filed_by_quarter(item: DisclosureItem, period: Period, package: Package) -> bool:
     """Return whether a month is expected in a quarter's file, because the newest file is at least as long."""
-    if period.kind != "month" or "quarter" not in item.also_covers:
+    if period.kind != "month" or "quarter" not in item.accepts.also_covers:
         return False
     files = package.of_item(item.name)
     return bool(files) and files[-1].period.kind != "month" and files[-1].period < period
@@ -368,7 +373,7 @@ def due_of(
     The date is None if the item has no due date. Without an article in force, it is only a suggestion.
     """
     is_monthly_batch = item.pays_in_batches and period.kind == "month"
-    if (period.kind in item.also_covers or is_monthly_batch) and item.period_kind:
+    if (period.kind in item.accepts.also_covers or is_monthly_batch) and item.period_kind:
         # If an item is required quarterly, a monthly table is not due until its quarter is due.
         period = Period.holding(period.end, item.period_kind)
     due = config.profile.due_date(item.name, item.cadence, period, kind)

@@ -30,7 +30,7 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
             same_slug = (
                 resource
                 for resource in package.of_item(line.item)
-                if resource.item.also_covers and resource.slug == slug
+                if resource.item.accepts.also_covers and resource.slug == slug
             )
             path = next(
                 (

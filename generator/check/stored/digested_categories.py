@@ -33,7 +33,11 @@ def with_digested_categories(package: Package) -> Package:
             former[paired.path] = paired
     resources = (
         replace(
-            resource, table=replace(resource.table, digested_categories=_categories(former[resource.path]))
+            resource,
+            table=replace(
+                resource.table,
+                former=resource.table.former._replace(digested_categories=_categories(former[resource.path])),
+            ),
         )
         if resource.path in former
         else resource
@@ -76,7 +80,7 @@ def _without_chart(ledger: Resource, lines: Sequence[WordLine]) -> Resource:
 def lines_read_by_chart(ledger: Resource) -> set[int]:
     """Return the line numbers of the rows to which only the statutory chart gives their category."""
     table = ledger.table
-    if not table.digested_categories:
+    if not table.former.digested_categories:
         return set()
-    rows = zip(table.lines, table.digested_categories, _categories(ledger), strict=True)
+    rows = zip(table.lines, table.former.digested_categories, _categories(ledger), strict=True)
     return {line for line, former, category in rows if former != category}

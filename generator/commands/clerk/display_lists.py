@@ -46,7 +46,7 @@ def display_lists(
     Nothing is written or moved unless all lists are valid.
     """
     config = run.config
-    if config.settings.requires_sign_off:
+    if config.settings.signing.requires_sign_off:
         raise click.UsageError(
             _(
                 "In this county a reviewer must sign lists: "

@@ -216,7 +216,7 @@ def _check_files(
     loaded = load_county(root) if below else (current_config(root), None)
     if not below:
         _require_valid_main_template(root, loaded[0])
-    _warn_of_ignored_lists(root, settings.lists_folder)
+    _warn_of_ignored_lists(root, settings.lists.folder)
     result = check_county(
         root,
         as_of=day,

@@ -92,7 +92,7 @@ def build_preview(
     )
     print_report(report, time.monotonic() - started, root, TERMINAL)
     settings = load_settings(root)
-    if settings.lacks_lists:
+    if settings.lists.is_missing:
         warn(_("The private repository is not available, so lists of people are neither checked nor shown"))
     sources = (settings.content, settings.private_content, *(root / name for name in SET_UP_PATHS))
     existing_sources = tuple(folder for folder in sources if folder is not None and folder.exists())

@@ -125,6 +125,32 @@ def row_place(table: TableChange, kind: str, row: RowAt) -> RowPlace:
     return table.part, kind, row.line or row.cells[0]
 
 
+class CommitOrigin(NamedTuple):
+    """The commits that contributed to a correction, and what they say about themselves."""
+
+    # The full ids of the commits, and the roles that they state.
+    commits: tuple[str, ...] = ()
+    roles: tuple[str, ...] = ()
+    # The authors' own commits, which reports cite. In ``commits``, a merge stands for the commits it merged.
+    authored: tuple[str, ...] = ()
+    # The date that the commit gives, which is not verified.
+    claimed: date | None = None
+
+
+class FollowChain(NamedTuple):
+    """How a correction is linked to the changes that only repeat its figures."""
+
+    # True if the change only carries a balance forward, restates one, or repeats corrected sums, and so is
+    # not a mistake of its own. ``follows`` are the paths of the corrected records behind it, if any.
+    only_follows: bool = False
+    follows: tuple[str, ...] = ()
+    # The later periods whose opening balance was edited to match this correction, as pairs of path and log
+    # entry number.
+    followers: tuple[tuple[str, float], ...] = ()
+    # The number of later periods whose opening balance was edited to match.
+    followed_by: int = 0
+
+
 @dataclass(frozen=True, slots=True)
 class Correction:
     """One change to a published file: when it was made, by which role, why, and which rows changed."""
@@ -141,8 +167,7 @@ class Correction:
     changes: FileChanges
     # The same as ``day``, but never earlier than the file's previous correction.
     since: date
-    # The number of later periods whose opening balance was edited to match.
-    followed_by: int = 0
+    chain: FollowChain = field(default=FollowChain())
     # The old and the new published version, if the publication log has them.
     before: PublicVersion | None = None
     after: PublicVersion | None = None
@@ -150,8 +175,7 @@ class Correction:
     gone: FileChanges = field(default_factory=FileChanges)
     # Who pushed or signed, according to the log.
     author: str = ""
-    # The date that the commit gives, which is not verified.
-    claimed: date | None = None
+    origin: CommitOrigin = field(default=CommitOrigin())
     # Set if something other than the data file changed the page.
     shown: ShownChange | None = None
     # The amount in yuan according to the log, for files whose rows do not give it: a list of persons, or
@@ -159,25 +183,13 @@ class Correction:
     logged_money: Decimal = ZERO
     # The change of opening balances, in yuan, that no earlier period explains.
     opened: Decimal = ZERO
-    # The full ids of the contributing commits, and their roles.
-    commits: tuple[str, ...] = ()
-    roles: tuple[str, ...] = ()
-    # True if the change only carries a balance forward, restates one, or repeats corrected sums, and so is
-    # not a mistake of its own. ``follows`` are the paths of the corrected records behind it, if any.
-    only_follows: bool = False
-    follows: tuple[str, ...] = ()
     # True for a removal whose table was published again later. Any difference in the restored table is a
     # separate correction.
     is_undone: bool = False
-    # The later periods whose opening balance was edited to match this correction, as pairs of path and log
-    # entry number.
-    followers: tuple[tuple[str, float], ...] = ()
     # Which commit changed which cell, if there are several commits.
     edits: tuple[Edit, ...] = field(default=(), repr=False)
     # Set for a logged removal, except that of a list of persons.
     withdrawal: Withdrawal | None = None
-    # The authors' own commits, which reports cite. In ``commits``, a merge stands for the commits it merged.
-    authored: tuple[str, ...] = ()
     # The next four fields are those of the ``RecordChange``.
     is_redefined: bool = False
     meanings: tuple[Meaning, ...] = ()
@@ -323,7 +335,7 @@ class Correction:
     @property
     def only_carries(self) -> bool:
         """Return whether no row was edited, and only the balances followed an earlier period."""
-        return self.only_follows and not is_entered(self.changes)
+        return self.chain.only_follows and not is_entered(self.changes)
 
     @property
     def only_receives_from(self) -> list[str]:

@@ -27,7 +27,7 @@ def followed_balances(
     """Map each record's path to the records whose corrections changed its published balance, by period."""
     causes = []
     for correction in corrections:
-        if correction.follows or any(effect.closing for effect in effects_in(correction.changes)):
+        if correction.chain.follows or any(effect.closing for effect in effects_in(correction.changes)):
             causes.append(correction)
     withdrawals = [
         correction
@@ -40,20 +40,20 @@ def followed_balances(
     by_path = {resource.path: resource for resource in package.resources}
     followed: dict[str, dict[Period, Resource]] = {}
     for cause in causes:
-        if cause.follows:
-            ledgers = (by_path[path] for path in cause.follows if path in by_path)
+        if cause.chain.follows:
+            ledgers = (by_path[path] for path in cause.chain.follows if path in by_path)
             followed.setdefault(cause.path, {}).update({ledger.period: ledger for ledger in ledgers})
             continue
         if (source := by_path.get(cause.path)) is None:
             continue
         line = line_of(cause)
-        written = dict(cause.followers)
+        written = dict(cause.chain.followers)
         for later in package.of_item(source.item.name):
             if not _continues_book(later, source) or later.period <= source.period:
                 continue
             if later.path in written:
                 line = written[later.path]
-            elif not later.continues:
+            elif not later.chain.continues:
                 break
             if later.path in written or first_lines.get(record_of(later.unique_path), line) < line:
                 followed.setdefault(later.path, {})[source.period] = source
@@ -72,7 +72,7 @@ def followed_balances(
 
 
 def _continues_book(later: Resource, source: Resource) -> bool:
-    if not (later.split or source.split):
+    if not (later.filing.split or source.filing.split):
         return later.slug == source.slug
     columns = source.table.schema.ledger_columns.book
     if later.book_set != source.book_set:
@@ -92,6 +92,6 @@ def _computed_without(withdrawal: Correction, package: Package) -> Iterator[Reso
     subject = withdrawal.subject
     for later in package.of_item(subject.name):
         if later.slug == subject.slug and later.period > subject.period:
-            if not later.continues:
+            if not later.chain.continues:
                 return
             yield later

@@ -31,7 +31,7 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
         if (
             not (item and sources and before and after and correction.changes.tables)
             or correction.kind != CorrectionKind.CHANGED
-            or correction.only_follows
+            or correction.chain.only_follows
         ):
             yield correction
             continue
@@ -46,7 +46,11 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
         follows = cells and all(
             _changes_only(table.difference, *cells) for table in correction.changes.tables
         )
-        yield replace(correction, only_follows=True, follows=causes) if follows else correction
+        yield (
+            replace(correction, chain=correction.chain._replace(only_follows=True, follows=causes))
+            if follows
+            else correction
+        )
 
 
 def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:

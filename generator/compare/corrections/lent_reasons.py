@@ -102,11 +102,14 @@ def with_lent_reasons(
     results = list(corrections)
     # The reason of a commit that also corrected something belongs to that correction.
     correcting = {
-        commit for index, other in enumerate(corrections) if index not in causes for commit in other.authored
+        commit
+        for index, other in enumerate(corrections)
+        if index not in causes
+        for commit in other.origin.authored
     }
     for index, followed in causes.items():
         follower = corrections[index]
-        if follower.reason and correcting.isdisjoint(follower.authored):
+        if follower.reason and correcting.isdisjoint(follower.origin.authored):
             lend_reason(follower.reason, changed_balances(follower.changes), results, followed)
     return results
 
@@ -146,7 +149,7 @@ def _with_reason(correction: Correction, cells: set[tuple[RowPlace, str]], reaso
 
 
 def _edits_of_one_commit(correction: Correction) -> Iterator[Edit]:
-    commit = "".join(correction.commits[-1:])
+    commit = "".join(correction.origin.commits[-1:])
     for table in correction.changes.tables:
         for kind, row, cells in table.entered.by_line():
             for column in [cell.column for cell in cells] or [""]:

@@ -45,20 +45,22 @@ def _cause_of(repeat: Correction, mistakes: Sequence[Mistake]) -> Mistake | None
     if sources := repeat.only_receives_from:
         of_sources = (other for other in mistakes if other.correction.path in sources)
         return next((other for other in of_sources if _are_simultaneous(other.correction, repeat)), None)
-    if not repeat.follows:
+    if not repeat.chain.follows:
         return None
     return next((other for other in mistakes if _is_cause(other.correction, repeat)), None)
 
 
 def _are_simultaneous(first: Correction, second: Correction) -> bool:
     """Return whether one publication made both corrections or, before the log began, one commit."""
-    return line_of(first) == line_of(second) and (bool(line_of(first)) or first.commits == second.commits)
+    return line_of(first) == line_of(second) and (
+        bool(line_of(first)) or first.origin.commits == second.origin.commits
+    )
 
 
 def _is_cause(cause: Correction, repeat: Correction) -> bool:
     # The corrected rows may since have moved to another file, and the correction with them.
-    is_followed = cause.path in repeat.follows or cause.former_path in repeat.follows
-    if cause.only_follows or not is_followed or line_of(cause) > line_of(repeat):
+    is_followed = cause.path in repeat.chain.follows or cause.former_path in repeat.chain.follows
+    if cause.chain.only_follows or not is_followed or line_of(cause) > line_of(repeat):
         return False
     # Before the log began, only the dates order the corrections.
     return bool(line_of(repeat)) or cause.since <= repeat.since or repeat.kind == CorrectionKind.REGISTERED

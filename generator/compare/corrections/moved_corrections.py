@@ -53,6 +53,8 @@ def _moved(
         path=path,
         former_path="" if path == correction.path else correction.path,
         sources=tuple(sorted({*map(current_path, correction.sources), *paths} - {path})),
-        follows=tuple(dict.fromkeys(map(current_path, correction.follows))),
-        followers=tuple((current_path(follower), line) for follower, line in correction.followers),
+        chain=correction.chain._replace(
+            follows=tuple(dict.fromkeys(map(current_path, correction.chain.follows))),
+            followers=tuple((current_path(follower), line) for follower, line in correction.chain.followers),
+        ),
     )

@@ -29,7 +29,7 @@ def moved_money(correction: Correction) -> Decimal:
     The result is 0 for a removal that was undone later, and for a change that only repeats the figures of
     other records.
     """
-    if correction.is_undone or correction.only_follows or correction.is_rearranged:
+    if correction.is_undone or correction.chain.only_follows or correction.is_rearranged:
         return ZERO
     if correction.shown is not None:
         return correction.shown.money

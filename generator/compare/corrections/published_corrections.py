@@ -293,7 +293,7 @@ def _current_files(
     content = config.settings.content
     display_path = config.display_path(content)
     for resource in checked_village.package.resources:
-        if not resource.item.is_private or resource.is_forgotten:
+        if not resource.item.is_private or resource.private_list.is_forgotten:
             yield _CurrentFile(resource, resource.unique_path, resource.sha256, resource.committed)
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"

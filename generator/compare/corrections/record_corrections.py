@@ -265,7 +265,7 @@ def _reread(step: FileStep, change: RecordChange) -> Correction:
 def of_commit(correction: Correction, version: FileVersion, read: Read) -> Correction:
     """Return ``correction`` with the role, the reason and the reviewer of one commit."""
     stated = with_commits(correction, tuple(unmerged([version])), read)
-    return replace(stated, commits=(version.commit.id,), claimed=None)
+    return replace(stated, origin=stated.origin._replace(commits=(version.commit.id,), claimed=None))
 
 
 def _after_removal(changes: FileChanges) -> FileChanges:

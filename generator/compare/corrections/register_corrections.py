@@ -94,7 +94,7 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
         if index not in declared_changes and not _is_listed(entry)
     }
     rearranged = [entries[index] for index in sorted(left_out) if entries[index].is_rearranged]
-    followers = [entries[index] for index in sorted(left_out) if entries[index].only_follows]
+    followers = [entries[index] for index in sorted(left_out) if entries[index].chain.only_follows]
     entries = [entry for index, entry in enumerate(entries) if index not in left_out]
     for position, (declared, arrival) in enumerate(zip(lines, arrivals, strict=True)):
         if position in explained:
@@ -104,7 +104,12 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             # Use the date from the publication log, because anyone can write any date into publications.csv.
             correction = replace(correction, day=version.day, since=version.day, after=version)
         if (carried := _matching_change(corrected.followers, declared.path, arrival)) is not None:
-            correction = replace(correction, only_follows=True, follows=corrected.followers[carried].follows)
+            correction = replace(
+                correction,
+                chain=correction.chain._replace(
+                    only_follows=True, follows=corrected.followers[carried].chain.follows
+                ),
+            )
         entries.append(correction)
     entries.sort(key=lambda correction: correction.since, reverse=True)
     return replace(
@@ -117,12 +122,12 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
 
 def _is_listed(correction: Correction) -> bool:
     """Return whether a change is listed even if no row declares it."""
-    if not correction.only_follows:
+    if not correction.chain.only_follows:
         return not (correction.adds_receipts or correction.is_rearranged)
     # Without a log, nothing else records that a posted statement changed. It is listed under its cause.
     item = correction.subject.item
     is_statement = item is not None and item.has_check(CrossTotal)
-    return is_statement and correction.before is None and bool(correction.follows)
+    return is_statement and correction.before is None and bool(correction.chain.follows)
 
 
 def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival) -> int | None:
@@ -139,7 +144,7 @@ def _matching_change(entries: Sequence[Correction], path: str, arrival: Arrival)
             continue
         if entry.after is not None and entry.after.line == line:
             in_same_entry.add(index)
-        if index in in_same_entry or arrival.commit in entry.commits:
+        if index in in_same_entry or arrival.commit in entry.origin.commits:
             candidates.append(index)
     # A page change that results from the file's change does not count separately.
     candidates = [index for index in candidates if entries[index].shown is None] or candidates
@@ -153,22 +158,22 @@ def _explaining(correction: Correction, arrivals: Mapping[int, Arrival]) -> list
 
     If several commits were published together, a row explains only the commit that added the row.
     """
-    if len(correction.commits) < 2 and len(arrivals) == 1:
+    if len(correction.origin.commits) < 2 and len(arrivals) == 1:
         return list(arrivals)
     in_same_commit = {
         position: arrival.commit
         for position, arrival in arrivals.items()
-        if arrival.commit in correction.commits
+        if arrival.commit in correction.origin.commits
     }
     commits = set(in_same_commit.values())
-    is_traced = bool(correction.reason or correction.edits) or commits == set(correction.commits)
+    is_traced = bool(correction.reason or correction.edits) or commits == set(correction.origin.commits)
     return list(in_same_commit) if is_traced and len(commits) == len(in_same_commit) else []
 
 
 def _with_explanation(correction: Correction, by_commit: Mapping[str, Publication]) -> Correction:
     lines = list(by_commit.values())
     notes = {commit: line.note for commit, line in by_commit.items()}
-    if len(correction.commits) == 1:
+    if len(correction.origin.commits) == 1:
         notes = {edit.commit: lines[0].note for edit in correction.edits}
     edits = tuple(
         edit._replace(reason=edit.reason or notes.get(edit.commit, "")) for edit in correction.edits
@@ -179,6 +184,6 @@ def _with_explanation(correction: Correction, by_commit: Mapping[str, Publicatio
         if line.note and f"{separator}{line.note}{separator}" not in f"{separator}{reason}{separator}":
             reason = separator.join(filter(None, (reason, line.note)))
     reviewers = dict.fromkeys(line.reviewed_by for line in lines if line.reviewed_by != UNREGISTERED)
-    is_reviewed = len(lines) >= len(correction.commits) and all(reviewers)
+    is_reviewed = len(lines) >= len(correction.origin.commits) and all(reviewers)
     reviewed = correction.reviewed or (join_list(reviewers) if is_reviewed else "")
     return replace(correction, reason=reason, reviewed=reviewed, edits=edits)

@@ -184,7 +184,7 @@ def _derivation(item: DisclosureItem) -> str:
     # The rows of a list of persons are not public, so they are never compared.
     fields = item.all_fields if item.is_private else ()
     columns = [(column.name, column.role, column.unit, column.privacy) for column in fields]
-    return repr((checks, columns, item.names_during, item.names_after))
+    return repr((checks, columns, item.name_display.during, item.name_display.after))
 
 
 def altering_templates(lines: Iterable[LoggedLine]) -> set[tuple[str, str]]:

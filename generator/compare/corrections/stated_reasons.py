@@ -25,6 +25,7 @@ from generator.compare.changes.rows.manual_changes import with_typed_openings
 from generator.compare.changes.rows.table_diff import CellChange, RowAt
 from generator.compare.changes.rows.text_table import CompareProblem, are_readable, normalise_number
 from generator.compare.corrections.correction_kinds import (
+    CommitOrigin,
     Correction,
     CorrectionKind,
     Edit,
@@ -99,13 +100,15 @@ def with_commits(
     return replace(
         correction,
         role=join_list(roles),
-        roles=roles,
+        origin=CommitOrigin(
+            roles=roles,
+            claimed=versions[-1].authored.day,
+            authored=tuple(dict.fromkeys(version.authored.id for version in versions)),
+            commits=tuple(dict.fromkeys(version.commit.id for version in versions)),
+        ),
         reason=join_statements(reasons),
         reviewed=join_list(reviewers) if all(reviewers) else "",
         commit=versions[-1].authored.short,
-        claimed=versions[-1].authored.day,
-        authored=tuple(dict.fromkeys(version.authored.id for version in versions)),
-        commits=tuple(dict.fromkeys(version.commit.id for version in versions)),
     )
 
 

@@ -139,13 +139,13 @@ def worded_entries(
             rows=tuple(_rows(correction, word_rows, has_more=has_more_money(located))),
             path=correction.path,
             author=author_text(correction),
-            claimed=correction.claimed.isoformat() if correction.claimed is not None else "",
+            claimed=correction.origin.claimed.isoformat() if correction.origin.claimed is not None else "",
             why=reason_text(correction, offices),
             is_waiting=correction.is_waiting,
             has_more=has_more_money(located),
             section=located.section,
             decision=correction.decision,
-            commits=tuple(commit[:7] for commit in correction.authored),
+            commits=tuple(commit[:7] for commit in correction.origin.authored),
         )
 
 

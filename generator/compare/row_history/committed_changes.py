@@ -154,7 +154,7 @@ def _edits(
             *registered.entries,
             *(follower for follower in registered.followers if not follower.only_carries),
         )
-    return {(change.path, change.commits): change for change in changes}
+    return {(change.path, change.origin.commits): change for change in changes}
 
 
 class _Publications:

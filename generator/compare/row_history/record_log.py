@@ -46,7 +46,7 @@ def record_changes(corrections: Sequence[Correction], village: Village) -> Itera
             "file": correction.path,
             "title": village.name + " " + title_with_book(correction.subject),
             "day": correction.day.isoformat(),
-            "commit": next(reversed(correction.authored), ""),
+            "commit": next(reversed(correction.origin.authored), ""),
             "amount": f"{amount:.2f}",
             "meanings": meanings,
             "reason": redact_text(without_any_name(correction.reason) if is_list else correction.reason),

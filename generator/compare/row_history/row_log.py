@@ -238,7 +238,7 @@ def _is_changed(life: RowLife, changes: dict[str, list[Correction]]) -> bool:
 
     def is_first(correction: Correction) -> bool:
         return correction.is_rearranged or (
-            correction.commits == first.commits and not correction.file_digest
+            correction.origin.commits == first.origin.commits and not correction.file_digest
         )
 
     return any(version.kind != "renumbered" and not is_first(version.made) for version in life.versions)
@@ -298,8 +298,8 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
     versions: list[VersionDict] = []
     for version, following in zip(life.versions, (*life.versions[1:], None), strict=True):
         correction = version.made
-        commit = next(reversed(correction.authored), "")
-        is_cut = not cut.isdisjoint(correction.commits)
+        commit = next(reversed(correction.origin.authored), "")
+        is_cut = not cut.isdisjoint(correction.origin.commits)
         is_public = correction.after is not None and (
             following is None or following.made.after != correction.after
         )

@@ -135,7 +135,7 @@ def load_config(
     """
     rules = rules or root
     settings = load_settings(root, needs_private=needs_private, proposed=proposed)
-    if settings.lacks_lists:
+    if settings.lists.is_missing:
         settings = replace(settings, private_content=None)
     catalogue = load_catalogue(rules, settings.categories, settings.words)
     statutes = load_statutes(rules, settings.profile)

@@ -117,6 +117,28 @@ BASIC_ITEMS = (
 _FIRST_YEAR = 1998
 
 
+class ListsLocation(NamedTuple):
+    """Where the lists of persons are kept."""
+
+    # The configured folder of the lists, even if it is missing.
+    folder: Path | None = None
+    # Whether the folder of the lists is configured but missing.
+    is_missing: bool = False
+    # The only hosts to which the repository of the lists may be connected.
+    hosts: tuple[str, ...] = ()
+
+
+class SigningRules(NamedTuple):
+    """Which signatures a county requires."""
+
+    # Whether every new entry of the publication log must be signed.
+    requires_signatures: bool = False
+    # Whether the commits that are pushed must be signed.
+    requires_signed_commits: bool = False
+    # Whether a second person's key must sign off what reaches the main branch.
+    requires_sign_off: bool = False
+
+
 @dataclass(frozen=True, slots=True)
 class Settings:
     """The settings in county.yaml. The paths of folders are absolute."""
@@ -142,22 +164,15 @@ class Settings:
     site_url: str = ""
     # Amounts in yuan above which further rules apply. A threshold that is not set is not checked.
     thresholds: Mapping[str, Decimal] = field(default_factory=dict)
-    # The only hosts to which the repository of the lists may be connected.
-    private_hosts: tuple[str, ...] = ()
+    lists: ListsLocation = field(default=ListsLocation())
     # The folder of the pictures of receipts, which is outside git.
     receipts: Path | None = None
     asking: ContactChannels = NO_ASKING
-    # Whether every new entry of the publication log must be signed.
-    requires_signatures: bool = False
+    signing: SigningRules = field(default=SigningRules())
     # Whether the portal offers the whole county's records as files for analysis.
     has_downloads: bool = False
     # The BCP 47 tags of the pages' languages, the main one first. Empty means Chinese only.
     languages: tuple[str, ...] = ()
-    requires_signed_commits: bool = False
-    # Whether a second person's key must sign off what reaches the main branch.
-    requires_sign_off: bool = False
-    # Whether the folder of the lists is configured but missing.
-    lacks_lists: bool = False
     # The items that are featured on home pages.
     doors: tuple[str, ...] = DOORS
     # The items that villages must disclose. Empty means all.
@@ -169,8 +184,6 @@ class Settings:
     # The date of ``cunwu check``. It applies in a real county too, and changes nothing that is published.
     check_as_of: date | None = None
     root: Path | None = None
-    # The configured folder of the lists, even if it is missing.
-    lists_folder: Path | None = None
     # Whether every record needs its review and posting in publications.csv.
     requires_register: bool = True
     words: CountyWords = NO_WORDS
@@ -187,17 +200,17 @@ class Settings:
     @property
     def is_public_only(self) -> bool:
         """Return whether the county may have lists of which this clone knows nothing."""
-        if self.lists_folder is None or not self.lacks_lists:
+        if self.lists.folder is None or not self.lists.is_missing:
             return False
         # A server keeps an empty folder for the lists' clone until it is sent any.
-        clone = self.lists_folder.parent
+        clone = self.lists.folder.parent
         return not clone.is_dir() or any(clone.iterdir())
 
 
 def lists_folder(root: Path) -> Path | None:
     """Return the folder of the lists, even if it is missing; None if ``root`` has no valid settings."""
     try:
-        return load_settings(root).lists_folder
+        return load_settings(root).lists.folder
     except SetupError:
         return None
 
@@ -242,8 +255,6 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         as_of=pinned if section.flag("demo") else None,
         check_as_of=pinned,
         root=root,
-        lists_folder=lists,
-        lacks_lists=lists is not None and not lists.is_dir(),
         disclosure_start=start,
         suggested_days=section.integer("suggested_days", 15),
         categories={key: categories.text(key) for key in categories.names()} or USUAL_CATEGORIES,
@@ -251,13 +262,19 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         filing_numbers=section.texts("filing_numbers"),
         site_url=section.text("site_url", "") or find_address(root)[0],
         thresholds=_thresholds(section.section("thresholds")),
-        private_hosts=section.texts("private_hosts"),
+        lists=ListsLocation(
+            folder=lists,
+            is_missing=lists is not None and not lists.is_dir(),
+            hosts=section.texts("private_hosts"),
+        ),
         receipts=root / receipts if receipts else None,
         ocr_models=root / models if models else None,
         asking=asking_of(section.section("asking"), contacts),
-        requires_signatures=is_required(section, "log_signatures"),
-        requires_signed_commits=is_required(section, "commit_signatures"),
-        requires_sign_off=is_required(section, "sign_off"),
+        signing=SigningRules(
+            requires_signatures=is_required(section, "log_signatures"),
+            requires_signed_commits=is_required(section, "commit_signatures"),
+            requires_sign_off=is_required(section, "sign_off"),
+        ),
         requires_register=is_required(section, "register", "required"),
         has_downloads=section.flag("downloads"),
         languages=_languages(section),
@@ -292,7 +309,7 @@ def _require_plausible(section: Section, county: Section, settings: Settings) ->
         section.fail(_("The year is wrong: {day}").format(day=settings.disclosure_start), "disclosure_start")
     if settings.site_url and not is_address(settings.site_url):
         section.fail(translate_message(NO_ADDRESS), "site_url")
-    for host in settings.private_hosts:
+    for host in settings.lists.hosts:
         if not _HOST.fullmatch(host.strip()):
             section.fail(
                 _("“{host}” is not a host name; use a name such as git.example.gov.cn").format(host=host),

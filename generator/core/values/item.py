@@ -420,6 +420,37 @@ class CheckType(Protocol):
 _Check = TypeVar("_Check", bound=CheckType)
 
 
+class NameDisplay(NamedTuple):
+    """How a list of persons shows their names."""
+
+    # During the display period: "full" or "mask".
+    during: str = "full"
+    # After the display period: "mask" or "totals".
+    after: str = "totals"
+
+
+class CategoryRules(NamedTuple):
+    """What an item's schema says about the categories of its rows."""
+
+    # The words of a description that suggest a category, by side: {"income": {"利息": ("结息",)}}.
+    suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = {}
+    # Like ``suggested``, but for a category in the village's own word, and on either side.
+    proposed: Mapping[str, tuple[str, ...]] = {}
+    # The categories of money that is neither earned nor spent.
+    natures: Mapping[str, Nature] = {}
+
+
+class AcceptedFiles(NamedTuple):
+    """The files that an item's folder may hold besides its usual ones."""
+
+    # The suffixes that a document may have besides "yaml".
+    other_formats: tuple[str, ...] = ()
+    # The item whose tables of totals may be in this item's public folder.
+    also_holds: str = ""
+    # The kinds of period that a file may cover besides that of the cadence.
+    also_covers: tuple[str, ...] = ()
+
+
 @dataclass(frozen=True, slots=True)
 class DisclosureItem:
     """One version of one disclosure item, as its schema file describes it."""
@@ -443,9 +474,7 @@ class DisclosureItem:
     written_checks: Mapping[str, Mapping[str, object]]
     # Whether the records are lists of persons.
     is_private: bool = False
-    # How a list shows names during its display period ("full" or "mask"), and after it ("mask" or "totals").
-    names_during: str = "full"
-    names_after: str = "totals"
+    name_display: NameDisplay = field(default=NameDisplay())
     is_document: bool = False
     # The title of each listed scheme, by its slug.
     schemes: Mapping[str, str] = field(default_factory=dict)
@@ -456,8 +485,7 @@ class DisclosureItem:
     source: str = ""
     # Other titles of the item's forms.
     called: tuple[str, ...] = ()
-    # The words of a description that suggest a category, by side: {"income": {"利息": ("结息",)}}.
-    suggested: Mapping[str, Mapping[str, tuple[str, ...]]] = field(default_factory=dict)
+    category_rules: CategoryRules = field(default=CategoryRules())
     reminders: tuple[Reminder, ...] = ()
     # Set if the rows describe lasting subjects, such as roads.
     things: ThingRule | None = None
@@ -466,20 +494,11 @@ class DisclosureItem:
     entitlement: EntitlementRule | None = None
     guides: tuple[Guide, ...] = ()
     in_force: InForce | None = None
-    # The categories of money that is neither earned nor spent.
-    natures: Mapping[str, Nature] = field(default_factory=dict)
     # The schemes that are paid once a year. If there are any, a file of the item may cover a year.
     yearly: tuple[str, ...] = ()
     open_schemes: OpenSchemes | None = None
     updated_quarterly: tuple[str, ...] = ()
-    # The suffixes that a document may have besides "yaml".
-    other_formats: tuple[str, ...] = ()
-    # The item whose tables of totals may be in this item's public folder.
-    also_holds: str = ""
-    # Like ``suggested``, but for a category in the village's own word, and on either side.
-    proposed: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
-    # The kinds of period that a file may cover besides that of the cadence.
-    also_covers: tuple[str, ...] = ()
+    accepts: AcceptedFiles = field(default=AcceptedFiles())
     # Of a statement, the ledger that ``also_holds`` it: its lines are that ledger's categories.
     ledger: DisclosureItem | None = field(default=None, repr=False)
     # Whether the schema relies on the defaults of ``disclosure``, as a plain Table Schema does.
@@ -521,7 +540,7 @@ class DisclosureItem:
     def formats(self) -> tuple[str, ...]:
         """Return the suffixes that its files may have; the program writes the first."""
         if self.is_document:
-            return ("yaml", *self.other_formats)
+            return ("yaml", *self.accepts.other_formats)
         return ("csv",) if self.is_private else TABLE_FORMATS
 
     def is_valid_on(self, day: date) -> bool:
@@ -610,7 +629,7 @@ class DisclosureItem:
         """Return whether a file of this item may cover a period of ``kind``."""
         is_yearly = kind == "year" and bool(self.yearly)
         is_monthly = kind == "month" and self.pays_in_batches
-        return self.period_kind in (None, kind) or kind in self.also_covers or is_yearly or is_monthly
+        return self.period_kind in (None, kind) or kind in self.accepts.also_covers or is_yearly or is_monthly
 
     @property
     def check_names(self) -> tuple[str, ...]:

@@ -57,6 +57,40 @@ class SplitPart(NamedTuple):
     number: int
 
 
+class PrivateList(NamedTuple):
+    """What proves the rows of a list of persons. A public record has the defaults."""
+
+    # A list's commitment is stored in the public content folder, and its salt beside its rows.
+    commitment: ListCommitment | None = None
+    salt: str = ""
+    # Whether this is an expired list, of which only the commitment remains.
+    is_forgotten: bool = False
+
+
+class BookFiling(NamedTuple):
+    """Which books a ledger's file holds, and how they relate to those of other files."""
+
+    # The owner, the account or both that the name of a ledger's file states.
+    book_label: tuple[str, ...] = ()
+    # Set if this ledger and others of its period hold parts of the same book.
+    split: SplitPart | None = None
+    # For each book that the earlier periods kept in a file with another slug, the ``book_set`` of that file.
+    taken_over: Mapping[tuple[object, ...], str] = {}
+    # Set for a further book that has the name of another, and was published before such books were one.
+    is_kept_apart: bool = False
+
+
+class ChainLink(NamedTuple):
+    """How a table's derived balances depend on the period before, and affect the period after."""
+
+    # What the table adds to each account's balance, if the empty cells of a later table are computed from it.
+    carries: Mapping[tuple[object, ...], Decimal] | None = None
+    # Whether an opening that the file leaves out was taken from the period before.
+    continues: bool = False
+    # The missing or unreadable period because of which a ledger has no balance.
+    gap: Period | None = None
+
+
 @dataclass(frozen=True, slots=True)
 class Resource:
     """One file of records, read and checked."""
@@ -75,15 +109,10 @@ class Resource:
     findings: tuple[Finding, ...] = ()
     # The file's bytes. This is None for a list of persons, whose bytes never leave the private folder.
     committed: bytes | None = None
-    # A list's commitment is stored in the public content folder, and its salt beside its rows.
-    commitment: ListCommitment | None = None
-    salt: str = ""
-    # Whether this is an expired list, of which only the commitment remains.
-    is_forgotten: bool = False
+    private_list: PrivateList = field(default=PrivateList())
     # Whether the cells and bytes are masked. ``sha256`` is still that of the stored file.
     is_masked: bool = False
-    # What the table adds to each account's balance, if the empty cells of a later table are computed from it.
-    carries: Mapping[tuple[object, ...], Decimal] | None = None
+    chain: ChainLink = field(default=ChainLink())
     # The file's position among several files of its period, from 1; 0 if it is the only one.
     position: int = 0
     # The accounting entity whose rows only this file holds, if its period has several files.
@@ -91,22 +120,11 @@ class Resource:
     # Warnings that nobody is shown, each with the number of findings before it. The publication log digests
     # them in that place, so that waiving a warning corrects no record.
     waived: tuple[tuple[int, Finding], ...] = ()
-    # Whether an opening that the file leaves out was taken from the period before.
-    continues: bool = False
     # Set only where an error makes it matter: the site has shown this table.
     was_shown: bool = False
     # The findings of a newer file that an error stops. All other fields are then of the version last shown.
     waiting: tuple[Finding, ...] = ()
-    # The missing or unreadable period because of which a ledger has no balance.
-    gap: Period | None = None
-    # The owner, the account or both that the name of a ledger's file states.
-    book_label: tuple[str, ...] = ()
-    # Set if this ledger and others of its period hold parts of the same book.
-    split: SplitPart | None = None
-    # For each book that the earlier periods kept in a file with another slug, the ``book_set`` of that file.
-    taken_over: Mapping[tuple[object, ...], str] = field(default_factory=dict)
-    # Set for a further book that has the name of another, and was published before such books were one.
-    is_kept_apart: bool = False
+    filing: BookFiling = field(default=BookFiling())
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
     # Set for a plan or another body's table that was published before such files were refused. Its own
@@ -144,9 +162,9 @@ class Resource:
     @property
     def matches_commitment(self) -> bool:
         """Return whether a list's rows are those of its commitment, by which the log identifies it."""
-        if self.commitment is None or not self.salt:
+        if self.private_list.commitment is None or not self.private_list.salt:
             return False
-        return self.commitment.binds(self.table, self.salt)
+        return self.private_list.commitment.binds(self.table, self.private_list.salt)
 
     @property
     def mapping_digest(self) -> str:
@@ -165,14 +183,14 @@ class Resource:
 
         Files that are named after their books are one set, however a period's books are divided among them.
         """
-        if self.split:
-            return self.split.book_set
-        return "" if self.book_label and self.slug.startswith(BOOK_SLUG) else self.slug
+        if self.filing.split:
+            return self.filing.split.book_set
+        return "" if self.filing.book_label and self.slug.startswith(BOOK_SLUG) else self.slug
 
     @property
     def part_index(self) -> int:
         """Return the key that sorts the parts of a split period so that each continues the one before."""
-        return self.split.number if self.split else 0
+        return self.filing.split.number if self.filing.split else 0
 
     @property
     def unique_path(self) -> str:
@@ -184,7 +202,7 @@ class Resource:
     @property
     def strand(self) -> str:
         """Return the key of the tables that continue each other: a year's totals repeat its quarters'."""
-        if self.period.kind in self.item.also_covers and not self.item.is_ledger:
+        if self.period.kind in self.item.accepts.also_covers and not self.item.is_ledger:
             return self.period.kind
         return ""
 
@@ -250,13 +268,13 @@ class Resource:
         if not self.position:
             return text
         name = book_name(self.owner) if self.owner else _("no. {number}").format(number=self.position)
-        name = " ".join(map(book_name, self.book_label)) or name
+        name = " ".join(map(book_name, self.filing.book_label)) or name
         return with_term(text, name)
 
 
 def in_order_of_parts(resources: Sequence[Resource]) -> Sequence[Resource]:
     """Return one item's sorted files so that the parts of each split period continue one another."""
-    if not any(resource.split for resource in resources):
+    if not any(resource.filing.split for resource in resources):
         return resources
     periods = groupby(resources, key=lambda resource: resource.period)
     return [file for _period, files in periods for file in sorted(files, key=lambda file: file.part_index)]

@@ -80,6 +80,42 @@ class SignedAmount(NamedTuple):
     has_opening: bool
 
 
+class StatedBalances(NamedTuple):
+    """Which balances a ledger's file states itself."""
+
+    # Whether a ledger states its opening balance in a title or note.
+    states_opening: bool = False
+    # Whether a ledger's file states the closing balance of every account. This is None as long as all
+    # balances in the table are the file's own, and the file has no separate closing row.
+    states_closing: bool | None = None
+    # The number of opening rows at the top whose date the file leaves empty, and the reader has filled in.
+    undated_openings: int = 0
+
+
+class MoneyUnits(NamedTuple):
+    """The unit or currency that a file states, where its amounts may not be what the fields expect."""
+
+    # The file's unit of money, such as 万元, if it is not yuan and no written closing balance confirms it.
+    unconfirmed_unit: str = ""
+    # The currency that the file states for its amounts, in its own words, if the fields have another.
+    other_currency: str = ""
+
+
+class FormerReading(NamedTuple):
+    """How earlier versions of the program read a file, which stored digests depend on."""
+
+    # Each row's category as stored digests have it, if the statutory chart gives another. Never show these.
+    digested_categories: Sequence[str] = ()
+    # By column, the written words that stored digests spell differently from ``values``, with that spelling.
+    digested_words: Mapping[str, Mapping[str, str]] = {}
+    # Whether a title, note or heading has a word such as "thousands", which earlier versions may have missed.
+    has_scale_word: bool = False
+    # In the header of rules: whether a YAML value is running text that only version 0.5 numbered.
+    has_unnumbered_prose: bool = False
+    # In the header of rules: the fields whose values version 0.6 showed only as part of the text.
+    newly_read: tuple[str, ...] = ()
+
+
 @dataclass(frozen=True, slots=True)
 class Table:
     """The rows of one resource, stored by column."""
@@ -101,21 +137,11 @@ class Table:
     # None if the file has the canonical form. For a list, this keeps the file's own spelling, from which
     # older commitments were computed.
     written: Mapping[str, Sequence[str]] | None = field(default=None, compare=False, repr=False)
-    # Whether a ledger states its opening balance in a title or note.
-    states_opening: bool = field(default=False, compare=False)
+    balances: StatedBalances = field(default=StatedBalances(), compare=False)
     # The balances of a ledger without rows, by account; None for an unknown balance.
     standing: Mapping[tuple[Any, ...], Decimal | None] = field(default_factory=dict)
-    # Whether a ledger's file states the closing balance of every account. This is None as long as all
-    # balances in the table are the file's own, and the file has no separate closing row.
-    states_closing: bool | None = field(default=None, compare=False)
-    # The file's unit of money, such as 万元, if it is not yuan and no written closing balance confirms it.
-    unconfirmed_unit: str = field(default="", compare=False)
-    # Whether a title, note or heading has a word such as "thousands", which earlier versions may have missed.
-    has_scale_word: bool = field(default=False, compare=False, repr=False)
-    # The currency that the file states for its amounts, in its own words, if the fields have another.
-    other_currency: str = field(default="", compare=False, repr=False)
-    # The number of opening rows at the top whose date the file leaves empty, and the reader has filled in.
-    undated_openings: int = field(default=0, compare=False)
+    money: MoneyUnits = field(default=MoneyUnits(), compare=False)
+    former: FormerReading = field(default=FormerReading(), compare=False, repr=False)
     # The rows that differ from an earlier one only in a column of the file that is not shown.
     lookalikes: frozenset[int] = field(default=frozenset(), compare=False, repr=False)
     # The rows that a total in the file includes.
@@ -129,16 +155,8 @@ class Table:
     book_numbers: Sequence[BookNumber] = field(default=(), compare=False, repr=False)
     signed_amount: SignedAmount | None = None
     titles: TableTitles = field(default=NO_TITLES, compare=False, repr=False)
-    # Each row's category as stored digests have it, if the statutory chart gives another. Never show these.
-    digested_categories: Sequence[str] = field(default=(), compare=False, repr=False)
-    # By column, the written words that stored digests spell differently from ``values``, with that spelling.
-    digested_words: Mapping[str, Mapping[str, str]] = field(default_factory=dict, compare=False, repr=False)
     # In the header of rules that are written in Markdown: the formatting of the preamble and the articles.
     layouts: Layouts = field(default_factory=dict, compare=False, repr=False)
-    # In the header of rules: whether a YAML value is running text that only version 0.5 numbered.
-    has_unnumbered_prose: bool = field(default=False, compare=False)
-    # In the header of rules: the fields whose values version 0.6 showed only as part of the text.
-    newly_read: tuple[str, ...] = field(default=(), compare=False, repr=False)
     # In a table of articles: the number in each row's anchor, if that may differ from the row's own.
     positions: tuple[int, ...] = field(default=(), compare=False, repr=False)
     # In a corrected table on its way to a page: each row's permanent reference, if some differ from the keys.

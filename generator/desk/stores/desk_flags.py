@@ -191,7 +191,7 @@ def _as_on_server(config: CountyConfig) -> CountyConfig:
     settings = config.settings
     if settings.private_content is None:
         return config
-    return replace(config, settings=replace(settings, private_content=settings.lists_folder))
+    return replace(config, settings=replace(settings, private_content=settings.lists.folder))
 
 
 def _stats(village: Village, config: CountyConfig) -> object:

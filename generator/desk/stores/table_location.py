@@ -171,7 +171,7 @@ def file_of(hints: TableHints, snapshot: CountySnapshot) -> Path:
     folder = village.folder if village is not None else hints.village
     file_stem = f"{hints.period}--{hints.slug}" if hints.slug else hints.period
     versions = snapshot.config.catalogue.versions.get(hints.item)
-    others = versions[-1].other_formats if versions else ()
+    others = versions[-1].accepts.other_formats if versions else ()
     return stored_file(snapshot.config.settings.content / folder / hints.item, file_stem, "yaml", *others)
 
 

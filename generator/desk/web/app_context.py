@@ -11,6 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from functools import partial
 from pathlib import Path
+from typing import NamedTuple
 
 from flask import current_app, g
 
@@ -96,6 +97,21 @@ class PendingForms:
             return self._forms.pop(name, None)
 
 
+class PreviewCaches(NamedTuple):
+    """The caches behind previews and checks. They may hold a draft's rows, so they are emptied together."""
+
+    # The villages as they were read and checked.
+    villages: VillageCache
+    # The data from which a village's pages are rendered.
+    pages: PageDataLoader
+    # The rendered files.
+    previewer: Previewer
+
+
+def _no_previews() -> PreviewCaches:
+    return PreviewCaches(VillageCache(), PageDataLoader(), Previewer())
+
+
 def _no_month_checks() -> KeyedCache[MonthCheck]:
     return KeyedCache(_MAX_MONTH_CHECKS, lambda _check: 1)
 
@@ -116,7 +132,7 @@ class AppContext:
     uploads: UploadStore
     reader: ImportCache  # imports uploads
     office: SubmissionService  # handles submissions
-    previewer: Previewer = field(default_factory=Previewer)
+    previews: PreviewCaches = field(default_factory=_no_previews)
     pending: PendingForms = field(default_factory=PendingForms)
     sent_forms: SentForms = field(default_factory=SentForms)
     # None on the desk of one PC, where everybody may do everything.
@@ -129,8 +145,6 @@ class AppContext:
     drop_progress: dict[int, tuple[int, int]] = field(default_factory=dict)
     cleaned_on: date | None = None
     erasures: ErasureWatch | None = None
-    villages: VillageCache = field(default_factory=VillageCache)
-    pages: PageDataLoader = field(default_factory=PageDataLoader)
     has_clean_up_failed: bool = False
     flags: DeskFlags = field(default_factory=DeskFlags)
     # Why a waiting ledger cannot be approved, or "", by the name of its submission.
@@ -300,11 +314,9 @@ class AppContext:
     def _forget_drafts(self) -> None:
         # New caches, so that a request that is still running fills only the old ones.
         self.reader = ImportCache(self.uploads, self.office.details.reverted_content)
-        self.previewer = Previewer()
-        self.pages = PageDataLoader()
+        self.previews = _no_previews()
         self.pending = PendingForms()
         self.sent_forms.forget_pages()
-        self.villages = VillageCache()
         if self.pool is not None:
             self.pool.renew()
 
@@ -454,12 +466,12 @@ class AppContext:
 
     def package_of(self, village: Village) -> Package:
         """Return a village's records as they are on disk; raises SetupError."""
-        return self.villages.package(village, self.whole_county(), self.statuses.read)
+        return self.previews.villages.package(village, self.whole_county(), self.statuses.read)
 
     def page_data(self, village: Village) -> VillageData:
         """Return the data of a village's public pages; raises SetupError."""
         snapshot = self.whole_county()
-        return self.pages.load(village, snapshot, self.day(snapshot))
+        return self.previews.pages.load(village, snapshot, self.day(snapshot))
 
     def shown_package(self, village: Village) -> Package:
         """Return a village's records as its pages show them, with the rows' references; raises SetupError."""
@@ -468,7 +480,7 @@ class AppContext:
     def checked_with(self, change: DraftChange) -> CheckedVillage:
         """Return a village checked with a change in place; raises SetupError."""
         snapshot = self.whole_county()
-        return self.villages.checked_with(change, snapshot, self.day(snapshot), self.statuses.read)
+        return self.previews.villages.checked_with(change, snapshot, self.day(snapshot), self.statuses.read)
 
     def handed_in(self) -> tuple[list[Submission], str]:
         """Return the submissions, and git's error or "": sheets can be checked without git."""

@@ -69,7 +69,7 @@ def recognise_document(
     item: DisclosureItem, blocks: Sequence[Block], village: Village | None = None
 ) -> RecognisedDocument:
     """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the notes."""
-    if "csv" in item.other_formats:
+    if "csv" in item.accepts.other_formats:
         blocks = list(_with_whole_tables(blocks))
     lines: list[Block] = []
     tables: dict[int, DocumentTable] = {}

@@ -346,7 +346,7 @@ def _owners(sheet: TrialSheet, drafts: Sequence[ParsedTable]) -> set[str]:
 
 def _span(draft: ParsedTable) -> tuple[date, date]:
     """Return the days that a draft's sheet covers, which may include months without entries."""
-    return draft.stated_span or (draft.period.start, draft.period.end)
+    return draft.coverage.stated_span or (draft.period.start, draft.period.end)
 
 
 def _closing_of(rows: Sequence[Record]) -> Decimal:

@@ -29,7 +29,7 @@ class _SheetList:
     errors: int = 0
 
     def add(self, draft: ParsedTable) -> None:
-        batch = (draft.village.slug, draft.item.name, draft.stem, draft.shorter_span)
+        batch = (draft.village.slug, draft.item.name, draft.stem, draft.coverage.shorter_span)
         columns = [draft.item.schema.name_of(role) or "" for role in ("person", "amount", "group")]
         for record in draft.records:
             person, amount, group = (record.cells.get(column, "") for column in columns)
@@ -56,7 +56,7 @@ def set_other_sheets_aside(workbook: Workbook, result: RecognisedWorkbook, conte
         return
     errors = _errors_by_sheet(result)
     lists = {draft.sheet for draft in result.drafts if draft.item.pays_in_batches} - {whole}
-    totals = {draft.item.also_holds for draft in result.drafts if draft.sheet == whole}
+    totals = {draft.item.accepts.also_holds for draft in result.drafts if draft.sheet == whole}
     of_other_items = {
         draft.sheet
         for draft in result.drafts

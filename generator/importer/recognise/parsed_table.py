@@ -10,6 +10,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
+from typing import NamedTuple
 
 from generator.check.calendar.dates import Ageing
 from generator.core.language import join_list, translate_term
@@ -50,6 +51,21 @@ class AssumedDirection:
     questions: Callable[[], Sequence[CellFinding]]
 
 
+class SheetCoverage(NamedTuple):
+    """The time that a sheet covers, which may differ from the period of its draft."""
+
+    # The first and last day that the table's titles state.
+    stated_span: tuple[date, date] | None = None
+    # A title or name that covers only a part of the period.
+    shorter_span: str = ""
+    # True if there is a ``shorter_span``, and no text before it covers the whole period.
+    is_partial: bool = False
+    # Whether ``shorter_span`` only comes from the dates on which the money was paid.
+    has_paydays: bool = False
+    # The months in which a list was paid, if they are all outside a period that the clerk did not choose.
+    paid_outside: str = ""
+
+
 @dataclass(frozen=True, slots=True)
 class ParsedTable:
     """The draft of one record file; it is not written while ``findings`` holds an error."""
@@ -83,28 +99,19 @@ class ParsedTable:
     names: tuple[str, ...] = ()
     # The words in ``names`` that all parts of one table share.
     subject: frozenset[str] = frozenset()
-    # A title or name that covers only a part of the period.
-    shorter_span: str = ""
-    # True if there is a ``shorter_span``, and no text before it covers the whole period.
-    is_partial: bool = False
+    coverage: SheetCoverage = field(default=SheetCoverage())
     headings: Mapping[str, str] = field(default_factory=dict)
     # The unit of money that a column's heading states, unless it is 元.
     column_unit: str = ""
     # The row of the table's heading, if the table was split into periods by the dates of its rows.
     split_from: int | None = None
-    # The first and last day that the table's titles state.
-    stated_span: tuple[date, date] | None = None
     # What the rows of a list of payments say about their batches.
     batches: RowBatches | None = None
-    # Whether ``shorter_span`` only comes from the dates on which the money was paid.
-    has_paydays: bool = False
     # False if the scheme, kind or number in a batch's slug was read from the sheet.
     has_given_slug: bool = True
     # The mapping to save for the sheet's headings, once the table is written.
     mapping: ColumnMapping | None = None
     assumed_direction: AssumedDirection | None = None
-    # The months in which a list was paid, if they are all outside a period that the clerk did not choose.
-    paid_outside: str = ""
 
     def with_finding(self, finding: CellFinding) -> ParsedTable:
         """Return the draft with one more finding."""
@@ -229,7 +236,7 @@ def drafts_of(
             names=origin.names,
             headings=plan.headings,
             split_from=origin.heading if origin.time.period is None else None,
-            stated_span=origin.time.span,
+            coverage=SheetCoverage(stated_span=origin.time.span),
             batches=origin.batches,
         )
     if not groups:

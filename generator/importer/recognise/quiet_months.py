@@ -83,9 +83,15 @@ class _LongTable:
     def is_beside(self, other: _LongTable) -> bool:
         """Return whether two tables of a village state the same time, or begin together in one workbook."""
         first = self.first
-        if not _is_same_ledger(first, other.first) or first.stated_span != other.first.stated_span:
+        if (
+            not _is_same_ledger(first, other.first)
+            or first.coverage.stated_span != other.first.coverage.stated_span
+        ):
             return False
-        return first.stated_span is not None or (self.file, first.period) == (other.file, other.first.period)
+        return first.coverage.stated_span is not None or (self.file, first.period) == (
+            other.file,
+            other.first.period,
+        )
 
 
 def with_quiet_months(

@@ -22,7 +22,7 @@ def stated_start(drafts: Sequence[ParsedTable], first_row: Record) -> Period | N
     clerk has dated keeps its date.
     """
     first = drafts[0]
-    if first.stated_span is None:
+    if first.coverage.stated_span is None:
         return None
     schema = first.item.schema
     label = ""
@@ -32,7 +32,7 @@ def stated_start(drafts: Sequence[ParsedTable], first_row: Record) -> Period | N
         label = first_row.cells.get(schema.name_of("lead") or "", "")
     elif first.opening is None:
         return None
-    start, _end = first.stated_span
+    start, _end = first.coverage.stated_span
     if _states_only_year(first):
         # A title often names only the year, although the sheet has one month or the last few.
         brought_from = period_kind_in(label) or ("year" if len(drafts) > 1 else "month")
@@ -47,9 +47,9 @@ def stated_end(drafts: Sequence[ParsedTable], closing: Decimal, as_of: date) -> 
     A sheet that is titled with a year, or with a time that is not over, shows only the balance so far.
     """
     last = drafts[-1]
-    if last.stated_span is None or _states_only_year(last):
+    if last.coverage.stated_span is None or _states_only_year(last):
         return None
-    _start, end = last.stated_span
+    _start, end = last.coverage.stated_span
     month = Period.holding(end, "month")
     own_sheets = {(record.file, record.sheet) for record in last.records}
     closings = [claim for claim in last.claims if claim.role is Role.CLOSING and claim.amount == closing]
@@ -62,14 +62,14 @@ def stated_end(drafts: Sequence[ParsedTable], closing: Decimal, as_of: date) -> 
 
 def lists_all_entries(drafts: Sequence[ParsedTable]) -> bool:
     """Return whether a sheet states its months, and has totals which show that no entry is missing."""
-    if drafts[0].stated_span is None or _states_only_year(drafts[0]):
+    if drafts[0].coverage.stated_span is None or _states_only_year(drafts[0]):
         return False
     return all(record.is_summed or record.is_opening for draft in drafts for record in draft.records)
 
 
 def _states_only_year(draft: ParsedTable) -> bool:
     year = Period.holding(draft.period.start, "year")
-    return draft.stated_span == (year.start, year.end)
+    return draft.coverage.stated_span == (year.start, year.end)
 
 
 def is_contradicted(series: Series, opening: Decimal, stored: Sequence[Resource]) -> bool:

@@ -310,7 +310,7 @@ def _period_kind(item: DisclosureItem, given: GivenIdentity, mentions: Sequence[
         is_of_one_month = len(times_of(mentions, "month").fitting) == 1
         if is_of_one_month and not times_of(mentions, kind).fitting:
             return "month"
-    if not item.also_covers or item.is_ledger or times_of(mentions, kind).fitting:
+    if not item.accepts.also_covers or item.is_ledger or times_of(mentions, kind).fitting:
         return kind
     # A table of sums has no dates by which it could be split into periods of the item's own kind.
     stated = (given.period, *times_of(mentions, None).fitting)

@@ -35,7 +35,7 @@ def trial_sheet(grid: Grid, sheet: SheetContext) -> TrialSheet | None:
     """Return the trial balance on a sheet, or None; raises UnidentifiedTableError."""
     versions = sheet.context.directory.items.get(LEDGER)
     # Other items, such as debts, may be taken from a trial balance if the clerk asks for them.
-    if not versions or sheet.asked.item not in ("", LEDGER, versions[-1].also_holds):
+    if not versions or sheet.asked.item not in ("", LEDGER, versions[-1].accepts.also_holds):
         return None
     trial = read_trial_balance(grid)
     if trial is None:

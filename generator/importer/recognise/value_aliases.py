@@ -22,13 +22,13 @@ def suggested_words(item: DisclosureItem) -> dict[str, str]:
     meaning depends on the side, such as 借款.
     """
     by_spelling: dict[str, set[str]] = {}
-    for kinds in item.suggested.values():
+    for kinds in item.category_rules.suggested.values():
         for kind, words in kinds.items():
             for word in decisive_words(kind, words):
                 by_spelling.setdefault(word, set()).add(kind)
     categories = dict.fromkeys((*PAY_WORDS, *WIDE_ACCOUNTS) if by_spelling else (), "")
     for word, candidates in by_spelling.items():
-        is_unambiguous = len(candidates) == 1 and candidates.isdisjoint(item.natures)
+        is_unambiguous = len(candidates) == 1 and candidates.isdisjoint(item.category_rules.natures)
         categories[word] = candidates.pop() if is_unambiguous else ""
     return categories
 

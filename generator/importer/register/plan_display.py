@@ -89,7 +89,8 @@ def _require_no_twin(table: ImportedTable, package: Package) -> None:
 def _require_same_list(table: ImportedTable, package: Package) -> None:
     draft, changes = table.draft, table.target.difference
     if any(
-        resource.stem == draft.stem and resource.is_forgotten for resource in package.of_item(draft.item.name)
+        resource.stem == draft.stem and resource.private_list.is_forgotten
+        for resource in package.of_item(draft.item.name)
     ):
         raise StatementError(
             _(

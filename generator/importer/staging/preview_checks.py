@@ -24,7 +24,7 @@ from generator.core.values.entry_mark import REMARKS, with_mark
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
-from generator.core.values.resource import Package, Publication, Resource, WordLine
+from generator.core.values.resource import BookFiling, Package, PrivateList, Publication, Resource, WordLine
 from generator.core.values.table import Table
 from generator.core.values.village import Township, Village
 from generator.importer.recognise.parsed_table import ParsedTable
@@ -285,8 +285,11 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
     )
     if not item.is_private or resource.is_held_back:
         return with_book_in_name(resource)
-    salt = (old.salt if old else "") or _NO_SALT
-    return replace(resource, commitment=new_commitment(resource, salt), salt=salt)
+    salt = (old.private_list.salt if old else "") or _NO_SALT
+    return replace(
+        resource,
+        private_list=resource.private_list._replace(commitment=new_commitment(resource, salt), salt=salt),
+    )
 
 
 def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:
@@ -300,13 +303,13 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
             with_mark(text, "") if row in marked else text for row, text in enumerate(columns[remarks])
         )
     table, findings = reader.read(columns, lines, target.display_path)
-    table = replace(table, unconfirmed_unit=_unconfirmed_unit(draft))
+    table = replace(table, money=table.money._replace(unconfirmed_unit=_unconfirmed_unit(draft)))
     table = replace(table, book_numbers=book_numbers(draft.records, draft.item.schema))
     # Judge the table as it will be read: what its file leaves to the defaults is unstated.
     if any(table.has_default(field.name) for field in table.schema.fields):
         table = replace(table, unstated=read_csv(target.content, target.display_path, reader)[0].unstated)
     return Resource(
-        book_label=old.book_label if old else (),
+        filing=BookFiling(book_label=old.filing.book_label if old else ()),
         village=draft.village,
         item=draft.item,
         period=draft.period,
@@ -316,8 +319,9 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
         table=table,
         findings=tuple(findings),
         committed=None if draft.item.is_private else target.content,
-        commitment=old.commitment if old else None,
-        salt=old.salt if old else "",
+        private_list=PrivateList(
+            commitment=old.private_list.commitment if old else None, salt=old.private_list.salt if old else ""
+        ),
     )
 
 

@@ -82,7 +82,7 @@ def caught_up_contents(
     behind = [amount for spot, amount in now.items() if _stated_amount(table, spot) not in (None, amount)]
     if not behind:
         return
-    is_opening_behind = table.table.states_opening or set(behind) <= set(known[0].values())
+    is_opening_behind = table.table.balances.states_opening or set(behind) <= set(known[0].values())
     if is_opening_behind and is_same_book:
         yield _follow(table, ({}, {}), known, follows_new=True)[1]
     if check := statement_by_rows(table.item):
@@ -121,7 +121,7 @@ class _DependencyWalker:
 
     def in_order(self) -> Iterator[tuple[Resource, Known]]:
         """Yield each readable table; the caller closes it before asking for the next."""
-        tables = [table for table in self._package.resources if not table.is_forgotten]
+        tables = [table for table in self._package.resources if not table.private_list.is_forgotten]
         tables.sort(key=lambda table: table.item.has_check(CrossTotal))
         for name, group in groupby(tables, key=lambda table: table.item.name):
             files = list(group)

@@ -34,13 +34,15 @@ def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str])
     A stored record does not say which part it covered, so equal rows may also be the next month's payments.
     """
     draft = table.draft
-    facts = {"stated": as_quoted(draft.shorter_span), "period": draft.period.title}
-    if draft.shorter_span and table.target.state == ImportState.SAME:
+    facts = {"stated": as_quoted(draft.coverage.shorter_span), "period": draft.period.title}
+    if draft.coverage.shorter_span and table.target.state == ImportState.SAME:
         repeated = Finding.of("sheet-span-repeated", Place(table.file), **facts)
         # Its title names the whole period, so this is most likely the same export again.
-        return replace(repeated, severity=Severity.WARNING) if draft.has_paydays else repeated
-    words = f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{normalise_label(draft.shorter_span)}"
-    if not draft.is_partial or answers.get((ONLY_ONCE[0], words)) == ONLY_ONCE[1]:
+        return replace(repeated, severity=Severity.WARNING) if draft.coverage.has_paydays else repeated
+    words = (
+        f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{normalise_label(draft.coverage.shorter_span)}"
+    )
+    if not draft.coverage.is_partial or answers.get((ONLY_ONCE[0], words)) == ONLY_ONCE[1]:
         return None
     more = (
         _("; it would replace the table that the period already has")

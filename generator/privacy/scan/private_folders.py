@@ -34,7 +34,7 @@ def require_private_root(config: CountyConfig) -> None:
     around = (folder for path in public for folder in (path, *path.parents) if folder.exists())
     is_apart = not any(map(private_repository.samefile, around))
     if is_apart or private_repository not in map(repository_root, public):
-        require_known_hosts(private_repository, settings.private_hosts)
+        require_known_hosts(private_repository, settings.lists.hosts)
     elif not settings.is_demo:
         _require_git_ignored(private_repository, private)
 

@@ -183,8 +183,8 @@ class _Build:
         self._config = config = self._loaded.config
         # A purge of the private repository can be detected only now, because its folder is named in the
         # settings, which were just loaded.
-        if predates_erasure(root, paths, config.settings.lists_folder):
-            raise PurgedListsError(config.settings.lists_folder)
+        if predates_erasure(root, paths, config.settings.lists.folder):
+            raise PurgedListsError(config.settings.lists.folder)
         self._roots = open_roots(config.settings, before, stack)
         self._layout = layout_digest(self._loaded, before)
         self._county = cached_villages(self._loaded, cache, self._layout)
@@ -371,7 +371,7 @@ def _checked_config(
     _warn_of_old_engine(root, loaded.engine, notify)
     for warning in loaded.warnings:
         notify(warning)
-    if loaded.config.settings.lacks_lists:
+    if loaded.config.settings.lists.is_missing:
         notify(_("The private repository is not available, so lists of people are neither checked nor shown"))
     require_git(root, loaded.config.settings.content)
     require_private_root(loaded.config)

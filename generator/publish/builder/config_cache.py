@@ -96,7 +96,7 @@ def cached_config(
             loaded = read_config(root, program)
         # Do not cache the result if the private content folder is missing (it may be back next time), or if a
         # file changed while it was being read.
-        if key and not loaded.config.settings.lacks_lists and key == _config_key(root, before, program):
+        if key and not loaded.config.settings.lists.is_missing and key == _config_key(root, before, program):
             _store(cache, _CONFIG, key, loaded)
     return loaded
 

@@ -28,7 +28,7 @@ def outdated_folders(paths: BuildPaths, change: SiteChange) -> list[str] | None:
     """
     with suppress(DamagedCacheError):
         if paths.cache.is_file():
-            if predates_erasure(change.config.root, paths, change.config.settings.lists_folder):
+            if predates_erasure(change.config.root, paths, change.config.settings.lists.folder):
                 return [village.folder for village in change.county.villages]
             return _outdated(paths, change)
     return None

@@ -138,7 +138,7 @@ def _restore_private_files(checkout: Path, temp_folder: Path, site: Path, curren
         note.parent.mkdir(exist_ok=True)
         note.touch()
     if private is not None and private.resolve().is_relative_to(temp_folder) and not private.exists():
-        if not is_unreached and current.private_content is not None and not current.lacks_lists:
+        if not is_unreached and current.private_content is not None and not current.lists.is_missing:
             _borrow_private_history(current, private.resolve(), temp_folder)
             ignored = shutil.ignore_patterns(".git")
             shutil.copytree(current.private_content, private, ignore=ignored, dirs_exist_ok=True)

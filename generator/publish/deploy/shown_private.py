@@ -67,7 +67,7 @@ def lacks_what_is_due(root: Path, lists: Path, today: date) -> bool:
 
 
 def _items_with_names(config: CountyConfig) -> set[str]:
-    return {item.name for item in config.catalogue.latest() if item.names_during != "totals"}
+    return {item.name for item in config.catalogue.latest() if item.name_display.during != "totals"}
 
 
 def _lacks_receipts(config: CountyConfig, shown: Mapping[str, Mapping[str, str]]) -> bool:

@@ -187,7 +187,9 @@ def _inspect_village(
     unseen = [
         village.name + " " + obligation.resource.title
         for obligation in village_data.checked_village.obligations
-        if obligation.resource is not None and obligation.resource.is_forgotten and is_on_display(obligation)
+        if obligation.resource is not None
+        and obligation.resource.private_list.is_forgotten
+        and is_on_display(obligation)
     ]
     pages = village_site(village_data, Renderer(config.root / "site_config" / "theme")).pages
     return [page.path for page in pages if patterns.are_shown_in(_text_of(page.content))], errors, unseen

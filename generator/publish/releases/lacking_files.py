@@ -66,7 +66,7 @@ def lacking_files(config: CountyConfig, today: date) -> LackingFiles:
             obligation.resource.path
             for obligation in checked.obligations
             if obligation.resource
-            and obligation.resource.is_forgotten
+            and obligation.resource.private_list.is_forgotten
             and obligation.display
             and obligation.display.is_running
         )

@@ -289,7 +289,7 @@ def _usage_of(
 
 def missing_signer(config: CountyConfig, options: PublishOptions) -> ReleaseProblems:
     """Return a finding where the county requires a signed log and no signer is given."""
-    is_missing = config.settings.requires_signatures and options.signer is None
+    is_missing = config.settings.signing.requires_signatures and options.signer is None
     return ReleaseProblems((Finding.of("log-unsigned", Place(LOG)),) if is_missing else ())
 
 
@@ -311,7 +311,7 @@ def _needs_line(config: CountyConfig, log: LogFile, entry: LogEntry) -> bool:
     That is so for the first entry, if a data file changed, or if the last entry lacks a required signature.
     """
     newest = log.digest_of(len(log.entries)).encode()
-    is_unsigned = config.settings.requires_signatures and newest not in log.signatures
+    is_unsigned = config.settings.signing.requires_signatures and newest not in log.signatures
     return not log.entries or bool(entry.changes) or is_unsigned
 
 
@@ -455,7 +455,7 @@ def with_erasures(
 ) -> LogFile:
     """Return ``log`` with entries for new erasures; raises SetupError if the local lists predate a purge."""
     _require_purged_lists(config, log)
-    private = config.settings.lists_folder
+    private = config.settings.lists.folder
     commit = manifest_in(served).facts.get("commit", "")
     return log.with_lines(
         purge_lines(
@@ -471,7 +471,7 @@ def with_erasures(
 
 
 def _require_purged_lists(config: CountyConfig, log: LogFile) -> None:
-    private = config.settings.lists_folder
+    private = config.settings.lists.folder
     if private is None or not log.last_purge:
         return
     top_folder = purged_lists(config.root, private)

@@ -110,7 +110,7 @@ def keep_rollback(
     with file_lock(target / LOCK, options.waiting):
         log = open_log(config.root, served)
         number = log_line_number(served)
-        erased = {note.digest for note in county_erasures(config.root, config.settings.lists_folder)}
+        erased = {note.digest for note in county_erasures(config.root, config.settings.lists.folder)}
         is_purged = not erased <= {entry.record for entry in log.entries}
         if log.entries[number - 1].kind != LogKind.ROLLBACK or is_purged:
             return None

@@ -108,7 +108,7 @@ class CarryAlong:
     def _why_unreachable(self) -> str:
         """Return why lists cannot go to the repository beside the records, or ""."""
         host = host_of(self._address)
-        if self._address and host and not is_allowed_host(host, self._settings.private_hosts):
+        if self._address and host and not is_allowed_host(host, self._settings.lists.hosts):
             text = _("to send them through {host}, write private_hosts: [{host}] in site_config/county.yaml")
             return text.format(host=host)
         if host is None or self._pass_through_repository().receipts() is None:
@@ -159,7 +159,7 @@ class CarryAlong:
         if carrier is None:
             return
         repo_root = carrier.repo_root
-        require_known_hosts(repo_root, self._settings.private_hosts)
+        require_known_hosts(repo_root, self._settings.lists.hosts)
         branch = git_output(repo_root, "symbolic-ref", "HEAD")
         upstream = upstream_branch(repo_root, branch) if branch else ""
         if upstream != MAIN:
@@ -243,7 +243,11 @@ class CarryAlong:
                     if not is_publisher:
                         raise
             elif not is_publisher:
-                if self._settings.lacks_lists and not lists_carrier and not any(map(store.holds, referenced)):
+                if (
+                    self._settings.lists.is_missing
+                    and not lists_carrier
+                    and not any(map(store.holds, referenced))
+                ):
                     return  # a clone of the public records alone has nothing to send
                 self.notes.append(
                     _(

@@ -163,10 +163,10 @@ def verify_lists(package_reader: PackageReader, village: Village) -> list[Findin
     versions = ListVersions(package_reader.config, package_reader)
     results: list[Finding | None] = []
     for resource in package_reader.read_lists(village):
-        commitment = resource.commitment
-        if resource.is_forgotten or commitment is None or not resource.salt:
+        commitment = resource.private_list.commitment
+        if resource.private_list.is_forgotten or commitment is None or not resource.private_list.salt:
             continue
-        if commitment.binds(resource.table, resource.salt):
+        if commitment.binds(resource.table, resource.private_list.salt):
             results.append(None)
             continue
         is_committed = versions.is_committed(resource)

@@ -244,7 +244,7 @@ def _check_signatures(
                 file=ALLOWED
             )
         )
-    if (root / "site_config" / "county.yaml").is_file() and load_settings(root).requires_signatures:
+    if (root / "site_config" / "county.yaml").is_file() and load_settings(root).signing.requires_signatures:
         yield from unsigned_newest(entries, content, LOG)
 
 
@@ -304,9 +304,9 @@ def _rollback_notes(read: Callable[[str], bytes | None], entries: list[LogEntry]
 def _check_lists(root: Path, options: VerifyOptions, notes: list[str], skipped: list[str]) -> ListReport:
     """Compare the lists in the private content folder with their list commitments."""
     settings = load_settings(root)
-    if settings.lacks_lists:
+    if settings.lists.is_missing:
         skipped.append(_("The private repository is not available, so lists of people were not checked"))
-    if settings.lacks_lists or settings.private_content is None:
+    if settings.lists.is_missing or settings.private_content is None:
         return ListReport(0, 0, ())
     report = verify_private_lists(options.read_config(root), verify_cache_of(root, "", options.reads_all))
     if report.count:

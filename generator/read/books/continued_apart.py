@@ -26,11 +26,11 @@ def with_later_files_apart(ledgers: Sequence[Resource]) -> list[Resource]:
             ends = ends_by_slug.setdefault(slug, {})
             file = read_books(ledger)
             is_next = slug in last_periods and last_periods[slug] == previous
-            is_apart = ledger.is_kept_apart or _continues(file, ends, is_next=is_next)
+            is_apart = ledger.filing.is_kept_apart or _continues(file, ends, is_next=is_next)
             if is_apart:
                 follow_books([file], ends)
                 last_periods[slug] = period
-            marked.append(replace(ledger, is_kept_apart=is_apart))
+            marked.append(replace(ledger, filing=ledger.filing._replace(is_kept_apart=is_apart)))
         previous = period
     return marked
 

@@ -82,7 +82,7 @@ class TitleCheck:
         return [path.parent.name for path in self._config.settings.content.glob("*/*/village.yaml")]
 
     def _is_published(self, resource: Resource) -> bool:
-        if resource.commitment is None:
+        if resource.private_list.commitment is None:
             return resource in self._shown or self._shown.was_logged_without_state(resource)
         return resource.matches_commitment
 

@@ -22,7 +22,9 @@ def with_split_books(ledgers: Sequence[Resource]) -> Iterator[Resource]:
     """Yield one item's ``ledgers``, oldest first, with their fields ``split`` and ``taken_over``."""
     ends: dict[_Series, BookEnd] = {}
     for _period, group in groupby(ledgers, key=lambda ledger: ledger.period):
-        ordered = [replace(ledger, split=None, taken_over={}) for ledger in group]
+        ordered = [
+            replace(ledger, filing=ledger.filing._replace(split=None, taken_over={})) for ledger in group
+        ]
         files = [read_books(ledger) for ledger in ordered if can_be_part(ledger)]
         files = _with_common_names(files, ends)
         apart = [read_books(ledger) for ledger in ordered if ledger.table.lines and not can_be_part(ledger)]
@@ -30,7 +32,9 @@ def with_split_books(ledgers: Sequence[Resource]) -> Iterator[Resource]:
         followed = {}
         for parts in _files_by_book(files, apart):
             for file in _with_split(in_book_order(parts, ends), apart):
-                ledger = replace(file.ledger, taken_over=_former_sets(file, ends))
+                ledger = replace(
+                    file.ledger, filing=file.ledger.filing._replace(taken_over=_former_sets(file, ends))
+                )
                 follow_books([file._replace(ledger=ledger)], ends)
                 followed[ledger.path] = ledger
         yield from (followed.get(ledger.path, ledger) for ledger in ordered)
@@ -38,13 +42,13 @@ def with_split_books(ledgers: Sequence[Resource]) -> Iterator[Resource]:
 
 def can_be_part(ledger: Resource) -> bool:
     """Return whether a ledger's rows belong with those of the other files that have the same book."""
-    return bool(ledger.table.lines) and not ledger.is_uncounted and not ledger.is_kept_apart
+    return bool(ledger.table.lines) and not ledger.is_uncounted and not ledger.filing.is_kept_apart
 
 
 def _forget_books_apart(files: Sequence[BookFile], ends: dict[_Series, BookEnd]) -> None:
     """Remove from ``ends`` the books that are kept apart from now on, so that no file takes them over."""
     for ledger, books in files:
-        if not (ledger.is_kept_apart and ledger.book_set):
+        if not (ledger.filing.is_kept_apart and ledger.book_set):
             continue
         for series in books.keys() & ends.keys():
             if ends[series].file.ledger.book_set == ledger.book_set:
@@ -118,7 +122,9 @@ def _with_split(parts: list[BookFile], apart: Sequence[BookFile]) -> list[BookFi
     if any(not file.ledger.book_set and _shared_books(file, part) for file in apart for part in parts):
         book_set = max(part.ledger.book_set for part in parts)
     return [
-        part._replace(ledger=replace(part.ledger, split=SplitPart(book_set, number)))
+        part._replace(
+            ledger=replace(part.ledger, filing=part.ledger.filing._replace(split=SplitPart(book_set, number)))
+        )
         for number, part in enumerate(parts, 1)
     ]
 

@@ -40,14 +40,19 @@ def with_books(resources: Sequence[Resource]) -> list[Resource]:
 
 def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     """Return one item's ledgers with the books that continue in a file with another slug."""
-    has_slugs = any(ledger.split or ledger.book_set for ledger in ledgers)
+    has_slugs = any(ledger.filing.split or ledger.book_set for ledger in ledgers)
     if not has_slugs or not all(ledger.item.schema.book_fields for ledger in ledgers):
         # The file from which a ledger took over a book may since have been replaced by another version.
-        return [replace(ledger, taken_over={}) if ledger.taken_over else ledger for ledger in ledgers]
+        return [
+            replace(ledger, filing=ledger.filing._replace(taken_over={}))
+            if ledger.filing.taken_over
+            else ledger
+            for ledger in ledgers
+        ]
     # Imported late, because most villages have no ledger with a slug of its own.
     from generator.read.books.split_books import with_split_books
 
-    if any(ledger.is_kept_apart for ledger in ledgers):
+    if any(ledger.filing.is_kept_apart for ledger in ledgers):
         from generator.read.books.continued_apart import with_later_files_apart
 
         ledgers = with_later_files_apart(ledgers)
@@ -61,7 +66,7 @@ def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Itera
     is_by_book = False
     for _period, group in groupby(ledgers, key=lambda resource: resource.period):
         files = _with_earlier_owners(list(group), earlier)
-        is_by_book = is_by_book or any(resource.book_label for resource in files)
+        is_by_book = is_by_book or any(resource.filing.book_label for resource in files)
         before = _Before(last, files, book_columns) if is_by_book else None
         for index, file in enumerate(files):
             ledger = file
@@ -106,18 +111,18 @@ class _Before:
         for book in self._books:
             for name in book:
                 self._by_name.setdefault(name, []).append(book)
-        self._taken = {book for file in files if file.book_label for book in self.choices_for(file)}
+        self._taken = {book for file in files if file.filing.book_label for book in self.choices_for(file)}
 
     def choices_for(self, file: Resource) -> Collection[_Series]:
         """Return the books that ``file`` may continue."""
         stated = [name for name in self._book_columns if name not in _omitted_columns(file.table)]
-        if file.book_label and stated:
+        if file.filing.book_label and stated:
             names = dict.fromkeys(file.table.column(stated[0]))
             books = [book for name in names for book in self._by_name.get(name, ())]
         elif file.slug and file.slug in self._last:
             return _books(self._last[file.slug].table, self._book_columns)
         else:
-            books = [book for book in self._books if not file.book_label and book not in self._taken]
+            books = [book for book in self._books if not file.filing.book_label and book not in self._taken]
         if file.table.schema.name_of("entity") in stated:
             return books
         # A file that names no owner is not a group's.
@@ -148,7 +153,7 @@ def _with_earlier_owners(files: list[Resource], earlier: Collection[_Series]) ->
 
 def _is_posted_by_committee(ledger: Resource, owner: str | None) -> bool:
     """Return whether the committee in a file's name may only be who posts the ledger of ``owner``."""
-    is_named = OwnerKind.COMMITTEE in map(owner_kind, ledger.book_label)
+    is_named = OwnerKind.COMMITTEE in map(owner_kind, ledger.filing.book_label)
     return is_named and owner is not None and owner_kind(owner) is not OwnerKind.GROUP
 
 
@@ -174,7 +179,9 @@ def _with_shared_books(ledger: Resource, earlier: Collection[_Series]) -> Resour
     from generator.read.grids.rows.shared_books import book_rows, shared_books
 
     # A further file of a period is a book of its own.
-    shared = shared_books(book_rows(table), fields, () if ledger.book_label and ledger.slug else earlier)
+    shared = shared_books(
+        book_rows(table), fields, () if ledger.filing.book_label and ledger.slug else earlier
+    )
     if not shared:
         return ledger
     books = [shared.get(series, series) for series in table.keys(book_columns)]

@@ -281,8 +281,9 @@ def _read_tables(
         table,
         titles=titles,
         layouts=document.layouts,
-        has_unnumbered_prose=document.has_unnumbered_prose,
-        newly_read=document.newly_read,
+        former=table.former._replace(
+            has_unnumbered_prose=document.has_unnumbered_prose, newly_read=document.newly_read
+        ),
     )
     # ``written=None`` allows the original file to be offered for download. That is allowed only for a YAML
     # file without extra keys.

@@ -229,7 +229,7 @@ class TableEditor:
         wanted = number_in(self._placed[index][0].cell(self._new.column))
         stated = number_in(actual.cell(self._new.column))
         is_last = index in self._new.last_rows
-        is_closing_lost = is_last and stated is None and not result.table.states_closing
+        is_closing_lost = is_last and stated is None and not result.table.balances.states_closing
         if wanted is not None:
             return balance == wanted and not is_closing_lost
         if is_closing_lost and self._new.books[index] in self._closed_books:

@@ -479,7 +479,7 @@ def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfi
     versions = config.catalogue.versions
     for item_versions in versions.values():
         host = item_versions[-1]
-        if host.also_holds != item:
+        if host.accepts.also_holds != item:
             continue
         path = stored_file(village_folder / host.name, stem)
         if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):

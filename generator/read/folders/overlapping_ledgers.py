@@ -15,7 +15,7 @@ def overlap_finding(ledger: Resource, others: Iterable[Resource]) -> Finding | N
 
     Returns None otherwise, and always for an item that is not a ledger or allows only one length of period.
     """
-    if not (ledger.item.also_covers and ledger.item.is_ledger):
+    if not (ledger.item.accepts.also_covers and ledger.item.is_ledger):
         return None
     for other in others:
         is_other = other.item.name == ledger.item.name and other.period != ledger.period
@@ -50,7 +50,7 @@ def without_overlaps(
 
     Among files of equal ``precedence``, the one with the shorter period is kept.
     """
-    longer = [resource for resource in resources if resource.period.kind in resource.item.also_covers]
+    longer = [resource for resource in resources if resource.period.kind in resource.item.accepts.also_covers]
     if not any(overlap_finding(resource, resources) for resource in longer):
         return list(resources), []
     kept: list[Resource] = []

@@ -15,7 +15,7 @@ from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.size_limits import LIMITS, PUBLISHED_LIMITS, ReadLimits
-from generator.core.values.table import Table, WrittenAccount
+from generator.core.values.table import MoneyUnits, StatedBalances, Table, WrittenAccount
 from generator.core.values.village import Village
 from generator.read.folders.source_file import SIZE_LIMIT
 from generator.read.formats.cells.text_file import null_line
@@ -188,14 +188,15 @@ def _validated(
         lookalikes=saved.lookalikes,
         inferred=saved.inferred,
         titles=saved.titles,
-        unconfirmed_unit=saved.unconfirmed_unit,
-        undated_openings=saved.undated_openings,
-        has_scale_word=saved.has_scale_word,
-        other_currency=saved.other_currency,
+        money=MoneyUnits(unconfirmed_unit=saved.unconfirmed_unit, other_currency=saved.other_currency),
+        balances=StatedBalances(
+            undated_openings=saved.undated_openings,
+            states_opening=saved.states_opening,
+            states_closing=saved.states_closing,
+        ),
+        former=table.former._replace(has_scale_word=saved.has_scale_word),
         summed_rows=saved.summed_rows,
         book_numbers=saved.book_numbers,
-        states_opening=saved.states_opening,
-        states_closing=saved.states_closing,
     )
     return table, findings
 

@@ -112,7 +112,11 @@ def _states_a_balance(table: Table) -> bool:
     balances, categories = (
         table.texts.get(schema.name_of(role) or "", ()) for role in ("balance", "category")
     )
-    return table.states_opening or any(balances) or any(word in schema.rows.openings for word in categories)
+    return (
+        table.balances.states_opening
+        or any(balances)
+        or any(word in schema.rows.openings for word in categories)
+    )
 
 
 def proposals_for(

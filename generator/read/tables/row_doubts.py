@@ -40,19 +40,19 @@ def has_no_reliable_sum(resource: Resource) -> bool:
     """Return whether a row may be the sum of others, or a list is not of the village's payments in yuan."""
     if resource.is_unsummed:
         return True
-    if resource.commitment is not None and resource.commitment.warnings:
+    if resource.private_list.commitment is not None and resource.private_list.commitment.warnings:
         return any(code in _WITHOUT_SUM for code in list_warnings(resource))
     return any(finding.code in _DOUBTFUL_TOTALS for finding in resource.findings)
 
 
 def list_warnings(resource: Resource) -> tuple[str, ...]:
     """Return the codes of the public doubts about a list's totals, which do not depend on having its rows."""
-    if resource.commitment is None:
+    if resource.private_list.commitment is None:
         # Without a commitment, the totals too are known only from the rows.
         return doubts_among(resource.findings)
-    if resource.is_forgotten:
-        return resource.commitment.warnings
-    return with_title_doubt(resource.commitment.warnings, resource)
+    if resource.private_list.is_forgotten:
+        return resource.private_list.commitment.warnings
+    return with_title_doubt(resource.private_list.commitment.warnings, resource)
 
 
 def with_title_doubt(codes: Sequence[str], resource: Resource) -> tuple[str, ...]:

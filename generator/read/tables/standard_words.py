@@ -86,7 +86,7 @@ def word_without_chart(
     item: DisclosureItem, field: Field, word: str, side: str, lines: Sequence[WordLine]
 ) -> str:
     """Return what ``standard_word`` finds before it looks in the statutory chart."""
-    keywords = item.suggested.get(side, {}) if field.role == "category" else {}
+    keywords = item.category_rules.suggested.get(side, {}) if field.role == "category" else {}
     standards = field.constraints.get("enum", ())
     if word in (*standards, field.default):
         # A standard word can mean another category on the opposite side: 分红 (dividends) is an expense, but
@@ -104,7 +104,12 @@ def word_without_chart(
         return standard_word(item, field, named, side, ())
     spelt = [standard for standard in standards if word in SPELLINGS.get(standard, ())]
     spelt.append(named)
-    unfit = {kind for kinds in item.suggested.values() for kind in kinds if keywords and kind not in keywords}
+    unfit = {
+        kind
+        for kinds in item.category_rules.suggested.values()
+        for kind in kinds
+        if keywords and kind not in keywords
+    }
     unfit.update(item.schema.rows.openings)
     return next((word for word in (*stated, *spelt) if word in standards and word not in unfit), word)
 

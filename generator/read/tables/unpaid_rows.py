@@ -112,7 +112,7 @@ def _is_open(columns: Columns, schema: TableSchema, row: int, text: str) -> bool
 
 def _is_proved(table: Table, row: int) -> bool:
     """Return whether a total or a balance that the file states includes a row."""
-    if row in table.summed_rows or table.states_closing:
+    if row in table.summed_rows or table.balances.states_closing:
         return True
     balances = table.texts.get(table.schema.name_of("balance") or "", ())
     accounts = [table.column(name) for name in table.schema.rows.accounts or ()]

@@ -68,6 +68,24 @@ class AnswerLine(NamedTuple):
     url: str = ""
 
 
+class SentenceVariants(NamedTuple):
+    """The sentence of an answer with a part left out."""
+
+    # The sentence without the ``span`` that opens it; "" if it does not open with the span.
+    undated: str = ""
+    # The fact without the names that its sentence has; "" if the sentence names nobody.
+    nameless: str = ""
+
+
+class SearchTerms(NamedTuple):
+    """The words besides ``Answer.asked`` that lead to an answer in search."""
+
+    # Further ways of asking in English. Search uses one only for a question that has all of its words.
+    english: tuple[str, ...] = ()
+    # The people in office whom the answer names, and whose names lead to it in search.
+    holders: tuple[str, ...] = ()
+
+
 class Answer(NamedTuple):
     """What the records say to one question, in the language of the page.
 
@@ -115,19 +133,13 @@ class Answer(NamedTuple):
     compared: str = ""
     # The sentence has only the title and date of its record, which the head of that record's page shows.
     repeats_head: bool = False
-    # The sentence without the ``span`` that opens it; "" if it does not open with the span.
-    undated: str = ""
+    variants: SentenceVariants = SentenceVariants()
     # The short form for a home page: the fact in a few words, and a second line that dates it.
     headline: str = ""
     dateline: str = ""
-    # The fact without the names that its sentence has; "" if the sentence names nobody.
-    nameless: str = ""
     # The owners whose money a balance is, if it is not the village's. The ``span`` names them too.
     only_owners: tuple[str, ...] = ()
-    # Further ways of asking in English. Search uses one only for a question that has all of its words.
-    english: tuple[str, ...] = ()
-    # The people in office whom the answer names, and whose names lead to it in search.
-    holders: tuple[str, ...] = ()
+    search: SearchTerms = SearchTerms()
 
     def noting(self, remarks: Iterable[str]) -> Answer:
         """Return the answer with the doubts and omissions among ``remarks``, and a note unless it has one."""
@@ -150,7 +162,7 @@ class Answer(NamedTuple):
     @property
     def without_names(self) -> str:
         """Return ``in_short`` for feeds, which outlast a record. It has the same remarks, and no names."""
-        return reduce(join_sentences, self.remarks, self.nameless or self.with_details)
+        return reduce(join_sentences, self.remarks, self.variants.nameless or self.with_details)
 
     @property
     def in_short(self) -> str:

@@ -80,4 +80,4 @@ def counted_summaries(village_data: VillageData, tables: Iterable[Resource]) -> 
 def _categories_set_apart(village_data: VillageData) -> set[str]:
     # In a county's old schemas a statement has no ledger, so its summary has not set these categories apart.
     items = village_data.config.catalogue.latest()
-    return {name for item in items if item.natures for name in set_apart(item)}
+    return {name for item in items if item.category_rules.natures for name in set_apart(item)}

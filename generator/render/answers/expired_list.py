@@ -71,7 +71,9 @@ def until_notice(village_data: VillageData, resource: Resource, *, is_dated: boo
     item = resource.item
     obligation = village_data.obligations.get(resource.path)
     is_time_limited = (
-        item.is_private and resource.path in village_data.tables and item.names_during != item.names_after
+        item.is_private
+        and resource.path in village_data.tables
+        and item.name_display.during != item.name_display.after
     )
     if (
         not is_time_limited

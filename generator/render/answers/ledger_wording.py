@@ -12,7 +12,7 @@ from generator.core.values.book_names import book_name
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.units import money_factor
-from generator.render.answers.answer import Answer, AnswerLine
+from generator.render.answers.answer import Answer, AnswerLine, SentenceVariants
 from generator.render.answers.declared.declared_answers import shares_of
 from generator.render.answers.ledger_payments import Payment, decision_on, payments_of, standing
 from generator.render.answers.passing_money import moved_remarks, passing_remarks, passing_sums
@@ -165,7 +165,7 @@ class LedgerWording:
             value,
             YUAN if value is not None else "",
             is_outgoing="balance" not in rule and "income" not in rule,
-            undated=text,
+            variants=SentenceVariants(undated=text),
         ).noting((*base.remarks, *passing_remarks(passing)))
 
     def of_entity(self, entity: str) -> LedgerWording:

@@ -282,7 +282,7 @@ def events_of(village_data: VillageData, resource: Resource) -> Sequence[Resourc
         return ()
     # Sums of a period are no events: a year's may contain a quarter's.
     if any(
-        version[-1].also_holds == resource.item.name
+        version[-1].accepts.also_holds == resource.item.name
         for version in village_data.config.catalogue.versions.values()
     ):
         return ()

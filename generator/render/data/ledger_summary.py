@@ -192,7 +192,7 @@ def _is_closing_written(resource: Resource) -> bool | None:
     has_entries = any(amounts_of(table, "income")) or any(amounts_of(table, "expense"))
     if resource.item.is_ledger and not has_entries:
         return None
-    return bool(table.lines) and table.states_closing is not False
+    return bool(table.lines) and table.balances.states_closing is not False
 
 
 def _are_closings_written(files: Sequence[LedgerSummary]) -> bool | None:
@@ -213,7 +213,7 @@ def _labelled_sums(
 
 
 def _is_opening_assumed(resource: Resource, others: Sequence[Resource], *, has_unclassified: bool) -> bool:
-    if not resource.item.is_ledger or resource.table.states_opening or resource.continues:
+    if not resource.item.is_ledger or resource.table.balances.states_opening or resource.chain.continues:
         return False
     flows = known_flows(resource)
     if all(flow.opening or flow.is_declared for flow in flows):
@@ -395,7 +395,7 @@ def _handed_on(files: Sequence[LedgerSummary]) -> Iterator[EntityTotals]:
     Such a balance is in both parts' totals, but is neither the period's opening nor its closing.
     """
     for account in joined_parts(
-        balance for file in files if file.resource.split for balance in file.file.accounts
+        balance for file in files if file.resource.filing.split for balance in file.file.accounts
     ):
         for part in account.earlier_parts:
             twice = known_sum([part.closing], -1)

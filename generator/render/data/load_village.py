@@ -74,7 +74,8 @@ def load_village(
     fingerprint = describe(loaded) if describe is not None else None
     if fingerprint is not None and config.are_lists_unreached:
         lacks_masks = any(
-            resource.is_forgotten and resource.item.names_after == "mask" for resource in package.resources
+            resource.private_list.is_forgotten and resource.item.name_display.after == "mask"
+            for resource in package.resources
         )
         fingerprint = marked_if_lacking(fingerprint, timeline.logged, lacks_masks=lacks_masks)
     combined = with_shown(corrections, timeline.logged, checked_village, config, fingerprint)

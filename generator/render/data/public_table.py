@@ -31,8 +31,8 @@ def public_table(resource: Resource, obligation: Obligation | None) -> Table | N
     item, table = resource.item, resource.table
     if not item.is_private:
         return table
-    name_mode = item.names_during if is_on_display(obligation) else item.names_after
-    if resource.is_forgotten or name_mode == "totals" or resource.shows_only_totals:
+    name_mode = item.name_display.during if is_on_display(obligation) else item.name_display.after
+    if resource.private_list.is_forgotten or name_mode == "totals" or resource.shows_only_totals:
         return None
     return in_stated_currency(table if name_mode == "full" else masked(table))
 
@@ -53,8 +53,8 @@ class Totals(NamedTuple):
 @per_village
 def totals_of_closed(resource: Resource) -> Totals:
     """Return the totals of a list; those of a deleted list come from its list commitment."""
-    if resource.is_forgotten and resource.commitment is not None:
-        commitment = resource.commitment
+    if resource.private_list.is_forgotten and resource.private_list.commitment is not None:
+        commitment = resource.private_list.commitment
         return Totals(commitment.rows, commitment.totals, commitment.standard, commitment.groups)
     table = resource.table
     return Totals(len(table), totals_of(table), standard_of(table), group_totals_of(table))

@@ -124,7 +124,7 @@ def download_link(
     village_data: VillageData, resource: Resource, published: ResourceFiles, *, is_rows: bool
 ) -> tuple[str, str] | None:
     """Return the link text and the path of the page's source file."""
-    if resource.path in village_data.closed and resource.commitment is not None:
+    if resource.path in village_data.closed and resource.private_list.commitment is not None:
         return _("Download the totals and the digest (no names)"), published.download
     if not published.download:
         return None
@@ -157,9 +157,9 @@ def _publish_list(
     files = [_csv_file(f"{folder}{name}", content, download_set)]
     described = _resource_properties(name, files[0], resource.title)
     entry = PackageEntry(described, totals_schema(names), "schema-list-totals")
-    if closed_totals is not None and resource.commitment is not None:
+    if closed_totals is not None and resource.private_list.commitment is not None:
         # The publication log has the hash of the commitment, so all sets share the same file.
-        commitment = commitment_bytes(resource.commitment)
+        commitment = commitment_bytes(resource.private_list.commitment)
         files.append(file_with_digest(f"{folder}{name}{COMMITMENT_SUFFIX}", commitment))
     return ResourceFiles(
         tuple(files), (entry,), files[-1].path, files[-1].sha256, is_english=names.is_english

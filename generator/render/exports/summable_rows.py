@@ -21,7 +21,7 @@ def summable_rows(resource: Resource, language: str = "") -> Iterator[tuple[str,
     item = resource.item
     names = names_in(language)
     place = (resource.village.slug, resource.period.text, resource.slug)
-    if item.name == LISTS and resource.commitment:
+    if item.name == LISTS and resource.private_list.commitment:
         batch = list_batch(resource)
         amount = batch.amount
         if amount and batch.is_recovery:

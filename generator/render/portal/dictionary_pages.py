@@ -188,8 +188,8 @@ def privacy_lines(item: DisclosureItem) -> Iterator[tuple[str, str]]:
         yield (
             _("How names are shown"),
             _("{during}; {after}").format(
-                during=translate_message(_DURING[item.names_during]),
-                after=translate_message(_AFTER[item.names_after]),
+                during=translate_message(_DURING[item.name_display.during]),
+                after=translate_message(_AFTER[item.name_display.after]),
             ),
         )
     styles = [

@@ -42,8 +42,8 @@ def main_figures(village: VillageData, resource: Resource) -> str:
     details = lead.details if len(lead.details) <= _MOST_DETAILS else ()
     sentence = lead.brief or lead.sentence
     # The title that precedes a reading already names the record's period.
-    if sentence == lead.sentence and lead.undated and lead.span == resource.period.title:
-        sentence = lead.undated
+    if sentence == lead.sentence and lead.variants.undated and lead.span == resource.period.title:
+        sentence = lead.variants.undated
     return join_sentences(sentence, *details, _households_in_totals(resource))
 
 
@@ -81,7 +81,7 @@ def _has_one_row_per_household(resource: Resource) -> bool:
     """Return whether a list names each head of household once. Some subsidies are paid per person."""
     table = resource.table
     group, person, measure = map(table.schema.name_of, ("group", "person", "measure"))
-    if resource.is_forgotten or person is None or measure is None:
+    if resource.private_list.is_forgotten or person is None or measure is None:
         return False
     heads = set(table.keys((group, person) if group else (person,)))
     return len(heads) == len(table) and set(table.column(measure)) <= {"亩", "户", None}

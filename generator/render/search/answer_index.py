@@ -236,8 +236,8 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
     longest = max(values) if len(values) > 1 and min(values) >= 0 else None
     entry: dict[str, object] = {
         "asked": answer.asked,
-        "english": is_english_page() and answer.english,
-        "holders": answer.holders,
+        "english": is_english_page() and answer.search.english,
+        "holders": answer.search.holders,
         "start": answer.start.isoformat(),
         "end": answer.end.isoformat(),
         "flow": is_flow,

@@ -27,7 +27,9 @@ def with_largest_categories(answers: Sequence[Answer]) -> Iterator[Answer]:
         category = _largest_category(year)
         ways = tuple(f"{answer.end.year}年{way}" for way in _ASKED)
         if rule == "year_largest" and category is None:
-            yield answer._replace(asked=(*answer.asked, *ways), english=_IN_ENGLISH)
+            yield answer._replace(
+                asked=(*answer.asked, *ways), search=answer.search._replace(english=_IN_ENGLISH)
+            )
             continue
         yield answer
         if rule == "spending" and category is not None:
@@ -52,7 +54,7 @@ def _answer(spending: Answer, category: Answer, ways: Sequence[str]) -> Answer:
     return spending._replace(
         name=spending.name.replace("spending", "spending/largest"),
         asked=(question, *ways),
-        english=(*_IN_ENGLISH, _OF_CATEGORY),
+        search=spending.search._replace(english=(*_IN_ENGLISH, _OF_CATEGORY)),
         sentence=dated(sentence, spending.span),
         heading="",
         value=None,

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from generator.check.books.officers import ROSTER, SUPERVISORS
 from generator.core.language import _, translate_term
-from generator.render.answers.answer import Answer
+from generator.render.answers.answer import Answer, SearchTerms
 from generator.render.answers.time_spans import dated
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import join_phrases, qualified
@@ -19,7 +19,7 @@ def with_office_holders(village_data: VillageData, answers: Iterable[Answer]) ->
     for answer in answers:
         if answer.item == ROSTER:
             names = (name for name in _roster_names(village_data) if name in answer.with_details)
-            yield answer._replace(holders=tuple(names))
+            yield answer._replace(search=answer.search._replace(holders=tuple(names)))
             continue
         yield answer
         if answer.item == SUPERVISORS and answer.may_name_persons and answer.lines:
@@ -41,8 +41,10 @@ def _supervisors(summary: Answer) -> Answer:
     return summary._replace(
         name="members",
         asked=(_("Who are the supervisors?"), *_ASKED_OF_SUPERVISORS),
-        english=("Who is on the supervision committee?",),
         sentence=dated(sentence, summary.span),
         details=(),
-        holders=tuple(line.label for line in summary.lines),
+        search=SearchTerms(
+            english=("Who is on the supervision committee?",),
+            holders=tuple(line.label for line in summary.lines),
+        ),
     )

@@ -49,7 +49,7 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
     yield lead._replace(
         name="changes",
         asked=(_("What changed in the rules?"), *(f"村规民约{way}" for way in _ASKED)),
-        english=_IN_ENGLISH,
+        search=lead.search._replace(english=_IN_ENGLISH),
         sentence=comparison.format(
             former=statute.former, changes=join_phrases(counts), uncompared=statute.uncompared
         ),

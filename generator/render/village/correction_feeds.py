@@ -163,7 +163,7 @@ def _entry_id(correction: Correction) -> str:
     Feed readers remember the id, so for a merged change it remains that of the merge.
     """
     if correction.commit:
-        return correction.commits[-1][:7] if correction.commits else correction.commit
+        return correction.origin.commits[-1][:7] if correction.origin.commits else correction.commit
     change = correction.shown
     if change is not None:
         return aspect_digest(change.names, change.before, change.after)

@@ -164,7 +164,7 @@ def _balances(correction: Correction, view: CorrectionView) -> tuple[list[Compar
     values = []
     sentences = []
     for table in correction.changes.tables:
-        later = correction.followed_by if table.entered else 0
+        later = correction.chain.followed_by if table.entered else 0
         for effect in table.entered.effects:
             sentence = effect_text(effect, later, in_unit)
             value = balance_value(effect)

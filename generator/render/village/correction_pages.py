@@ -250,7 +250,7 @@ def _title(village_data: VillageData, correction: Correction) -> str:
 
 
 def _attribution(correction: Correction, office_phones: frozenset[str]) -> Attribution:
-    makers = (redact_text(role, "", office_phones) for role in correction.roles or (correction.role,))
+    makers = (redact_text(role, "", office_phones) for role in correction.origin.roles or (correction.role,))
     review = ""
     if correction.reviewed:
         roles = redact_text(ACCOUNT.sub("", correction.reviewed), "", office_phones)
@@ -330,7 +330,7 @@ def _summary_lines(correction: Correction, office_phones: frozenset[str]) -> Ite
         for line in (*column_lines(table.difference.columns), *renumbered_lines(renumbered)):
             yield redact_text(line, "", office_phones)
         for balance_change in edits.effects:
-            yield effect_text(balance_change, correction.followed_by if edits else 0, in_unit)
+            yield effect_text(balance_change, correction.chain.followed_by if edits else 0, in_unit)
 
 
 def _is_list_digest(row: RowChange) -> bool:

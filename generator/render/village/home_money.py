@@ -115,7 +115,7 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     balance = answers.get("balance")
     sums = MoneySums([last])
     is_statement = newest.item.name == STATEMENTS
-    if is_statement or (balance and balance.value is None and not newest.gap):
+    if is_statement or (balance and balance.value is None and not newest.chain.gap):
         balance = _last_balance(village_data, balance, newest.period.end)
     if balance is None:
         return None

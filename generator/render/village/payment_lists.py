@@ -99,7 +99,7 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
     groups = tuple((group, _count(rows), money_text(paid)) for group, rows, paid in _sums(table, "group"))
     scheme = scheme_of(village_data, resource)
     last_day = _last_day(village_data, resource)
-    has_full_names = bool(last_day) and resource.item.names_during == "full"
+    has_full_names = bool(last_day) and resource.item.name_display.during == "full"
     return PaymentsView(
         scheme=translate_term(scheme.name) if scheme else resource.subject,
         year=resource.period.start.year,

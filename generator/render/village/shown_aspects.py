@@ -182,7 +182,7 @@ class ShownAspects:
             look=effect.digest,
             altered="yes" if effect.alters_figures else "",
             waits="yes" if resource.waiting else "",
-            unsealed="yes" if resource.item.is_private and resource.commitment is None else "",
+            unsealed="yes" if resource.item.is_private and resource.private_list.commitment is None else "",
             **_mapping_aspects(digested),
         )
         return ",".join(filter(None, (aspects, register)))
@@ -273,7 +273,7 @@ def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str])
     # A ledger's page states its numbers of entries in place of the question.
     has_counts = resource.path in village_data.summaries or _is_uncounted_account(resource)
     question = "" if has_counts else item.question
-    names = (item.names_during, item.names_after) if item.is_private else ()
+    names = (item.name_display.during, item.name_display.after) if item.is_private else ()
     # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
     written = item.written_checks
     checks = [(name, _unconditional(written[name])) for name in _DISPLAY_CHECKS if name in written]
@@ -324,7 +324,11 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
         return ""
     if not is_on_display(obligation):
         return ShownState.CLOSED
-    return ShownState.MISSING if resource.is_forgotten and resource.item.names_during != "totals" else ""
+    return (
+        ShownState.MISSING
+        if resource.private_list.is_forgotten and resource.item.name_display.during != "totals"
+        else ""
+    )
 
 
 def money_aspect(
@@ -381,11 +385,11 @@ def _gross_amount(resource: Resource) -> str:
 
 def _carried_forward(resource: Resource) -> str:
     """Return how many 元 a table adds to the balances of later ones, and a digest of that by account."""
-    if resource.carries is None:
+    if resource.chain.carries is None:
         return ""
     unit = next(field.unit for field in resource.item.schema.fields if field.is_derived)
-    total = (money_factor(unit) or ZERO) * sum(resource.carries.values(), ZERO)
-    accounts = sorted(f"{key} {amount:.4f}" for key, amount in resource.carries.items() if amount)
+    total = (money_factor(unit) or ZERO) * sum(resource.chain.carries.values(), ZERO)
+    accounts = sorted(f"{key} {amount:.4f}" for key, amount in resource.chain.carries.items() if amount)
     return f"{total:.2f}/{aspect_digest(*accounts)}"
 
 
@@ -418,7 +422,9 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
         # A commitment vouches for a list. Without one there is no salt, so names are not digested.
         public = [field.name for field in resource.item.schema.fields if not field.privacy]
         public_columns = (
-            [resource.table.texts.get(name, ()) for name in public] if resource.commitment is None else []
+            [resource.table.texts.get(name, ()) for name in public]
+            if resource.private_list.commitment is None
+            else []
         )
         return aspect_digest(*map("\n".join, public_columns))
     # Other cells are printed as their file has them, and the log has the digest of that.
@@ -477,7 +483,7 @@ def _order(resource: Resource) -> str:
     tables = (resource.table, *resource.parts.values())
     firsts = (table.texts.get(table.schema.fields[0].name, ()) for table in tables if len(table) > 1)
     # Version 0.5 numbered such paragraphs. YAML has no digest of its text that would log the difference.
-    numbering = ["unnumbered"] if resource.table.has_unnumbered_prose else []
+    numbering = ["unnumbered"] if resource.table.former.has_unnumbered_prose else []
     return aspect_digest(*map("\n".join, firsts), *numbering)
 
 
@@ -492,7 +498,7 @@ def text_digest(resource: Resource) -> str:
         cells
         for table in tables
         for name, cells in sorted(table.texts.items())
-        if any(cells) and name not in table.newly_read
+        if any(cells) and name not in table.former.newly_read
     )
     return aspect_digest(*map("\0".join, columns))
 

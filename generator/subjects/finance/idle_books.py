@@ -187,12 +187,12 @@ def _recovers_own_money(entry: LedgerEntry, category: str) -> bool:
     """Return whether a receipt under ``category`` comes out of another account or an investment."""
     item = entry.row.resource.item
     is_transfer = kind_of(item, category, "income") is EntryKind.TRANSFER
-    return is_transfer or item.natures.get(category) is Nature.INVESTED
+    return is_transfer or item.category_rules.natures.get(category) is Nature.INVESTED
 
 
 def _is_worded_as_own_money(entry: LedgerEntry) -> bool:
     """Return whether a receipt's description has a word that the vocabulary lists for such a category."""
-    keywords = entry.row.resource.item.suggested.get("income", {})
+    keywords = entry.row.resource.item.category_rules.suggested.get("income", {})
     return any(
         _recovers_own_money(entry, category)
         for category, words in keywords.items()

@@ -90,10 +90,10 @@ class Ledger:
         file = self.files[path]
         series = file.series_of(row)
         [account] = (balance for balance in file.accounts if balance.series == series)
-        has_opening = file.resource.continues or series in file.stated_openings
+        has_opening = file.resource.chain.continues or series in file.stated_openings
         if account.closing is None or not has_opening or any(file.series.breaks()):
             return False
-        if file.resource.table.states_closing is not False:
+        if file.resource.table.balances.states_closing is not False:
             return True
         return any(
             later.stated_openings.get(series) == account.closing

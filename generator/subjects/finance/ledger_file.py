@@ -54,7 +54,7 @@ def _kind_in(
         return EntryKind.TRANSFER
     if category in schema.rows.openings:
         return EntryKind.OPENING
-    if category in ledger.natures:
+    if category in ledger.category_rules.natures:
         return EntryKind.PASSING
     if column.is_own(category):
         is_known = schema.rows.has_chart and is_chart_category(category, side)
@@ -126,9 +126,9 @@ class LedgerFile:
     @cached_property
     def stated_openings(self) -> Mapping[Series, Decimal]:
         """Return the opening balances that the file itself states, or implies by a balance in every row."""
-        if self.resource.continues or not self._table.lines:
+        if self.resource.chain.continues or not self._table.lines:
             return {}
-        states_all = self._table.states_opening or not self._table.is_completed
+        states_all = self._table.balances.states_opening or not self._table.is_completed
         flows = (flow for flow in self._flows if isinstance(flow, Flow))
         return {flow.series: flow.opening for flow in flows if states_all or flow.is_declared}
 
@@ -167,7 +167,9 @@ class LedgerFile:
 
         In some ledgers, such as a fund's, every row has a category, and none is left out of the sums.
         """
-        return self._category is not None and bool(self.resource.item.natures or self._category.default)
+        return self._category is not None and bool(
+            self.resource.item.category_rules.natures or self._category.default
+        )
 
     @cached_property
     def kinds(self) -> Sequence[EntryKind]:

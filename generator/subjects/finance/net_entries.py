@@ -78,7 +78,7 @@ def _vouched(undo: LedgerEntry, vouchers: Vouchers) -> list[LedgerEntry]:
     Repaying a loan does not reverse it, because the money was still lent.
     """
     refs = read_refs(undo.link)
-    natures = undo.row.resource.item.natures
+    natures = undo.row.resource.item.category_rules.natures
     vouched = []
     for ref in refs:
         if ref.word != VOUCHER:

@@ -75,7 +75,7 @@ class Row:
 
     def digested(self, column: Field, text: str) -> str:
         """Return what stands for a cell's ``text`` in a digest that version 0.5 may have stored."""
-        if words := self.table.digested_words.get(column.name):
+        if words := self.table.former.digested_words.get(column.name):
             written = self.table.texts[column.name][self.index]
             if written in words:
                 return words[written]
@@ -84,7 +84,7 @@ class Row:
         if column.role == "lead" and self.table.schema.rows.label_field:
             account = self.table.written_accounts.get(self.index)
             return account.text if account else text
-        categories = self.table.digested_categories
+        categories = self.table.former.digested_categories
         return categories[self.index] if categories and column.role == "category" else text
 
     def number(self, column: str | None) -> Decimal | None:

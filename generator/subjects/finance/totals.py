@@ -116,7 +116,7 @@ def moved_away(
     """Return the net money that left the books but is still the village's: invested, or in other accounts."""
     away = -total_of(owners, "moved")
     for (side, _owner, category), amount in passing.items():
-        if ledger.natures.get(category) is Nature.INVESTED:
+        if ledger.category_rules.natures.get(category) is Nature.INVESTED:
             away += -amount if side == "income" else amount
     return away
 

@@ -141,7 +141,7 @@ def joined_parts(accounts: Iterable[AccountBalance]) -> list[AccountBalance]:
     joined: list[AccountBalance] = []
     places: dict[Account, int] = {}
     for account in accounts:
-        place = places.setdefault(account.key, len(joined)) if account.source.split else len(joined)
+        place = places.setdefault(account.key, len(joined)) if account.source.filing.split else len(joined)
         if place == len(joined):
             joined.append(account)
             continue
@@ -163,7 +163,7 @@ def follow_accounts(
         first_file, _accounts = files[0]
         listed = joined_parts(account for _file, accounts in files for account in accounts)
         for file, _accounts in files:
-            for series, former_set in file.taken_over.items():
+            for series, former_set in file.filing.taken_over.items():
                 if former := earlier.pop((former_set, series), None):
                     earlier[file.book_set, series] = former
         balance = _balance_after(earlier, listed, first_file.item.schema.unnamed_book)

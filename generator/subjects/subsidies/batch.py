@@ -74,7 +74,11 @@ class Batch:
         resource = self.resource
         if self.amount is None or not self.is_list or not _has_common_rate(resource):
             return {}
-        return resource.commitment.rates if resource.commitment else usual_rates_of(resource.table)
+        return (
+            resource.private_list.commitment.rates
+            if resource.private_list.commitment
+            else usual_rates_of(resource.table)
+        )
 
     def is_within(self, period: Period) -> bool:
         """Return whether ``period`` includes all of the batch's period."""
@@ -124,15 +128,15 @@ def batches_of(resource: Resource, listed: Mapping[str, str]) -> list[Batch]:
 def list_amount(resource: Resource) -> Decimal | None:
     """Return the total of a list of recipients; None unless it is reliable, public and in yuan."""
     money = _money_column(resource)
-    if resource.is_forgotten and resource.commitment is not None:
-        return resource.commitment.totals.get(money)
+    if resource.private_list.is_forgotten and resource.private_list.commitment is not None:
+        return resource.private_list.commitment.totals.get(money)
     return sum(resource.table.amounts(money), ZERO) if money else None
 
 
 def list_rows(resource: Resource) -> int:
     """Return the number of rows that a list of recipients has, or had before it expired."""
-    if resource.is_forgotten and resource.commitment is not None:
-        return resource.commitment.rows
+    if resource.private_list.is_forgotten and resource.private_list.commitment is not None:
+        return resource.private_list.commitment.rows
     return len(resource.table)
 
 
@@ -143,7 +147,11 @@ def list_batch(resource: Resource) -> Batch:
     rates: Mapping[str, Decimal] = {}
     if amount is not None and _has_common_rate(resource):
         # The oldest commitments have no rate, and pages must be reproducible without the list.
-        rates = resource.commitment.standard if resource.commitment else standard_of(resource.table)
+        rates = (
+            resource.private_list.commitment.standard
+            if resource.private_list.commitment
+            else standard_of(resource.table)
+        )
     rows = list_rows(resource)
     name = item.scheme_title(resource.slug)
     stored = item.batch_of(resource.slug)

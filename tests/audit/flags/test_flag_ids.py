@@ -107,7 +107,10 @@ def test_a_flag_on_a_list_gives_no_name_and_nothing_to_guess_one_by(tmp_path: Pa
     def flag_with(salt: str, person: str = "田大有") -> Flag:
         read = books_of(tmp_path, files, private={name: rows.replace("田大有", person)})
         resources = tuple(
-            replace(r, salt=salt, findings=()) if r.item.is_private else r for r in read.package.resources
+            replace(r, private_list=r.private_list._replace(salt=salt), findings=())
+            if r.item.is_private
+            else r
+            for r in read.package.resources
         )
         books = Books(replace(read.package, resources=resources), read.config, read.as_of)
         flagged_rows = [books.rows("subsidy")[0], books.ledger.entries[0].row]

@@ -141,7 +141,10 @@ def test_a_list_s_flag_opens_with_another_name_and_not_with_its_seal_or_number(
             "welfare_list/2026-10-08.csv": f"编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n{rows}"
         }
         read = books_of(tmp_path, roster(), private=private)
-        resources = tuple(replace(r, salt=salt) if r.item.is_private else r for r in read.package.resources)
+        resources = tuple(
+            replace(r, private_list=r.private_list._replace(salt=salt)) if r.item.is_private else r
+            for r in read.package.resources
+        )
         books = Books(replace(read.package, resources=resources), read.config, read.as_of)
         return flags_of("officer-on-welfare", books)
 

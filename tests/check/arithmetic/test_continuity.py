@@ -112,7 +112,9 @@ def test_a_held_back_table_is_compared_with_nothing_and_its_accounts_are_not_mis
 
 
 def test_a_list_that_was_forgotten_has_lost_no_money():
-    forgotten = replace(ledger("2026-02", {}), is_forgotten=True)
+    forgotten = replace(
+        ledger("2026-02", {}), private_list=ledger("2026-02", {}).private_list._replace(is_forgotten=True)
+    )
 
     assert (
         continuity_findings([ledger("2026-01", BOTH), forgotten, ledger("2026-03", {BANK: "90", CASH: "5"})])

@@ -100,7 +100,7 @@ def test_later_periods_that_only_carry_the_balance_are_counted_and_not_listed(
     records.commit("2026-05-01", "更正\n\n更正原因: 抄错\n")
 
     (correction,) = corrected(records, config)
-    assert (correction.path, correction.followed_by) == (JANUARY, 2)
+    assert (correction.path, correction.chain.followed_by) == (JANUARY, 2)
 
 
 def test_a_later_period_with_a_change_of_its_own_is_listed(records: Records, config: CountyConfig):
@@ -109,7 +109,7 @@ def test_a_later_period_with_a_change_of_its_own_is_listed(records: Records, con
     records.commit("2026-05-01")
 
     corrections = corrected(records, config)
-    assert [(c.path, c.followed_by) for c in corrections] == [(JANUARY, 1), (FEBRUARY, 0)]
+    assert [(c.path, c.chain.followed_by) for c in corrections] == [(JANUARY, 1), (FEBRUARY, 0)]
 
 
 def test_an_opening_that_moved_by_itself_is_listed(records: Records, config: CountyConfig):

@@ -28,7 +28,7 @@ def is_sealed(county: DeskCounty, stem: str) -> bool:
     """Return whether the seal of a list is that of its rows, as the county reads it."""
     package = PackageReader(load_config(county.root)).read_package(county.villages()["qingxi/qingshi"])
     (resource,) = [r for r in package.resources if (r.item.name, r.stem) == ("subsidy", stem)]
-    assert resource.commitment is not None
+    assert resource.private_list.commitment is not None
     return not [finding for finding in resource.findings if "seal" in finding.code]
 
 

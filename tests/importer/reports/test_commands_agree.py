@@ -60,7 +60,9 @@ def test_the_record_keeps_an_answer_without_stating_a_balance(root, rows, line):
 
     stored = ledgers(root)
     assert sum(len(resource.table) for resource in stored) == len(rows)
-    assert {(resource.findings, resource.table.states_closing) for resource in stored} == {((), False)}
+    assert {(resource.findings, resource.table.balances.states_closing) for resource in stored} == {
+        ((), False)
+    }
     assert {table.state for table in imported(root, rows, rows=answer).placed} == {"same"}
 
 
@@ -68,7 +70,7 @@ def test_an_opening_in_the_title_does_not_become_a_stated_closing(root):
     imported(root, ["01-03,Paint,,10"], f"上月结余：310元\n{HEADER}")
 
     (ledger,) = ledgers(root)
-    assert (ledger.table.column("结余")[-1], ledger.table.states_closing) == (300, False)
+    assert (ledger.table.column("结余")[-1], ledger.table.balances.states_closing) == (300, False)
 
 
 def test_gifts_of_different_donors_are_not_duplicates(root):

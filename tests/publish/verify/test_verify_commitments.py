@@ -141,10 +141,10 @@ def test_a_page_is_held_against_its_seal_in_its_own_language(code: str, tmp_path
     (resource,) = (
         list_resource for village in villages for list_resource in PackageReader(config).read_lists(village)
     )
-    assert resource.commitment is not None
+    assert resource.private_list.commitment is not None
     with use_language(load_language(ROOT, code)):
         sentence = totals_sentence(resource, totals_of_closed(resource))
-    files = site(f'<html lang="{code}">{sentence}', resource.commitment)
+    files = site(f'<html lang="{code}">{sentence}', resource.private_list.commitment)
     language = language_of_page(ROOT, files[PAGE])
 
     assert list(verify_commitments(files.get, sorted(files), [], language)) == []

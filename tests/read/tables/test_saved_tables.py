@@ -63,7 +63,9 @@ def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item:
         assert findings == [], ways
         assert values_of(table) == values_of(resource.table), ways
         assert not compare_versions(clean, content, subject), ways
-        assert not resource.item.is_private or resource.commitment.binds(table, resource.salt), ways
+        assert not resource.item.is_private or resource.private_list.commitment.binds(
+            table, resource.private_list.salt
+        ), ways
         fixed = read_csv(canonical_csv(content, schema, resource.path), resource.path, reader)[0]
         assert (values_of(fixed), fixed.written) == (values_of(resource.table), None), ways
 
@@ -218,7 +220,7 @@ def test_a_seal_does_not_hold_for_a_resaved_list_with_another_name():
     )
 
     assert len(table) == len(resource.table)
-    assert not resource.commitment.binds(table, resource.salt)
+    assert not resource.private_list.commitment.binds(table, resource.private_list.salt)
 
 
 @pytest.mark.parametrize(

@@ -187,7 +187,10 @@ def test_a_month_is_due_with_its_quarter_and_fulfils_it(county: SmallCounty):
 
 def test_a_recovery_is_exported_as_a_negative_amount(county: SmallCounty):
     (recovery,) = pay(county, {"2026-09--recovered--elderly": 50}).book().items["subsidy"]
-    sealed = replace(recovery, commitment=commitment_of(recovery.table, "00" * 32))
+    sealed = replace(
+        recovery,
+        private_list=recovery.private_list._replace(commitment=commitment_of(recovery.table, "00" * 32)),
+    )
 
     assert [row[-3:] for _table, row in summable_rows(sealed)] == [(-50, "高龄津贴", "recovered")]
 

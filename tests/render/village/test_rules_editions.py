@@ -84,7 +84,11 @@ def test_a_start_that_the_published_text_has_always_stated_changes_no_digest(cou
     text = "公约\n为建设家园，经全体村民讨论通过，订立本约。\n1、扫路。\n2、本约自2026年10月1日起施行。\n"
     county.put("village_rules/2026.txt", text)
     (resource,) = county.book(TODAY).items["village_rules"]
-    undated = replace(resource.table, texts={**resource.table.texts, "施行日期": [""]}, newly_read=())
+    undated = replace(
+        resource.table,
+        texts={**resource.table.texts, "施行日期": [""]},
+        former=resource.table.former._replace(newly_read=()),
+    )
 
     assert list(resource.table.texts["施行日期"]) == ["2026-10-01"]
     assert text_digest(resource) == text_digest(replace(resource, table=undated))

@@ -167,7 +167,7 @@ def flag_subject(correction: Correction, kind: CorrectionKind) -> str:
     record = correction.subject
     before = correction.before
     # Use the replaced version, which is known before the correction is published and never changes.
-    version = f"{before.line}:{before.digest}" if before else "".join(correction.commits[:1])
+    version = f"{before.line}:{before.digest}" if before else "".join(correction.origin.commits[:1])
     return f"{record.name}/{record.stem}/{kind}/{version or correction.day}"
 
 
@@ -175,7 +175,12 @@ def is_restated(correction: Correction) -> bool:
     """Return whether a published correction differs from the comparison of its file alone."""
     if correction.is_waiting:
         return False
-    if correction.file_digest or correction.meanings or correction.is_rearranged or correction.only_follows:
+    if (
+        correction.file_digest
+        or correction.meanings
+        or correction.is_rearranged
+        or correction.chain.only_follows
+    ):
         return True
     for table in correction.changes.tables:
         edits = table.entered

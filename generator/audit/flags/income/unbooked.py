@@ -187,7 +187,7 @@ def _passed_on_beyond_receipts(
     paid = [
         entry
         for entry in books.ledger.payments
-        if entry.row.resource.item.natures.get(entry.category) is Nature.PASSED_ON
+        if entry.row.resource.item.category_rules.natures.get(entry.category) is Nature.PASSED_ON
     ]
     if not paid:
         return

@@ -94,7 +94,7 @@ class PaidInTwoVillages(CountyRedFlag[AreaList]):
         return AreaList(
             scheme=list_batch(resource).scheme,
             end=resource.period.end,
-            salt=resource.salt,
+            salt=resource.private_list.salt,
             table=flagged_row(entries[0].row),
             names=b"".join(_hash(entry.household[1]) for entry in (*unusual, *others)),
             claims=b"".join(_hash(f"{entry.household[1]} {areas[entry.quantity]}") for entry in unusual),

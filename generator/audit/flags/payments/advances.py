@@ -44,7 +44,12 @@ def advances_of(books: Books) -> Sequence[Advance]:
         if inflow < 0 and not entry.is_income and is_lent(books, entry):
             debt = next((thing.row for thing in link.things if thing.item == "debts"), None)
             advances.append(
-                Advance(entry, entry.amount, debt, entry.category not in entry.row.resource.item.natures)
+                Advance(
+                    entry,
+                    entry.amount,
+                    debt,
+                    entry.category not in entry.row.resource.item.category_rules.natures,
+                )
             )
             owing.append(advances[-1])
         elif inflow > 0 and owing:

@@ -29,7 +29,7 @@ class CountyWords(NamedTuple):
         if not any(self) or item.is_document:
             return item
         schemes = dict(item.schemes)
-        suggested = dict(item.suggested)
+        suggested = dict(item.category_rules.suggested)
         if item.open_schemes:
             general = item.open_schemes.general
             for name in self.subsidies:
@@ -59,7 +59,14 @@ class CountyWords(NamedTuple):
         schema = replace(item.schema, unshown=(*item.schema.unshown, *self.unshown))
         if item.is_private:
             item = replace(item, confirmed=(*item.confirmed, *self.subsidies))
-        return with_row_rules(replace(item, schemes=schemes, suggested=suggested, schema=schema))
+        return with_row_rules(
+            replace(
+                item,
+                schemes=schemes,
+                category_rules=item.category_rules._replace(suggested=suggested),
+                schema=schema,
+            )
+        )
 
 
 NO_WORDS = CountyWords()

@@ -28,7 +28,7 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
     for kind in ("carried", "opening"):
         openings += _words(checks, "sides", "rules", kind, category)
     keywords: list[tuple[str, str]] = []
-    for side, categories in item.suggested.items():
+    for side, categories in item.category_rules.suggested.items():
         for words in categories.values():
             keywords += [(word, side) for word in words]
     accounts = tuple(_words(checks, "running_balance", "by")) if "running_balance" in checks else None
@@ -43,12 +43,22 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         period_kind=item.period_kind,
         statement=_statement(item),
         label_field=_label_field(item),
-        has_chart=item.is_ledger and bool(item.natures) and category in item.schema.open_fields,
+        has_chart=item.is_ledger
+        and bool(item.category_rules.natures)
+        and category in item.schema.open_fields,
         keywords=tuple(keywords),
     )
-    natures = {UNSETTLED: Nature.UNSETTLED, **item.natures} if rules.has_chart else item.natures
+    natures = (
+        {UNSETTLED: Nature.UNSETTLED, **item.category_rules.natures}
+        if rules.has_chart
+        else item.category_rules.natures
+    )
     fields = _with_book_names(item.schema.fields, rules.accounts or ())
-    return replace(item, schema=replace(item.schema, fields=fields, rows=rules), natures=natures)
+    return replace(
+        item,
+        schema=replace(item.schema, fields=fields, rows=rules),
+        category_rules=item.category_rules._replace(natures=natures),
+    )
 
 
 def _with_book_names(fields: tuple[Field, ...], accounts: tuple[str, ...]) -> tuple[Field, ...]:

@@ -54,7 +54,10 @@ from generator.core.values.item import (
     CADENCES,
     FORMATS,
     LAYOUTS,
+    AcceptedFiles,
+    CategoryRules,
     DisclosureItem,
+    NameDisplay,
     TableSchema,
 )
 from generator.core.values.nature import Nature
@@ -107,7 +110,7 @@ class Catalogue(NamedTuple):
 
     def guest_of(self, name: str) -> DisclosureItem | None:
         """Return the public table that the folder ``name`` also holds, if the county has that item."""
-        versions = self.versions.get(self.versions[name][-1].also_holds)
+        versions = self.versions.get(self.versions[name][-1].accepts.also_holds)
         if not versions:
             return None
         guest = versions[-1]
@@ -150,10 +153,10 @@ def load_catalogue(
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
     for *_older, host in list(versions.values()):
-        if host.is_ledger and host.schema.name_of("category") and host.also_holds in versions:
-            versions[host.also_holds] = tuple(
+        if host.is_ledger and host.schema.name_of("category") and host.accepts.also_holds in versions:
+            versions[host.accepts.also_holds] = tuple(
                 replace(item, ledger=host) if item.schema.rows.statement else item
-                for item in versions[host.also_holds]
+                for item in versions[host.accepts.also_holds]
             )
     all_versions = (item for items in versions.values() for item in items)
     newest_register = as_register(_in_order(register)[-1], all_versions)
@@ -279,8 +282,10 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         basis=_basis(disclosure.section("basis")),
         written_checks=_checks(disclosure),
         is_private=is_private,
-        names_during=names.choice("during", NAMES_DURING, NAMES_DURING[0]),
-        names_after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
+        name_display=NameDisplay(
+            during=names.choice("during", NAMES_DURING, NAMES_DURING[0]),
+            after=names.choice("after", NAMES_AFTER, NAMES_AFTER[0]),
+        ),
         is_document=is_document,
         schemes=schemes,
         confirmed=tuple(map(english_word, schemes.values())),
@@ -288,9 +293,11 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
         open_schemes=_open_schemes(disclosure.section("open_schemes")),
         yearly=disclosure.choices("yearly", tuple(schemes)),
         updated_quarterly=disclosure.choices("updated_quarterly", applies_to),
-        other_formats=disclosure.choices("other_formats", FORMATS),
-        also_holds=disclosure.text("also_holds", ""),
-        also_covers=disclosure.choices("also_covers", tuple(CADENCE_KINDS.values())),
+        accepts=AcceptedFiles(
+            other_formats=disclosure.choices("other_formats", FORMATS),
+            also_holds=disclosure.text("also_holds", ""),
+            also_covers=disclosure.choices("also_covers", tuple(CADENCE_KINDS.values())),
+        ),
         called=disclosure.texts("called"),
         valid_from=disclosure.day("valid_from"),
         valid_to=disclosure.day("valid_to"),
@@ -315,6 +322,13 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     return item
 
 
+def _with_rule(item: DisclosureItem, key: str, rule: Any) -> DisclosureItem:
+    """Return ``item`` with the ``rule`` that its schema has under ``key``."""
+    if key in CategoryRules._fields:
+        return replace(item, category_rules=item.category_rules._replace(**{key: rule}))
+    return replace(item, **{key: rule})
+
+
 def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureItem:
     """Return ``item`` with the rules that refer to its columns. A mistake in one does not hide the others."""
     schema = item.schema
@@ -334,7 +348,7 @@ def _with_page_rules(item: DisclosureItem, disclosure: Section) -> DisclosureIte
     for key, load in loaders.items():
         if disclosure.plain(key) is not None and not has_wrong_column:
             with disclosure.recovering():
-                item = replace(item, **{key: load()})
+                item = _with_rule(item, key, load())
     return item
 
 

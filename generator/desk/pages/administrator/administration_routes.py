@@ -40,7 +40,7 @@ def village_form(problem: str = "") -> str:
         townships=snapshot.county.townships,
         months=_first_months(snapshot),
         # The server then takes a new village only from somebody who may change its settings.
-        is_barred=snapshot.config.settings.requires_sign_off,
+        is_barred=snapshot.config.settings.signing.requires_sign_off,
         problem=problem,
         posted=request.form,
     )
@@ -65,7 +65,7 @@ def add_village() -> AnyResponse:
     def first_files() -> dict[Path, bytes]:
         snapshot = context.whole_county()
         settings = snapshot.config.settings
-        if settings.requires_sign_off:
+        if settings.signing.requires_sign_off:
             raise AnswerError(_("This county adds no villages here"))
         month = next(
             (period for period in _first_months(snapshot) if period.text == request.form.get("month")), None

@@ -141,7 +141,12 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
     """Return the words of the ledger's categories, by side."""
     return next(
-        (item.suggested for item in config.catalogue.latest() if item.is_ledger and item.suggested), {}
+        (
+            item.category_rules.suggested
+            for item in config.catalogue.latest()
+            if item.is_ledger and item.category_rules.suggested
+        ),
+        {},
     )
 
 

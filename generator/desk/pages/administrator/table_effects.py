@@ -149,7 +149,7 @@ def _effects(old: Resource, new: Resource | None) -> Iterator[Effect]:
         yield "unlisted"
     elif old.is_held_back > new.is_held_back:
         yield "online"
-    elif old.shows_only_totals > new.shows_only_totals and not old.is_forgotten:
+    elif old.shows_only_totals > new.shows_only_totals and not old.private_list.is_forgotten:
         yield "named"
     elif old.table.values != new.table.values:
         yield "reread"

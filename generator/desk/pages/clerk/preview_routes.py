@@ -64,13 +64,13 @@ def file(kind: str, key: str, path: str) -> Response:
     context = current_context()
     snapshot = context.whole_county()
     name = f"{path}index.html" if path.endswith("/") else path
-    content = context.previewer.asset(name, snapshot)
+    content = context.previews.previewer.asset(name, snapshot)
     if content is None and (kind, key) == GUIDE:
-        content = context.previewer.guide(name, snapshot)
+        content = context.previews.previewer.guide(name, snapshot)
     elif content is None:
         changes, cache_key = _changes(context, kind, key)
         day = context.day(snapshot)
-        files = context.previewer.files(changes, snapshot, day, cache_key, context.package_of, name)
+        files = context.previews.previewer.files(changes, snapshot, day, cache_key, context.package_of, name)
         content = files.get(name)
     if content is None:
         return _not_previewed()

@@ -27,16 +27,16 @@ def names_text(item: DisclosureItem, slug: str, lines: Sequence[Publication], to
         return _("This money was taken back. Only its total is published.")
     if item.withholds(slug):
         return _("Only totals are published for this scheme.")
-    if not item.is_private or item.names_during == item.names_after:
+    if not item.is_private or item.name_display.during == item.name_display.after:
         return ""
     line = display_of(lines, today)
     if line is None:
         return (
             _("The site shows no names.")
-            if item.names_after == "totals"
+            if item.name_display.after == "totals"
             else _("The site shows only masked names.")
         )
-    names = _("names") if item.names_during == "full" else _("masked names")
+    names = _("names") if item.name_display.during == "full" else _("masked names")
     text = _("The site shows {names} until {last}.")
     if line.posted_from is not None and line.posted_from > today:
         text = _("The site shows {names} from {first} until {last}.")

@@ -6,7 +6,7 @@ The two balances are those of the public pages, and the continuity check has com
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from typing import NamedTuple
 
 from generator.check.arithmetic.balances import no_balance_text
 from generator.check.arithmetic.continuity import Continuity, opens_as_closed, reaches
@@ -22,43 +22,42 @@ from generator.render.village.year.ledger_charts import in_yuan
 from generator.subjects.finance.totals import EntityTotals
 
 
-@dataclass(frozen=True, slots=True)
-class OpeningNotes:
-    """What the period before a table proves of its opening balance, contradicts, and leaves open."""
+class FigureNotes(NamedTuple):
+    """Notes on a table's figures that were confirmed, that were contradicted, and that were not compared."""
 
     checked: tuple[str, ...] = ()
     doubted: tuple[str, ...] = ()
     unchecked: tuple[str, ...] = ()
 
 
-def opening_notes(village: VillageData, resource: Resource) -> OpeningNotes:
+def opening_notes(village: VillageData, resource: Resource) -> FigureNotes:
     """Compare the opening balance of a table's period with the last published closing balance."""
     if resource.path not in village.summaries or not resource.item.has_check(Continuity):
-        return OpeningNotes()
+        return FigureNotes()
     if why := no_balance_text(resource):
-        return OpeningNotes(unchecked=(why,))
+        return FigureNotes(unchecked=(why,))
     no_predecessor = (_("There is no directly preceding period to compare the opening balance with"),)
     last = _last_before(village, resource)
     if last is None:
-        return OpeningNotes(unchecked=no_predecessor)
+        return FigureNotes(unchecked=no_predecessor)
     files = _published_files(village, resource)
     earlier_files = _published_files(village, last)
     opening = _totals(village, files).opening
     closing = _totals(village, earlier_files).closing
     if closing is None or any(map(no_balance_text, earlier_files)):
         text = _("The period before has no balance, so the opening was not checked")
-        return OpeningNotes(unchecked=(text,))
+        return FigureNotes(unchecked=(text,))
     doubted: tuple[str, ...] = ()
     if opening is not None and opening != closing:
         text = _("The opening balance is {opening}, but {period} closed with {closing}")
         doubted = (text.format(opening=money(opening), period=last.period.title, closing=money(closing)),)
     if not _follows_directly(village, last, resource):
-        return OpeningNotes(doubted=doubted, unchecked=no_predecessor)
+        return FigureNotes(doubted=doubted, unchecked=no_predecessor)
     # The totals may agree although money has moved between books. The check's own finding then says so.
     if opening == closing and all(map(opens_as_closed, files)):
         text = _("The opening balance continues {period}")
-        return OpeningNotes(checked=(text.format(period=last.period.title),))
-    return OpeningNotes(doubted=doubted)
+        return FigureNotes(checked=(text.format(period=last.period.title),))
+    return FigureNotes(doubted=doubted)
 
 
 def _last_before(village: VillageData, resource: Resource) -> Resource | None:

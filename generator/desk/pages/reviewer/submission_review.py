@@ -17,7 +17,14 @@ from generator.desk.pages.clerk.submitting.clerk_reminders import by_rule_in
 from generator.desk.pages.clerk.submitting.earlier_submissions import returned_before
 from generator.desk.pages.clerk.submitting.previews import changes_of_submission
 from generator.desk.pages.reviewer.bank_result import with_bank_result
-from generator.desk.pages.reviewer.table_review import Notes, TableReview, checked_data, review_of
+from generator.desk.pages.reviewer.opening_balance import FigureNotes
+from generator.desk.pages.reviewer.table_review import (
+    EarlierReturn,
+    Notes,
+    TableReview,
+    checked_data,
+    review_of,
+)
 from generator.desk.pages.views.compared_tables import ComparedTables, changes_between
 from generator.desk.pages.views.contacts_view import contact_changes, village_of
 from generator.desk.pages.views.diff_view import TableChanges
@@ -202,7 +209,7 @@ class _SubmissionReview:
             if submitted and earlier:
                 edits = changes_between(self._snapshot.config, location, earlier, submitted)
                 fixes = _for_reviewer(context, submission, edits)
-            review = replace(review, returned_for=reason, mended=fixes)
+            review = replace(review, returned=EarlierReturn(reason=reason, fixes=fixes))
         return review
 
     def _with_register_line(self, review: TableReview, table: _ReviewedTable) -> TableReview:
@@ -272,11 +279,11 @@ def _with_subjects(review: TableReview, location: TablePath, village: VillageDat
         replace(row, cells=tuple((title, shown(title, text)) for title, text in row.cells))
         for row in review.rows
     )
-    changes, mended = (
+    changes, fixes = (
         table_changes.reworded(shown) if table_changes else None
-        for table_changes in (review.changes, review.mended)
+        for table_changes in (review.changes, review.returned.fixes)
     )
-    return replace(review, rows=rows, changes=changes, mended=mended)
+    return replace(review, rows=rows, changes=changes, returned=review.returned._replace(fixes=fixes))
 
 
 def _with_notes(review: TableReview, notes: Notes) -> TableReview:
@@ -285,11 +292,14 @@ def _with_notes(review: TableReview, notes: Notes) -> TableReview:
 
     reasons = (text for kind, text in notes if kind == OUTSTANDING)
     outstanding = (_("Outstanding items: {reason}").format(reason=text) for text in reasons)
+    figure_notes = FigureNotes(
+        checked=(*of(PROVED), *review.notes.checked),
+        doubted=(*review.notes.doubted, *of(UNPROVED), *outstanding),
+        unchecked=(*review.notes.unchecked, *of(UNCOMPARED, TYPED)),
+    )
     return replace(
         review,
-        checked=(*of(PROVED), *review.checked),
-        doubted=(*review.doubted, *of(UNPROVED), *outstanding),
-        unchecked=(*review.unchecked, *of(UNCOMPARED, TYPED)),
+        notes=figure_notes,
         decided=tuple(answers_in(notes)),
         by_rule=tuple(by_rule_in(notes)),
     )

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import NamedTuple
 
 from generator.check.check_village import check_village
 from generator.core.config.county_config import CountyConfig
@@ -14,7 +15,7 @@ from generator.core.values.reading import Reading
 from generator.core.values.resource import Package, Publication
 from generator.desk.pages.clerk.submitting.clerk_reminders import reminders_in
 from generator.desk.pages.reviewer.list_names import names_text
-from generator.desk.pages.reviewer.opening_balance import OpeningNotes, opening_notes
+from generator.desk.pages.reviewer.opening_balance import FigureNotes, opening_notes
 from generator.desk.pages.reviewer.page_lead import ShownSum, lead_of
 from generator.desk.pages.reviewer.unusual_rows import Unusual, unusual_in
 from generator.desk.pages.views.diff_view import TableChanges, new_record
@@ -28,6 +29,15 @@ from generator.render.readings.record_readings import reading_of
 Notes = Sequence[tuple[str, str]]
 
 
+class EarlierReturn(NamedTuple):
+    """Why an earlier version of a table was returned, and what has changed since."""
+
+    # The reason for which an earlier version was returned.
+    reason: str = ""
+    # What differs from the version that was last returned.
+    fixes: TableChanges | None = None
+
+
 @dataclass(frozen=True, slots=True)
 class TableReview:
     """One table, document or nil report of a submission."""
@@ -39,10 +49,7 @@ class TableReview:
     unit: str = ""
     # The errors that would keep it off that page.
     errors: tuple[str, ...] = ()
-    # Notes on the figures that were confirmed, that were contradicted, and that were not compared.
-    checked: tuple[str, ...] = ()
-    doubted: tuple[str, ...] = ()
-    unchecked: tuple[str, ...] = ()
+    notes: FigureNotes = field(default=FigureNotes())
     # The clerk's answers.
     decided: tuple[str, ...] = ()
     # What a commit of the table would print.
@@ -60,12 +67,9 @@ class TableReview:
     text: TableChanges | None = None
     # What a correction changes.
     changes: TableChanges | None = None
-    # What differs from the version that was last returned.
-    mended: TableChanges | None = None
+    returned: EarlierReturn = field(default=EarlierReturn())
     # The published tables that are not submitted, but that the submitted words or mappings change.
     elsewhere: tuple[TableChanges, ...] = ()
-    # The reason for which an earlier version was returned.
-    returned_for: str = ""
     # The register's note, if the table was only recomputed from another.
     follows: str = ""
     # The address of a document's page.
@@ -120,10 +124,10 @@ def review_of(
         reading = None if resource.is_held_back else reading_of(village, resource)
     shown = None
     if not item.is_document and (shows_persons or not item.is_private):
-        is_masked = item.is_private and item.names_during != "full"
+        is_masked = item.is_private and item.name_display.during != "full"
         shown = masked(resource.table) if is_masked else resource.table
     rows = row_cards(shown) if shown is not None else ()
-    opening = OpeningNotes() if is_alone else opening_notes(village, resource)
+    opening = FigureNotes() if is_alone else opening_notes(village, resource)
     if is_alone:
         resource = replace(resource, findings=())
     package, today = village.checked_village.package, village.checked_village.as_of
@@ -136,11 +140,9 @@ def review_of(
         sums=lead.sums,
         unit=lead.unit,
         errors=errors,
-        checked=opening.checked,
-        doubted=opening.doubted,
+        notes=opening,
         names=names,
         reading=reading,
-        unchecked=opening.unchecked,
         rows=rows,
         unusual=unusual_in(
             resource,

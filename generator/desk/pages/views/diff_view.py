@@ -242,7 +242,7 @@ def _all_cells(
 def cell_text(item: DisclosureItem, name: str, cell: str) -> str:
     """Return a cell as it will be displayed: receipts by their captions, names masked if they are."""
     privacy = item.schema.field_named(name).privacy
-    if item.is_private and item.names_during != "full" and privacy in MASKS:
+    if item.is_private and item.name_display.during != "full" and privacy in MASKS:
         return MASKS[privacy](cell)
     receipts = receipts_in(cell) if name == item.schema.name_of(ROLE) else ()
     return join_statements(receipt.caption for receipt in receipts) or worded_cell(cell, item, name)

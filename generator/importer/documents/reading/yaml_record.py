@@ -110,7 +110,7 @@ def read_tally(item: DisclosureItem, blocks: Sequence[Block], village: Village |
     """Return a table and the lines above it as they would be committed as CSV; None for any other text."""
     lines = [(block.text,) for block in blocks[:-1] if isinstance(block, Paragraph)]
     table = blocks[-1] if len(blocks) == len(lines) + 1 else None
-    if "csv" not in item.other_formats or not isinstance(table, DocumentTable):
+    if "csv" not in item.accepts.other_formats or not isinstance(table, DocumentTable):
         return None
     content = format_csv([*lines, *table.rows]).encode()
     sheet_rows: dict[int | None, int] = dict(enumerate(table.sheet_rows, len(lines) + 1))

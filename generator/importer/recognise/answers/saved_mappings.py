@@ -150,7 +150,9 @@ class SavedMappings:
     def _replacing(self, mapping: ColumnMapping, item: str) -> ColumnMapping:
         """Return ``mapping`` without the answers that belong in words.csv."""
         versions = self._config.catalogue.versions
-        item_lines = (line for line in self.words if item in (line.item, versions[line.item][-1].also_holds))
+        item_lines = (
+            line for line in self.words if item in (line.item, versions[line.item][-1].accepts.also_holds)
+        )
         kept = {(line.column, line.word) for line in item_lines}
         return replace(mapping, values={key: word for key, word in mapping.values.items() if key not in kept})
 
@@ -244,7 +246,9 @@ class SavedMappings:
             if name not in fields or name in links or wording_of(spelling) in summaries:
                 continue
             # Any wording of a ledger's category may hold a name, however short: 老张工钱.
-            if not (self._latest(item).suggested and name == kind) and not _may_identify_person(spelling):
+            if not (
+                self._latest(item).category_rules.suggested and name == kind
+            ) and not _may_identify_person(spelling):
                 public[name, spelling] = word
             elif not any(match.severity == "error" for match in detect(spelling)):
                 answers.learn(f"{_SPELLINGS}{name}", spelling, word)

@@ -75,7 +75,7 @@ def fill_categories(
     """Fill in each category that the sheet leaves open, and learn those that the clerk typed."""
     kind = item.schema.name_of("category")
     summary_column = item.schema.name_of("lead")
-    if not item.suggested or kind is None or summary_column is None:
+    if not item.category_rules.suggested or kind is None or summary_column is None:
         return
     chooser = _CategoryChooser(item, (kind, summary_column), blocks, sources, spellings)
     error_cells = {
@@ -229,7 +229,7 @@ class _CategoryChooser:
         if given := self.given(record, side):
             return given
         account = self._account(record)
-        keywords = self._item.suggested.get(side, {})
+        keywords = self._item.category_rules.suggested.get(side, {})
         span = span_of(account, side, keywords, self._aliases)
         if span and (published := self._on_record(record)) in span.categories:
             return published
@@ -249,7 +249,7 @@ class _CategoryChooser:
     def choose(self, record: Record, side: str) -> tuple[str, str]:
         """Return a record's category and, if it is guessed or not known, the code of the finding for that."""
         summary = record.cells[self._summary_column]
-        keywords = self._item.suggested.get(side, {})
+        keywords = self._item.category_rules.suggested.get(side, {})
         wording = wording_of(summary)
         topic = self._topic(side)
         if given := self.given(record, side):
@@ -283,8 +283,10 @@ class _CategoryChooser:
         among = span.categories if span else None
         default = span.default_category if span else ""
         # Borrowed or passed-on money is left out of the public totals, so keywords never choose it.
-        keywords = self._item.suggested.get(side, {})
-        keywords = {kind: words for kind, words in keywords.items() if kind not in self._item.natures}
+        keywords = self._item.category_rules.suggested.get(side, {})
+        keywords = {
+            kind: words for kind, words in keywords.items() if kind not in self._item.category_rules.natures
+        }
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not default and has_misleading_keyword(summary, keywords, side):
             return self.unknown(side), _UNSURE
@@ -314,7 +316,7 @@ class _CategoryChooser:
         A schema without such a default demands a category, and gets its catch-all one.
         """
         default = self._item.schema.field_named(self._category).default
-        return default or category_of_the_rest(self._item.suggested.get(side, {}))
+        return default or category_of_the_rest(self._item.category_rules.suggested.get(side, {}))
 
     def guess_finding(self, code: str, record: Record, side: str, reporter: FindingFactory) -> CellFinding:
         """Return the finding that a record's category is a guess, or is not known."""
@@ -343,11 +345,11 @@ class _CategoryChooser:
 
     def _stated_nature(self, category_text: str, side: str) -> str:
         """Return the category of borrowed or passed-on money that the sheet's own word means, or ""."""
-        keywords = self._item.suggested.get(side, {})
+        keywords = self._item.category_rules.suggested.get(side, {})
         span = span_of(category_text, side, keywords, self._aliases)
         named = (kind for kind, words in keywords.items() if category_text in words)
         meant = span.default_category if span else next(named, "")
-        return meant if meant in self._item.natures else ""
+        return meant if meant in self._item.category_rules.natures else ""
 
     def _on_record(self, record: Record) -> str:
         schema = self._item.schema
@@ -366,7 +368,9 @@ class _CategoryChooser:
         if kept not in keywords or (check and kept in check.transfers.get(self._category, ())):
             return ""
         categories = span.categories if span else (recognise_category(category_text, keywords) or kept,)
-        was_lumped = kept == category_of_the_rest(keywords) and categories[0] in self._item.natures
+        was_lumped = (
+            kept == category_of_the_rest(keywords) and categories[0] in self._item.category_rules.natures
+        )
         if kept not in categories and not was_lumped:
             return ""
         topic = self._topic(_side(record, self._item))

@@ -52,7 +52,7 @@ class WholeWords:
     """The keywords for one side of a ledger: those of words.yaml, overridden by the item's own."""
 
     def __init__(self, item: DisclosureItem, side: str) -> None:
-        custom = item.suggested.get(side, {})
+        custom = item.category_rules.suggested.get(side, {})
         self._keywords = dict.fromkeys(_listed("doubtful"), _Keyword(_NO_CATEGORY))
         for category, words in _built_in()[side].items():
             # A category that the schema lacks cannot be suggested, but its words still speak against others.

@@ -68,7 +68,7 @@ def _is_cash_beside_bank(county_index: CountyIndex, grid: Grid) -> bool:
 def item_of_tally(county_index: CountyIndex, rows: Sequence[Sequence[str]]) -> str:
     """Return the item whose candidates and votes one of ``rows`` heads, or ""."""
     for *_earlier, item in county_index.items.values():
-        if item.parts and "csv" in item.other_formats:
+        if item.parts and "csv" in item.accepts.other_formats:
             for row in rows[:TITLE_ROWS]:
                 roles = {role_for(text, item.parts[main_list(item.parts)]) for text in row}
                 if {"candidate", "votes"} <= roles:
@@ -141,7 +141,9 @@ def _fitting(
 ) -> list[tuple[int, Heading, str]]:
     """Return score, heading and name of each item whose columns match the sheet's, best first."""
     fitting = []
-    totals = {versions[-1].also_holds for versions in county_index.items.values() if versions[-1].is_private}
+    totals = {
+        versions[-1].accepts.also_holds for versions in county_index.items.values() if versions[-1].is_private
+    }
     for name in names:
         latest = county_index.items[name][-1]
         if name in totals and not holds_totals(grid, latest):

@@ -79,8 +79,10 @@ def list_of_other_item(
     """Return the item and slug of mere totals, or of a scheme with an item of its own, as 低保 has."""
     if item.open_schemes is None:
         return None
-    if item.also_holds in index.items and holds_totals(grid, index.items[item.also_holds][-1]):
-        return item.also_holds, ""
+    if item.accepts.also_holds in index.items and holds_totals(
+        grid, index.items[item.accepts.also_holds][-1]
+    ):
+        return item.accepts.also_holds, ""
     others = [
         versions[-1]
         for versions in index.items.values()

@@ -48,7 +48,10 @@ def by_batch(draft: ParsedTable, titled: BatchWords, sheet: SheetContext) -> Ite
     for number, part in enumerate(parts):
         batch_draft = _as_part(part, is_first=number == 0) if len(parts) > 1 else part
         if sheet.asked.period is None:
-            batch_draft = replace(batch_draft, paid_outside=_paid_outside(batch_draft, batches))
+            batch_draft = replace(
+                batch_draft,
+                coverage=batch_draft.coverage._replace(paid_outside=_paid_outside(batch_draft, batches)),
+            )
         yield with_address(_without_signs(batch_draft, sheet), sheet)
 
 
@@ -210,24 +213,31 @@ def _under(
     draft: ParsedTable, period: Period, spans: Sequence[Span], batches: RowBatches, sheet: SheetContext
 ) -> ParsedTable:
     """Return a draft under ``period``. If its rows cover other months than that, the clerk will be asked."""
-    draft = replace(draft, period=period, shorter_span="", is_partial=False)
+    draft = replace(draft, period=period, coverage=draft.coverage._replace(shorter_span="", is_partial=False))
     covered = _covered(spans)
     if covered == (period.start, period.end):
         return draft
     if batches.are_paydays and stored_slug(draft, sheet) is None:
         return draft
-    return replace(draft, shorter_span=_title(covered), is_partial=True, has_paydays=batches.are_paydays)
+    return replace(
+        draft,
+        coverage=draft.coverage._replace(
+            shorter_span=_title(covered), is_partial=True, has_paydays=batches.are_paydays
+        ),
+    )
 
 
 def _under_titled_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
     """Return a list titled with one month under that month, unless it may correct a stored quarter."""
-    if not draft.is_partial or stored_slug(draft, sheet) is not None:
+    if not draft.coverage.is_partial or stored_slug(draft, sheet) is not None:
         return draft
-    months = read_part(draft.shorter_span, sheet.context.directory).months_in(draft.period.start.year)
+    months = read_part(draft.coverage.shorter_span, sheet.context.directory).months_in(
+        draft.period.start.year
+    )
     if len(months) != 1:
         return draft
     month = Period.holding(draft.period.start.replace(month=months.pop()), "month")
-    return replace(draft, period=month, shorter_span="", is_partial=False)
+    return replace(draft, period=month, coverage=draft.coverage._replace(shorter_span="", is_partial=False))
 
 
 def _title(span: Span) -> str:

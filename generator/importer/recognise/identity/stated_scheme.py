@@ -84,8 +84,8 @@ def repeats(draft: ParsedTable, stored: Resource) -> bool:
     if person is None or amount is None:
         return False
     paid = [(record.cells[person], record.amount(amount)) for record in draft.records]
-    if stored.is_forgotten and stored.commitment:
-        return stored.commitment.totals.get(amount) == sum(money for _person, money in paid)
+    if stored.private_list.is_forgotten and stored.private_list.commitment:
+        return stored.private_list.commitment.totals.get(amount) == sum(money for _person, money in paid)
     shared = set(paid) & set(zip(stored.table.column(person), stored.table.column(amount), strict=True))
     return 2 * len(shared) > len(set(paid))
 

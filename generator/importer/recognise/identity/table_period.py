@@ -63,7 +63,12 @@ def with_stored_span(
 ) -> TableTime:
     """Return the time of a sheet of several months: one period, where the village has that as one record."""
     whole = time.other
-    if village and whole and whole.kind in item.also_covers and sheet.context.stored(village, item, whole):
+    if (
+        village
+        and whole
+        and whole.kind in item.accepts.also_covers
+        and sheet.context.stored(village, item, whole)
+    ):
         return TableTime(whole, None, whole.start.year)
     return time
 

@@ -93,7 +93,7 @@ class Posters:
                 is_cut=bool(view.left_out),
                 missing=pdf.missing,
                 is_list=resource.item.is_private,
-                is_lacking=resource.is_forgotten and is_on_display(obligation),
+                is_lacking=resource.private_list.is_forgotten and is_on_display(obligation),
             )
 
     def html_of(self, resource: Resource) -> str:

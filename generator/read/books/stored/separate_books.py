@@ -28,7 +28,11 @@ def with_separate_books(
     """Return the sorted ``resources``, of which those that were published as a further book are marked."""
     paths: set[str] = set()
     for _item, group in groupby(resources, key=lambda resource: resource.item.name):
-        ledgers = [replace(ledger, is_kept_apart=False) for ledger in group if ledger.item.schema.book_fields]
+        ledgers = [
+            replace(ledger, filing=ledger.filing._replace(is_kept_apart=False))
+            for ledger in group
+            if ledger.item.schema.book_fields
+        ]
         paths |= _published_apart(ledgers, shown, read_version)
     return _marked(resources, paths)
 
@@ -67,8 +71,8 @@ def _marked(resources: Sequence[Resource], paths: Collection[str]) -> list[Resou
     marked = list(resources)
     for index, resource in enumerate(resources):
         is_apart = resource.path in paths
-        if resource.is_kept_apart != is_apart:
-            marked[index] = replace(resource, is_kept_apart=is_apart)
+        if resource.filing.is_kept_apart != is_apart:
+            marked[index] = replace(resource, filing=resource.filing._replace(is_kept_apart=is_apart))
     return marked
 
 
@@ -84,7 +88,9 @@ def _second_books(ledgers: Sequence[Resource]) -> Iterator[str]:
     """Yield the path of a file for each place where two files were not read as one book."""
     ends: dict[tuple[Any, ...], BookEnd] = {}
     for _period, group in groupby(with_books(ledgers), key=lambda ledger: ledger.period):
-        parts = sorted(filter(can_be_part, group), key=lambda ledger: (not ledger.split, ledger.part_index))
+        parts = sorted(
+            filter(can_be_part, group), key=lambda ledger: (not ledger.filing.split, ledger.part_index)
+        )
         for joint in follow_books([read_books(ledger) for ledger in parts], ends):
             earlier = joint.earlier.file.ledger
             later = joint.later.ledger
@@ -102,9 +108,9 @@ def _was_new_book(joint: BookJoint, parts: Sequence[Resource]) -> bool:
     if file.books[series].opening in (None, end.closing):
         return False
     former_set = end.file.ledger.book_set
-    if file.ledger.split and any(part.slug == former_set for part in parts):
+    if file.ledger.filing.split and any(part.slug == former_set for part in parts):
         return file.ledger.slug != former_set
-    return series in file.ledger.taken_over
+    return series in file.ledger.filing.taken_over
 
 
 def _was_next_part(joint: BookJoint) -> bool:
@@ -112,7 +118,7 @@ def _was_next_part(joint: BookJoint) -> bool:
     series, end, file = joint
     earlier = end.file.books[series]
     later = file.books[series]
-    if not file.ledger.split:
+    if not file.ledger.filing.split:
         return False
     is_in_order = earlier.days[-1] <= later.days[0]
     is_named = not set(series) <= set(file.ledger.table.schema.unnamed_book)
@@ -127,5 +133,5 @@ def _was_next_part(joint: BookJoint) -> bool:
 
 def _has_plain_name(ledger: Resource) -> bool:
     """Return whether a file's slug is at most a number. A word, such as "east", stood for an owner."""
-    slug = replace(ledger, split=None).book_set
+    slug = replace(ledger, filing=ledger.filing._replace(split=None)).book_set
     return not slug or slug.isdecimal()

@@ -17,7 +17,7 @@ from generator.core.values.answer_rule import (
     pieces_of,
 )
 from generator.core.values.resource import Resource
-from generator.render.answers.answer import Answer, Doubt
+from generator.render.answers.answer import Answer, Doubt, SentenceVariants
 from generator.render.answers.declared.answer_lines import AnswerLines
 from generator.render.answers.declared.blank_clauses import beside_figure
 from generator.render.answers.declared.rule_figures import ROW, RuleFigures
@@ -130,7 +130,7 @@ class DeclaredAnswer:
             details=(*(self._shares(rows, heading) if heading else ()), *details),
             declared=tuple((text, declared) for text, declared in further if declared),
             brief=sentence if brief is None else brief,
-            undated=undated,
+            variants=SentenceVariants(undated=undated),
         ).noting(self._remarks(rows, "".join((sentence, *details))))
 
     def _with_further_sentences(

@@ -19,7 +19,7 @@ from generator.core.language import (
 )
 from generator.core.values.item import STATUTORY_POSTS
 from generator.read.formats.cells.title_dates import find_dates
-from generator.render.answers.answer import Answer, Doubt
+from generator.render.answers.answer import Answer, Doubt, SentenceVariants
 from generator.render.answers.elections.public_elections import is_of_committee, public_elections
 from generator.render.answers.later_votes import later_votes
 from generator.render.answers.remarks.caveats import remarks_on
@@ -220,7 +220,7 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
         end=last.period.end,
         source=join_statements(source_of(village_data, vote.resource) for vote in team.votes),
         url=village_data.resource_url(last) if first is last else village_data.item_url(last.item.name),
-        nameless=_stop(occasion),
+        variants=SentenceVariants(nameless=_stop(occasion)),
     ).noting(_remarks(village_data, team, is_certain=team.is_certain))
 
 
@@ -270,7 +270,11 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     if team is None:
         return
     team_lead = team_answer(village_data, team)
-    yield team_lead._replace(english=_COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ())
+    yield team_lead._replace(
+        search=team_lead.search._replace(
+            english=_COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ()
+        )
+    )
     votes = village_data.once(public_elections, item_name)
     item = village_data.latest_item(item_name)
 
@@ -302,7 +306,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         )
         won = join_clauses((dated_kind(chair.vote), won))
         head = answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
-        yield head._replace(holders=(chair.winner.name,))
+        yield head._replace(search=head.search._replace(holders=(chair.winner.name,)))
     yield from _post_answers(village_data, whole)
     last = winners_of(votes[-1])
     days = _rounds(votes[-1])
@@ -329,13 +333,21 @@ def _post_answers(village_data: VillageData, team: Team) -> Iterator[Answer]:
         names = tuple(holder.winner.name for holder in holders)
         if not post or not is_of_committee(holders[0].vote):
             # Without its post or its body, a name is explained only by the whole result.
-            yield lead._replace(name=f"holders/{post}", asked=(dated_kind(holders[0].vote),), holders=names)
+            yield lead._replace(
+                name=f"holders/{post}",
+                asked=(dated_kind(holders[0].vote),),
+                search=lead.search._replace(holders=names),
+            )
         elif holders[0] is not team.chair:
             first, *others = _won_by_vote(holders)
             question = _("Who was elected {post}?").format(post=post_name(post))
             asked = (question, *(way.format(post=post) for way in _ASKED_OF_POST))
             yield lead._replace(
-                name=f"holders/{post}", asked=asked, sentence=first, details=tuple(others), holders=names
+                name=f"holders/{post}",
+                asked=asked,
+                sentence=first,
+                details=tuple(others),
+                search=lead.search._replace(holders=names),
             )
 
 

@@ -19,7 +19,9 @@ def batch_doubts(village_data: VillageData, batches: Iterable[Batch]) -> list[Do
     for batch in batches:
         resource = batch.resource
         # Fast path: most records have no warning.
-        if resource.findings or (resource.commitment and resource.commitment.warnings):
+        if resource.findings or (
+            resource.private_list.commitment and resource.private_list.commitment.warnings
+        ):
             doubts += village_data.once(_titled_doubts, resource)
         doubts += difference_doubts(village_data, resource, batch.name)
     return list(dict.fromkeys(doubts))

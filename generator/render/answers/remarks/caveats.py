@@ -292,7 +292,7 @@ def conflict_remarks(resource: Resource) -> Iterator[str]:
 def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Caveat]:
     """Return a remark on each entity that a recent period had and ``files`` lack, or else on their number."""
     item, period = files[0].item, files[0].period
-    if item.period_kind is None or item.schemes or files[0].is_forgotten:
+    if item.period_kind is None or item.schemes or files[0].private_list.is_forgotten:
         return []
     # Where balances are carried, rows that ended at zero may go: only an entity's own file is missed.
     is_carried = item.has_check(Continuity)

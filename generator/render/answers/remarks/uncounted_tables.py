@@ -51,12 +51,12 @@ def held_title(village_data: VillageData, held: Resource) -> str:
 
 
 def _names_counted_book(village_data: VillageData, held: Resource) -> bool:
-    if not held.book_label:
+    if not held.filing.book_label:
         return False
     counted = publishable(files_of(village_data, held))
     summaries = filter(None, (village_data.summaries.get(resource.path) for resource in counted))
     books = (totals.book for summary in summaries for totals in summary.file.books)
-    return any({book.owner.name, book.account.name}.issuperset(held.book_label) for book in books)
+    return any({book.owner.name, book.account.name}.issuperset(held.filing.book_label) for book in books)
 
 
 def skipped_remark(village_data: VillageData, counted: Sequence[Resource]) -> str:
@@ -82,7 +82,7 @@ def _with_sources(village_data: VillageData, counted: Sequence[Resource]) -> lis
     pending = list(counted)
     while pending:
         resource = pending.pop()
-        if resource.continues and resource.path not in by_path:
+        if resource.chain.continues and resource.path not in by_path:
             pending += previous(village_data, resource)
         by_path[resource.path] = resource
     return list(by_path.values())

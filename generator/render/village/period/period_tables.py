@@ -154,7 +154,7 @@ def _drawn_columns(
     }
     drawn = {
         **html_columns,
-        **named_openings(table, html_columns, resource.book_label if resource.position else ()),
+        **named_openings(table, html_columns, resource.filing.book_label if resource.position else ()),
     }
     drawn, unfinished = summary_cells(village_data, resource, table, title.name, drawn)
     # A cell without a role is read by no script.

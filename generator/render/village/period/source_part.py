@@ -84,6 +84,6 @@ def _source_reference(village_data: VillageData, resource: Resource, digest: str
 def _source_path(resource: Resource) -> str:
     """Return a file's canonical path, or the book after which it is named. Other words may be private."""
     path = canonical_path(resource.unique_path)
-    if resource.book_label and resource.position:
+    if resource.filing.book_label and resource.position:
         return resource.as_part(f"{path.rpartition('/')[0]}/{resource.period.text}")
     return path

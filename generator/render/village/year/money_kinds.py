@@ -193,9 +193,9 @@ class MoneyKinds:
         for summary in (ledger for year in self.years for ledger in year.bill.summaries):
             table = summary.resource.table
             field = table.schema.chart_field
-            if field is None or not table.digested_categories:
+            if field is None or not table.former.digested_categories:
                 continue
-            rows = zip(row_sides(table), table.digested_categories, strict=True)
+            rows = zip(row_sides(table), table.former.digested_categories, strict=True)
             for side, word in set(rows):
                 if side and field.is_own(word) and read_title(word) and not private_sub_accounts(word, field):
                     accounts.setdefault(self._kind(summary, side, word), set()).add(word)

@@ -48,7 +48,7 @@ def test_every_category_of_income_and_expense_books_something_that_the_rule_asks
         "上月结转",
         "内部转账",
         # This category comes from the chart of accounts, and not from the schema.
-        *ledger.natures.keys() - {"往来款"},
+        *ledger.category_rules.natures.keys() - {"往来款"},
     }
 
 

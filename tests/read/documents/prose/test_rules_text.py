@@ -352,7 +352,7 @@ def test_bare_figures_beside_a_count_of_households_are_not_published_as_people()
 def test_yaml_entries_are_numbered_but_paragraphs_are_not(value: str, shown: str, is_prose: bool):
     head, parts, _findings = read(f"条款: {value}", "yaml")
 
-    assert (outline(parts), head.has_unnumbered_prose) == (shown, is_prose)
+    assert (outline(parts), head.former.has_unnumbered_prose) == (shown, is_prose)
 
 
 def test_a_text_that_a_later_vote_extended_is_not_dated_by_its_first_start():

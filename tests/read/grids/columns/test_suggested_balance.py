@@ -29,7 +29,7 @@ def test_the_net_of_each_row_is_left_out_without_a_question(config: CountyConfig
     (ledger,) = ledgers(config, TWO_ENTRIES.format("Net", 500, -30))
 
     assert totals(ledger) == (500, 30)
-    assert not ledger.table.states_closing
+    assert not ledger.table.balances.states_closing
 
 
 def test_other_figures_are_asked_about(config: CountyConfig):

@@ -50,7 +50,14 @@ def full_search() -> Iterator[None]:
 
 def committed_result(text: str, reader: TableReader) -> object:
     table, findings = read_csv(text.encode(), LEDGER, reader)
-    return table.texts, table.lines, table.titles, table.states_opening, table.states_closing, findings
+    return (
+        table.texts,
+        table.lines,
+        table.titles,
+        table.balances.states_opening,
+        table.balances.states_closing,
+        findings,
+    )
 
 
 def imported_result(text: str) -> object:

@@ -337,7 +337,7 @@ def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
         income, expense = (Decimal(amount or 0) * (kind == side) for side in item.schema.rows.statement[1:3])
         item = item.ledger
     column = item.schema.name_of("category") or ""
-    categories = tuple(item.suggested.get("income" if income else "expense", ()))
+    categories = tuple(item.category_rules.suggested.get("income" if income else "expense", ()))
     return AskedEntry(
         summary, income or expense, column, record.cells.get(column, ""), categories, income > 0
     )

@@ -83,10 +83,10 @@ def _grids(table: ImportedTable, imported: ImportedUpload) -> Iterator[tuple[str
 def _table_answers(table: ImportedTable, upload: Upload) -> Iterator[str]:
     """Yield the answers about a table as a whole."""
     draft = table.draft
-    if draft.is_partial:
+    if draft.coverage.is_partial:
         yield _(
             "The sheet says “{span}”; the preparer says that it was the only payment of the period"
-        ).format(span=draft.shorter_span)
+        ).format(span=draft.coverage.shorter_span)
     answers = {(topic, answer) for (topic, _words), answer in upload.values.items()}
     if CONFIRMATION in answers:
         yield _("The preparer confirmed a title that the program did not recognise")
