@@ -336,9 +336,8 @@ def _completed(resource: Resource, amounts: Amounts) -> Resource:
         last_balances = dict(
             zip(table.keys(series_columns(resource.item)), table.texts[balance], strict=True)
         )
-        completed = replace(
-            completed, balances=completed.balances._replace(states_closing=all(last_balances.values()))
-        )
+        balances = table.balances._replace(states_closing=all(last_balances.values()))
+        completed = replace(completed, balances=balances)
     return replace(resource, table=completed, findings=(*resource.findings, *findings))
 
 

@@ -42,11 +42,9 @@ def unconfirmed_schemes(package: Package) -> Iterator[Finding]:
 def unconfirmed_lists(resources: Iterable[Resource]) -> Iterator[Finding]:
     """Yield the warnings of ``unconfirmed_schemes`` for ``resources``."""
     for resource in resources:
-        if (
-            resource.item.is_private
-            and not resource.private_list.is_forgotten
-            and (name := resource.unconfirmed_scheme)
-        ):
+        if not resource.item.is_private or resource.private_list.is_forgotten:
+            continue
+        if name := resource.unconfirmed_scheme:
             quoted = translate_message(HIDDEN) if resource.lists_anyone_in(name) else name
             facts = unconfirmed_facts(resource.item, quoted)
             yield Finding.of("sheet-scheme-withheld", Place(resource.path), **facts)
@@ -71,12 +69,9 @@ def missing_lists(
         return
     for obligation in obligations:
         resource, display = obligation.resource, obligation.display
-        if (
-            resource is not None
-            and resource.private_list.is_forgotten
-            and display is not None
-            and display.is_running
-        ):
+        if resource is None or display is None:
+            continue
+        if resource.private_list.is_forgotten and display.is_running:
             yield Finding.of("list-missing", Place(resource.path), day=display.end.isoformat())
 
 

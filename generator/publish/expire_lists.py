@@ -68,11 +68,12 @@ def write_commitment(
     config: CountyConfig, village: Village, resource: Resource, new_salt: Callable[[], str]
 ) -> CommittedList | None:
     """Write the commitment to one list, and its salt if it has none; None where the present one matches."""
+    present = resource.private_list.commitment
     if (
-        resource.private_list.commitment is not None
+        present is not None
         and resource.private_list.salt
-        and not is_outdated(resource.private_list.commitment, resource)
-        and resource.private_list.commitment.binds(resource.table, resource.private_list.salt)
+        and not is_outdated(present, resource)
+        and resource.matches_commitment
     ):
         return None
     salt = resource.private_list.salt or new_salt()
@@ -141,10 +142,8 @@ def _last_days(
         until = _last_display_day(package, stored)
         merged = merged_version(stored, package.publications, versions, config)
         if merged is stored:
-            if (
-                stored.private_list.commitment is None
-                or versions.bound_by(stored, stored.private_list.commitment) is None
-            ):
+            commitment = stored.private_list.commitment
+            if commitment is None or versions.bound_by(stored, commitment) is None:
                 continue
         elif merged is None or (until and merged.private_list.commitment and versions.is_committed(stored)):
             until = last_day_of_unmerged(stored, until, versions, config)

@@ -50,9 +50,8 @@ class ListVersions:
         for commit, content in self._contents(resource):
             salt = f"{commit}:./{resource.stem}{SALT_SUFFIX}"
             if not git_output(self.folder_of(resource), "rev-parse", "--verify", "--quiet", salt):
-                return self._reader.read_version(
-                    replace(resource, private_list=resource.private_list._replace(salt="")), content
-                )
+                unsalted = replace(resource, private_list=resource.private_list._replace(salt=""))
+                return self._reader.read_version(unsalted, content)
         return None
 
     def content_of(self, version: Resource) -> bytes:

@@ -25,6 +25,7 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import (
     Package,
     PartyFile,
+    PrivateList,
     Publication,
     Resource,
     SkippedTable,
@@ -251,12 +252,8 @@ class PackageReader:
         version = self._read_resource(resource.village, file)
         if isinstance(version, Finding):
             return None
-        version = replace(
-            version,
-            private_list=version.private_list._replace(
-                commitment=resource.private_list.commitment, salt=resource.private_list.salt
-            ),
-        )
+        private_list = resource.private_list._replace(is_forgotten=version.private_list.is_forgotten)
+        version = replace(version, private_list=private_list)
         return self._with_meaning(self._as_shown([version], [file])[0])
 
     def _with_meaning(self, resource: Resource, listing: VillageFiles | None = None) -> Resource:
@@ -396,12 +393,7 @@ class PackageReader:
         if isinstance(empty, Finding):
             return empty
         digest = hashlib.sha256(content).hexdigest()
-        return replace(
-            empty,
-            sha256=digest,
-            committed=content,
-            private_list=empty.private_list._replace(is_forgotten=True),
-        )
+        return replace(empty, sha256=digest, committed=content, private_list=PrivateList(is_forgotten=True))
 
     def _records(
         self, village: Village, files: Iterable[SourceFile], findings: list[Finding]

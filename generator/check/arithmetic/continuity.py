@@ -459,9 +459,8 @@ def _missing_accounts(
         if closing.is_missed or not closing.flow.closing or last.period == period:
             continue
         # Do not report the accounts of a quarterly ledger as missing from a monthly table.
-        if (last.period.kind != period.kind and not last.item.accepts.also_covers) or _is_nil(
-            period, nil, slug
-        ):
+        is_other_kind = last.period.kind != period.kind and not last.item.accepts.also_covers
+        if is_other_kind or _is_nil(period, nil, slug):
             continue
         closings[slug, series] = closing._replace(is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.book_set == slug), tables[0])

@@ -61,12 +61,11 @@ def _standardised(table: Table, item: DisclosureItem, lines: Sequence[WordLine])
         cells = list(zip(table.written_words(name), row_sides(table), strict=True))
         meant = standard_words(item, field, cells, lines)
         english = formerly_unknown_english(item, field, table.texts[name], lines)
+        digested = {**table.former.digested_words, name: {word: word for word in english}}
         table = replace(
             table,
             values={**table.values, name: list(map(meant.get, cells))},
-            former=table.former._replace(
-                digested_words={**table.former.digested_words, name: {word: word for word in english}}
-            ),
+            former=table.former._replace(digested_words=digested),
         )
     return table
 

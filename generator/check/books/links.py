@@ -269,6 +269,5 @@ def _suggested_category(entry: LedgerEntry) -> str:
     words = entry.row.table.former.digested_categories
     word = words[entry.row.index] if words else entry.filed_as
     by_word = "" if entry.category else proposal_for(item, word, side)
-    return by_word or proposed_category(
-        entry.summary, item.category_rules.suggested.get(side, {}), item.category_rules.natures
-    )
+    rules = item.category_rules
+    return by_word or proposed_category(entry.summary, rules.suggested.get(side, {}), rules.natures)

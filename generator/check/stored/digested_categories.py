@@ -31,18 +31,11 @@ def with_digested_categories(package: Package) -> Package:
     for paired in with_transfers(replace(package, resources=tuple(files))).resources:
         if paired.path in former:
             former[paired.path] = paired
-    resources = (
-        replace(
-            resource,
-            table=replace(
-                resource.table,
-                former=resource.table.former._replace(digested_categories=_categories(former[resource.path])),
-            ),
-        )
-        if resource.path in former
-        else resource
-        for resource in package.resources
-    )
+    resources = list(package.resources)
+    for index, resource in enumerate(resources):
+        if resource.path in former:
+            reading = resource.table.former._replace(digested_categories=_categories(former[resource.path]))
+            resources[index] = replace(resource, table=replace(resource.table, former=reading))
     return replace(package, resources=tuple(resources))
 
 

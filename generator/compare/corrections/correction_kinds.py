@@ -7,7 +7,7 @@ of a page that the publication log stores (state, totals, digests).
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
@@ -331,6 +331,10 @@ class Correction:
         """Return whether the change only attaches more receipts, which is not a correction."""
         is_edit = self.kind == CorrectionKind.CHANGED and not (self.shown or self.meanings)
         return is_edit and only_adds_receipts(self.changes)
+
+    def as_follower_of(self, causes: tuple[str, ...]) -> Correction:
+        """Return this change, marked as only repeating the corrected records at the paths ``causes``."""
+        return replace(self, chain=self.chain._replace(only_follows=True, follows=causes))
 
     @property
     def only_carries(self) -> bool:

@@ -6,7 +6,6 @@ Such a change only repeats the ledgers, even if no edited row adds up to it, as 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 
 from generator.check.arithmetic.cross_table import CrossTotal
 from generator.compare.changes.rows.table_diff import TableDiff
@@ -46,11 +45,10 @@ def with_followed_sums(corrections: Sequence[Correction], amounts: ShownAmounts)
         follows = cells and all(
             _changes_only(table.difference, *cells) for table in correction.changes.tables
         )
-        yield (
-            replace(correction, chain=correction.chain._replace(only_follows=True, follows=causes))
-            if follows
-            else correction
-        )
+        if follows:
+            yield correction.as_follower_of(causes)
+        else:
+            yield correction
 
 
 def _changes_only(difference: TableDiff, old: _Cells, new: _Cells) -> bool:

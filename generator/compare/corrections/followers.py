@@ -46,16 +46,13 @@ def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction
             (oldest_first[index].path, line_of(oldest_first[index])) for index in result.followers
         )
         if not result.only_follows:
-            kept.append(
-                replace(
-                    explained, chain=explained.chain._replace(followers=followers, followed_by=len(followers))
-                )
-            )
+            chain = explained.chain._replace(followers=followers, followed_by=len(followers))
+            kept.append(replace(explained, chain=chain))
         elif explained.file_digest and not is_entered(result.rows):
             kept.append(replace(explained, changes=FileChanges(), opened=ZERO, is_rearranged=True))
         else:
             causes = tuple(dict.fromkeys(oldest_first[index].path for index in result.causes))
-            kept.append(replace(explained, chain=explained.chain._replace(only_follows=True, follows=causes)))
+            kept.append(explained.as_follower_of(causes))
     kept.reverse()
     # The sort is stable, so a file's newest correction stays first even if a commit had a wrong date.
     kept.sort(key=lambda correction: correction.path)

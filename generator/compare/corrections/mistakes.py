@@ -52,9 +52,9 @@ def _cause_of(repeat: Correction, mistakes: Sequence[Mistake]) -> Mistake | None
 
 def _are_simultaneous(first: Correction, second: Correction) -> bool:
     """Return whether one publication made both corrections or, before the log began, one commit."""
-    return line_of(first) == line_of(second) and (
-        bool(line_of(first)) or first.origin.commits == second.origin.commits
-    )
+    if line_of(first) != line_of(second):
+        return False
+    return bool(line_of(first)) or first.origin.commits == second.origin.commits
 
 
 def _is_cause(cause: Correction, repeat: Correction) -> bool:

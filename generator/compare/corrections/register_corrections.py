@@ -104,12 +104,7 @@ def with_register(corrected: CorrectionHistory, lines: Iterable[RegisterLine]) -
             # Use the date from the publication log, because anyone can write any date into publications.csv.
             correction = replace(correction, day=version.day, since=version.day, after=version)
         if (carried := _matching_change(corrected.followers, declared.path, arrival)) is not None:
-            correction = replace(
-                correction,
-                chain=correction.chain._replace(
-                    only_follows=True, follows=corrected.followers[carried].chain.follows
-                ),
-            )
+            correction = correction.as_follower_of(corrected.followers[carried].chain.follows)
         entries.append(correction)
     entries.sort(key=lambda correction: correction.since, reverse=True)
     return replace(

@@ -236,12 +236,7 @@ class ShownAmounts:
             marked = PackageReader(self._config).with_stored_books(placed)
             # The log keeps only the slug of a file that is named after its book, and not the book's name.
             resources = [
-                replace(
-                    resource,
-                    filing=resource.filing._replace(
-                        is_kept_apart=stored.filing.is_kept_apart or resource.slug.startswith(BOOK_SLUG)
-                    ),
-                )
+                resource.kept_apart(stored.filing.is_kept_apart or resource.slug.startswith(BOOK_SLUG))
                 for resource, stored in zip(resources, marked, strict=True)
             ]
         return with_books(resources)

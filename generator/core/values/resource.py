@@ -159,6 +159,10 @@ class Resource:
             return replace(self, is_unsummed=True)
         return replace(self, is_uncounted=True)
 
+    def kept_apart(self, is_apart: bool) -> Resource:
+        """Return this ledger with ``filing.is_kept_apart`` set or cleared."""
+        return replace(self, filing=self.filing._replace(is_kept_apart=is_apart))
+
     @property
     def matches_commitment(self) -> bool:
         """Return whether a list's rows are those of its commitment, by which the log identifies it."""

@@ -361,11 +361,9 @@ def _column_called(key: str, schema: TableSchema) -> str:
 def _filed_stem(source: _Source) -> str:
     """Return the record stem in the name of a file that could also be committed as it is, or ""."""
     item = source.item
-    return (
-        record_stem(source.file)
-        if item.accepts.other_formats and format_of(source.file) in item.formats
-        else ""
-    )
+    if item.accepts.other_formats and format_of(source.file) in item.formats:
+        return record_stem(source.file)
+    return ""
 
 
 def _filing_period(

@@ -157,9 +157,8 @@ class LinkQuestions:
                 continue
             things = things_of(self.books).meant(refs, entry.day)
             category = agreed(thing.category for thing in things if thing.is_booked_as(entry, entry.category))
-            if category in self.draft.item.category_rules.suggested.get(
-                "income" if entry.is_income else "expense", ()
-            ):
+            side = "income" if entry.is_income else "expense"
+            if category in self.draft.item.category_rules.suggested.get(side, ()):
                 cells = {**record.cells, column: category}
                 records[entry.row.index] = replace(record, cells=cells, inferred=record.inferred - {column})
         return replace(self.draft, records=tuple(records))

@@ -83,15 +83,10 @@ class _LongTable:
     def is_beside(self, other: _LongTable) -> bool:
         """Return whether two tables of a village state the same time, or begin together in one workbook."""
         first = self.first
-        if (
-            not _is_same_ledger(first, other.first)
-            or first.coverage.stated_span != other.first.coverage.stated_span
-        ):
+        span = first.coverage.stated_span
+        if not _is_same_ledger(first, other.first) or span != other.first.coverage.stated_span:
             return False
-        return first.coverage.stated_span is not None or (self.file, first.period) == (
-            other.file,
-            other.first.period,
-        )
+        return span is not None or (self.file, first.period) == (other.file, other.first.period)
 
 
 def with_quiet_months(

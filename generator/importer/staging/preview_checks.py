@@ -286,10 +286,7 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
     if not item.is_private or resource.is_held_back:
         return with_book_in_name(resource)
     salt = (old.private_list.salt if old else "") or _NO_SALT
-    return replace(
-        resource,
-        private_list=resource.private_list._replace(commitment=new_commitment(resource, salt), salt=salt),
-    )
+    return replace(resource, private_list=PrivateList(new_commitment(resource, salt), salt))
 
 
 def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None) -> Resource:

@@ -39,9 +39,8 @@ def part_of_period(table: ImportedTable, answers: Mapping[tuple[str, str], str])
         repeated = Finding.of("sheet-span-repeated", Place(table.file), **facts)
         # Its title names the whole period, so this is most likely the same export again.
         return replace(repeated, severity=Severity.WARNING) if draft.coverage.has_paydays else repeated
-    words = (
-        f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{normalise_label(draft.coverage.shorter_span)}"
-    )
+    span = normalise_label(draft.coverage.shorter_span)
+    words = f"{draft.village.slug}/{draft.item.name}/{draft.stem}/{span}"
     if not draft.coverage.is_partial or answers.get((ONLY_ONCE[0], words)) == ONLY_ONCE[1]:
         return None
     more = (

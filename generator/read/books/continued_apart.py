@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import groupby
 from typing import Any
 
@@ -30,7 +29,7 @@ def with_later_files_apart(ledgers: Sequence[Resource]) -> list[Resource]:
             if is_apart:
                 follow_books([file], ends)
                 last_periods[slug] = period
-            marked.append(replace(ledger, filing=ledger.filing._replace(is_kept_apart=is_apart)))
+            marked.append(ledger.kept_apart(is_apart))
         previous = period
     return marked
 

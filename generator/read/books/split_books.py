@@ -32,9 +32,8 @@ def with_split_books(ledgers: Sequence[Resource]) -> Iterator[Resource]:
         followed = {}
         for parts in _files_by_book(files, apart):
             for file in _with_split(in_book_order(parts, ends), apart):
-                ledger = replace(
-                    file.ledger, filing=file.ledger.filing._replace(taken_over=_former_sets(file, ends))
-                )
+                filing = file.ledger.filing._replace(taken_over=_former_sets(file, ends))
+                ledger = replace(file.ledger, filing=filing)
                 follow_books([file._replace(ledger=ledger)], ends)
                 followed[ledger.path] = ledger
         yield from (followed.get(ledger.path, ledger) for ledger in ordered)
@@ -121,12 +120,11 @@ def _with_split(parts: list[BookFile], apart: Sequence[BookFile]) -> list[BookFi
     book_set = ""
     if any(not file.ledger.book_set and _shared_books(file, part) for file in apart for part in parts):
         book_set = max(part.ledger.book_set for part in parts)
-    return [
-        part._replace(
-            ledger=replace(part.ledger, filing=part.ledger.filing._replace(split=SplitPart(book_set, number)))
-        )
-        for number, part in enumerate(parts, 1)
-    ]
+    numbered = []
+    for number, part in enumerate(parts, 1):
+        filing = part.ledger.filing._replace(split=SplitPart(book_set, number))
+        numbered.append(part._replace(ledger=replace(part.ledger, filing=filing)))
+    return numbered
 
 
 def _former_sets(file: BookFile, ends: _Ends) -> dict[_Series, str]:

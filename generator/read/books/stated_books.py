@@ -74,11 +74,8 @@ def _with_book(ledger: Resource, in_name: Mapping[str, str]) -> Resource:
     # Version 0.5 ignored the file's name, so its digests have the cells as they were before this step.
     digested = {name: dict(zip(cells, table.texts[name], strict=True)) for name, cells in stated.items()}
     unstated = table.unstated.difference(stated)
-    table = replace(
-        table.with_words(stated),
-        unstated=unstated,
-        former=table.with_words(stated).former._replace(digested_words=digested),
-    )
+    former = table.former._replace(digested_words=digested)
+    table = replace(table.with_words(stated), unstated=unstated, former=former)
     if table.schema.name_of("entity") in stated:
         table = replace(table, titles=replace(table.titles, likely_owner=""))
     return replace(ledger, table=table, filing=ledger.filing._replace(book_label=tuple(in_name.values())))

@@ -87,37 +87,37 @@ class SearchTerms(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """What the records say to one question, in the language of the page.
-
-    ``name`` is unique within the item. ``asked`` are the ways people ask, the first fit to be printed.
-    ``sentence`` stands alone: it has its unit and its span of time. ``span`` names that time, which runs from
-    ``start`` to ``end``. ``source`` names the table and its day; ``url`` is its page below the output folder.
-    An answer with one main figure has ``heading``, ``value`` and ``unit``. ``lines`` are its parts, under
-    ``lines_title``, and ``details`` its further figures. ``remarks`` holds every ``Doubt`` and ``Omission``,
-    and at most one note, such as that the figure is replaced. The newest balance also has its
-    ``BalanceNotices`` there. Whoever prints any form of the fact must print the ``remarks`` too. If an answer
-    ``may_name_persons``, its lines stay out of pictures and shared texts; a sentence never takes a name from
-    a list of persons.
-    """
+    """What the records say to one question, in the language of the page."""
 
     item: str
+    # Unique within the item.
     name: str
+    # The ways in which people ask. The first is fit to be printed.
     asked: tuple[str, ...]
+    # The sentence stands alone, with its unit and its span of time. It takes no name from a list of persons.
     sentence: str
+    # The name of the time that runs from ``start`` to ``end``.
     span: str
     start: date
     end: date
+    # The table and its date, and its page below the output folder.
     source: str
     url: str
+    # These three are set if the answer has one main figure.
     heading: str = ""
     value: Decimal | None = None
     unit: str = ""
+    # The parts of the figure, and their title.
     lines_title: str = ""
     lines: tuple[AnswerLine, ...] = ()
+    # Every ``Doubt`` and ``Omission``, and at most one note, such as that the figure is replaced. The newest
+    # balance also has its ``BalanceNotices`` here. Any form of the fact must be printed with these.
     remarks: tuple[str, ...] = ()
+    # If this is set, the ``lines`` stay out of pictures and shared texts.
     may_name_persons: bool = False
     # Its lines are spending or debt, and are drawn in that colour.
     is_outgoing: bool = False
+    # The further figures.
     details: tuple[str, ...] = ()
     # Why a year is not compared with the one before; search tells it to whoever asks for that.
     uncompared: str = ""

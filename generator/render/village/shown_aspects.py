@@ -324,11 +324,9 @@ def _list_state(resource: Resource, obligation: Obligation | None) -> str:
         return ""
     if not is_on_display(obligation):
         return ShownState.CLOSED
-    return (
-        ShownState.MISSING
-        if resource.private_list.is_forgotten and resource.item.name_display.during != "totals"
-        else ""
-    )
+    if resource.private_list.is_forgotten and resource.item.name_display.during != "totals":
+        return ShownState.MISSING
+    return ""
 
 
 def money_aspect(

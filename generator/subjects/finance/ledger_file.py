@@ -167,9 +167,9 @@ class LedgerFile:
 
         In some ledgers, such as a fund's, every row has a category, and none is left out of the sums.
         """
-        return self._category is not None and bool(
-            self.resource.item.category_rules.natures or self._category.default
-        )
+        if self._category is None:
+            return False
+        return bool(self.resource.item.category_rules.natures or self._category.default)
 
     @cached_property
     def kinds(self) -> Sequence[EntryKind]:

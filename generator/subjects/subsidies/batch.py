@@ -74,11 +74,8 @@ class Batch:
         resource = self.resource
         if self.amount is None or not self.is_list or not _has_common_rate(resource):
             return {}
-        return (
-            resource.private_list.commitment.rates
-            if resource.private_list.commitment
-            else usual_rates_of(resource.table)
-        )
+        commitment = resource.private_list.commitment
+        return commitment.rates if commitment else usual_rates_of(resource.table)
 
     def is_within(self, period: Period) -> bool:
         """Return whether ``period`` includes all of the batch's period."""
@@ -147,11 +144,8 @@ def list_batch(resource: Resource) -> Batch:
     rates: Mapping[str, Decimal] = {}
     if amount is not None and _has_common_rate(resource):
         # The oldest commitments have no rate, and pages must be reproducible without the list.
-        rates = (
-            resource.private_list.commitment.standard
-            if resource.private_list.commitment
-            else standard_of(resource.table)
-        )
+        commitment = resource.private_list.commitment
+        rates = commitment.standard if commitment else standard_of(resource.table)
     rows = list_rows(resource)
     name = item.scheme_title(resource.slug)
     stored = item.batch_of(resource.slug)

@@ -11,7 +11,7 @@ from generator.check.arithmetic.continuity import continuity
 from generator.check.registry import check_sequence
 from generator.core.values.finding import Finding
 from generator.core.values.period import Period
-from generator.core.values.resource import Resource
+from generator.core.values.resource import PrivateList, Resource
 from tests.support.checks.ledgers import BANK, CASH, GROUP, file_of, ledger
 from tests.support.counties import changed, verdict_on, written
 
@@ -112,9 +112,7 @@ def test_a_held_back_table_is_compared_with_nothing_and_its_accounts_are_not_mis
 
 
 def test_a_list_that_was_forgotten_has_lost_no_money():
-    forgotten = replace(
-        ledger("2026-02", {}), private_list=ledger("2026-02", {}).private_list._replace(is_forgotten=True)
-    )
+    forgotten = replace(ledger("2026-02", {}), private_list=PrivateList(is_forgotten=True))
 
     assert (
         continuity_findings([ledger("2026-01", BOTH), forgotten, ledger("2026-03", {BANK: "90", CASH: "5"})])

@@ -68,10 +68,8 @@ def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(adminis
     limit = save(administrator, "thresholds", {"thresholds.cash_limit": "1 元"})
 
     config = load_config(county)
-    settings, words = (
-        config.settings,
-        config.catalogue.versions["finance"][-1].category_rules.suggested["expense"],
-    )
+    settings = config.settings
+    words = config.catalogue.versions["finance"][-1].category_rules.suggested["expense"]
     assert (settings.county_name, settings.contacts[0].phone, settings.items) == (
         "青禾县",
         "12388",

@@ -63,9 +63,8 @@ def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item:
         assert findings == [], ways
         assert values_of(table) == values_of(resource.table), ways
         assert not compare_versions(clean, content, subject), ways
-        assert not resource.item.is_private or resource.private_list.commitment.binds(
-            table, resource.private_list.salt
-        ), ways
+        if resource.item.is_private:
+            assert resource.private_list.commitment.binds(table, resource.private_list.salt), ways
         fixed = read_csv(canonical_csv(content, schema, resource.path), resource.path, reader)[0]
         assert (values_of(fixed), fixed.written) == (values_of(resource.table), None), ways
 

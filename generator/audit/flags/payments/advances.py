@@ -43,14 +43,8 @@ def advances_of(books: Books) -> Sequence[Advance]:
         inflow = entry.amount if entry.is_income else -entry.amount
         if inflow < 0 and not entry.is_income and is_lent(books, entry):
             debt = next((thing.row for thing in link.things if thing.item == "debts"), None)
-            advances.append(
-                Advance(
-                    entry,
-                    entry.amount,
-                    debt,
-                    entry.category not in entry.row.resource.item.category_rules.natures,
-                )
-            )
+            natures = entry.row.resource.item.category_rules.natures
+            advances.append(Advance(entry, entry.amount, debt, entry.category not in natures))
             owing.append(advances[-1])
         elif inflow > 0 and owing:
             for advance in _repaid_by(books, entry, owing[-4 * NEIGHBOURS :]):

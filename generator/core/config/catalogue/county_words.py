@@ -59,14 +59,8 @@ class CountyWords(NamedTuple):
         schema = replace(item.schema, unshown=(*item.schema.unshown, *self.unshown))
         if item.is_private:
             item = replace(item, confirmed=(*item.confirmed, *self.subsidies))
-        return with_row_rules(
-            replace(
-                item,
-                schemes=schemes,
-                category_rules=item.category_rules._replace(suggested=suggested),
-                schema=schema,
-            )
-        )
+        category_rules = item.category_rules._replace(suggested=suggested)
+        return with_row_rules(replace(item, schemes=schemes, category_rules=category_rules, schema=schema))
 
 
 NO_WORDS = CountyWords()

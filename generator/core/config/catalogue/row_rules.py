@@ -24,6 +24,7 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
     cited = {*_words(checks, "continuity", "by"), *_words(checks, "period_balance", "by")}
     is_counter = len(key) == 1 and key[0] in _COUNTERS and key[0] not in cited and item.things is None
     category = item.schema.name_of("category") or ""
+    natures = item.category_rules.natures
     openings: list[str] = []
     for kind in ("carried", "opening"):
         openings += _words(checks, "sides", "rules", kind, category)
@@ -43,16 +44,11 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         period_kind=item.period_kind,
         statement=_statement(item),
         label_field=_label_field(item),
-        has_chart=item.is_ledger
-        and bool(item.category_rules.natures)
-        and category in item.schema.open_fields,
+        has_chart=item.is_ledger and bool(natures) and category in item.schema.open_fields,
         keywords=tuple(keywords),
     )
-    natures = (
-        {UNSETTLED: Nature.UNSETTLED, **item.category_rules.natures}
-        if rules.has_chart
-        else item.category_rules.natures
-    )
+    if rules.has_chart:
+        natures = {UNSETTLED: Nature.UNSETTLED, **natures}
     fields = _with_book_names(item.schema.fields, rules.accounts or ())
     return replace(
         item,

@@ -140,14 +140,10 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
 
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:
     """Return the words of the ledger's categories, by side."""
-    return next(
-        (
-            item.category_rules.suggested
-            for item in config.catalogue.latest()
-            if item.is_ledger and item.category_rules.suggested
-        ),
-        {},
-    )
+    for item in config.catalogue.latest():
+        if item.is_ledger and item.category_rules.suggested:
+            return item.category_rules.suggested
+    return {}
 
 
 def known_words(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:

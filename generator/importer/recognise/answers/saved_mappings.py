@@ -246,9 +246,8 @@ class SavedMappings:
             if name not in fields or name in links or wording_of(spelling) in summaries:
                 continue
             # Any wording of a ledger's category may hold a name, however short: 老张工钱.
-            if not (
-                self._latest(item).category_rules.suggested and name == kind
-            ) and not _may_identify_person(spelling):
+            is_ledger_category = self._latest(item).category_rules.suggested and name == kind
+            if not is_ledger_category and not _may_identify_person(spelling):
                 public[name, spelling] = word
             elif not any(match.severity == "error" for match in detect(spelling)):
                 answers.learn(f"{_SPELLINGS}{name}", spelling, word)

@@ -109,12 +109,11 @@ def recognise_category(summary: str, keywords: Keywords, among: Collection[str] 
 
 def likely_nature(summary: str, item: DisclosureItem, side: str) -> str:
     """Return the category of borrowed or passed-on money that a summary suggests, or ""."""
+    rules = item.category_rules
     if has_ideographs(summary):
-        return recognise_category(
-            summary, item.category_rules.suggested.get(side, {}), item.category_rules.natures
-        )
+        return recognise_category(summary, rules.suggested.get(side, {}), rules.natures)
     categories = whole_words(item, side).categories_in(summary)
-    return next((category for category in categories if category in item.category_rules.natures), "")
+    return next((category for category in categories if category in rules.natures), "")
 
 
 def is_fixed_deposit(summary: str, category: str) -> bool:

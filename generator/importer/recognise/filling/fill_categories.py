@@ -284,9 +284,8 @@ class _CategoryChooser:
         default = span.default_category if span else ""
         # Borrowed or passed-on money is left out of the public totals, so keywords never choose it.
         keywords = self._item.category_rules.suggested.get(side, {})
-        keywords = {
-            kind: words for kind, words in keywords.items() if kind not in self._item.category_rules.natures
-        }
+        natures = self._item.category_rules.natures
+        keywords = {kind: words for kind, words in keywords.items() if kind not in natures}
         summary = without_names(summary, keywords) if side == "expense" else summary
         if not default and has_misleading_keyword(summary, keywords, side):
             return self.unknown(side), _UNSURE

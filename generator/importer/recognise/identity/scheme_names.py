@@ -79,10 +79,9 @@ def list_of_other_item(
     """Return the item and slug of mere totals, or of a scheme with an item of its own, as 低保 has."""
     if item.open_schemes is None:
         return None
-    if item.accepts.also_holds in index.items and holds_totals(
-        grid, index.items[item.accepts.also_holds][-1]
-    ):
-        return item.accepts.also_holds, ""
+    guest = item.accepts.also_holds
+    if guest in index.items and holds_totals(grid, index.items[guest][-1]):
+        return guest, ""
     others = [
         versions[-1]
         for versions in index.items.values()

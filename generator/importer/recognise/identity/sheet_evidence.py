@@ -149,12 +149,8 @@ def _with_span(draft: ParsedTable, texts: Sequence[SheetText], sheet: _Sheet) ->
             continue
         months = parsed.months_in(period.start.year)
         if months and months < whole and text.where is not Where.FOLDER:
-            return replace(
-                draft,
-                coverage=draft.coverage._replace(
-                    shorter_span=written_time(text.value), is_partial=is_partial
-                ),
-            )
+            coverage = draft.coverage._replace(shorter_span=written_time(text.value), is_partial=is_partial)
+            return replace(draft, coverage=coverage)
         is_partial = is_partial and months != whole
     return draft
 

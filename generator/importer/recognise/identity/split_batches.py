@@ -48,10 +48,8 @@ def by_batch(draft: ParsedTable, titled: BatchWords, sheet: SheetContext) -> Ite
     for number, part in enumerate(parts):
         batch_draft = _as_part(part, is_first=number == 0) if len(parts) > 1 else part
         if sheet.asked.period is None:
-            batch_draft = replace(
-                batch_draft,
-                coverage=batch_draft.coverage._replace(paid_outside=_paid_outside(batch_draft, batches)),
-            )
+            coverage = batch_draft.coverage._replace(paid_outside=_paid_outside(batch_draft, batches))
+            batch_draft = replace(batch_draft, coverage=coverage)
         yield with_address(_without_signs(batch_draft, sheet), sheet)
 
 
@@ -219,21 +217,18 @@ def _under(
         return draft
     if batches.are_paydays and stored_slug(draft, sheet) is None:
         return draft
-    return replace(
-        draft,
-        coverage=draft.coverage._replace(
-            shorter_span=_title(covered), is_partial=True, has_paydays=batches.are_paydays
-        ),
+    coverage = draft.coverage._replace(
+        shorter_span=_title(covered), is_partial=True, has_paydays=batches.are_paydays
     )
+    return replace(draft, coverage=coverage)
 
 
 def _under_titled_month(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
     """Return a list titled with one month under that month, unless it may correct a stored quarter."""
     if not draft.coverage.is_partial or stored_slug(draft, sheet) is not None:
         return draft
-    months = read_part(draft.coverage.shorter_span, sheet.context.directory).months_in(
-        draft.period.start.year
-    )
+    span = read_part(draft.coverage.shorter_span, sheet.context.directory)
+    months = span.months_in(draft.period.start.year)
     if len(months) != 1:
         return draft
     month = Period.holding(draft.period.start.replace(month=months.pop()), "month")

@@ -28,11 +28,7 @@ def with_separate_books(
     """Return the sorted ``resources``, of which those that were published as a further book are marked."""
     paths: set[str] = set()
     for _item, group in groupby(resources, key=lambda resource: resource.item.name):
-        ledgers = [
-            replace(ledger, filing=ledger.filing._replace(is_kept_apart=False))
-            for ledger in group
-            if ledger.item.schema.book_fields
-        ]
+        ledgers = [ledger.kept_apart(False) for ledger in group if ledger.item.schema.book_fields]
         paths |= _published_apart(ledgers, shown, read_version)
     return _marked(resources, paths)
 
@@ -72,7 +68,7 @@ def _marked(resources: Sequence[Resource], paths: Collection[str]) -> list[Resou
     for index, resource in enumerate(resources):
         is_apart = resource.path in paths
         if resource.filing.is_kept_apart != is_apart:
-            marked[index] = replace(resource, filing=resource.filing._replace(is_kept_apart=is_apart))
+            marked[index] = resource.kept_apart(is_apart)
     return marked
 
 

@@ -270,11 +270,8 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     if team is None:
         return
     team_lead = team_answer(village_data, team)
-    yield team_lead._replace(
-        search=team_lead.search._replace(
-            english=_COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ()
-        )
-    )
+    english = _COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ()
+    yield team_lead._replace(search=team_lead.search._replace(english=english))
     votes = village_data.once(public_elections, item_name)
     item = village_data.latest_item(item_name)
 

@@ -18,10 +18,9 @@ def batch_doubts(village_data: VillageData, batches: Iterable[Batch]) -> list[Do
     doubts: list[Doubt] = []
     for batch in batches:
         resource = batch.resource
+        commitment = resource.private_list.commitment
         # Fast path: most records have no warning.
-        if resource.findings or (
-            resource.private_list.commitment and resource.private_list.commitment.warnings
-        ):
+        if resource.findings or (commitment and commitment.warnings):
             doubts += village_data.once(_titled_doubts, resource)
         doubts += difference_doubts(village_data, resource, batch.name)
     return list(dict.fromkeys(doubts))
