@@ -37,7 +37,7 @@ def county(tmp_path: Path) -> SmallCounty:
 
 
 def test_the_manual_s_categories_are_the_ledger_s_standard_ones():
-    manual = (ROOT / "docs/reference/files.md").read_text("utf-8")
+    manual = (ROOT / "docs/subjects/finances.md").read_text("utf-8")
     names = manual.partition("The standard categories are: ")[2].partition(".")[0].split(", ")
     item = sample_config().catalogue.versions["finance"][-1]
     field = item.schema.field_named("类别")
