@@ -70,11 +70,14 @@ def clone(tmp_path: Path) -> Path:
 
 
 @pytest.mark.soak
-def test_the_page_on_flags_is_true(clone: Path):
-    (listing,) = runnable("zh/reference/flags")
+@pytest.mark.parametrize(
+    ("page", "output"), [("reference/flags", "flags.csv"), ("zh/reference/flags", "疑点.csv")]
+)
+def test_the_page_on_flags_is_true(clone: Path, page: str, output: str):
+    (listing,) = runnable(page)
 
     assert "疑点是要问的问题" in Reader(clone).follow(listing).stdout
-    assert (clone / "疑点.csv").read_text("utf-8").startswith("\ufeffflag,village,file,line,amount,message,")
+    assert (clone / output).read_text("utf-8").startswith("\ufeffflag,village,file,line,amount,message,")
 
 
 @pytest.mark.soak
