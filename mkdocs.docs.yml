@@ -63,8 +63,6 @@ nav:
           - reference/schemas.md
           - reference/corrections.md
           - reference/flags.md
-          - reference/bank.md
-          - reference/invoices.md
           - reference/pictures.md
           - reference/commands.md
           - reference/findings.md
@@ -102,8 +100,6 @@ nav:
           - zh/reference/schemas.md
           - zh/reference/corrections.md
           - zh/reference/flags.md
-          - zh/reference/bank.md
-          - zh/reference/invoices.md
           - zh/reference/pictures.md
           - zh/reference/commands.md
           - zh/reference/findings.md

@@ -50,8 +50,8 @@ def test_the_chinese_tutorial_publishes_a_correction_that_an_auditor_finds(tmp_p
 
     audited = follow(reader, "zh/guides/auditors")
 
-    excerpts = [part.strip() for text in texts("zh/guides/auditors", "text") for part in text.split("……")]
-    assert [part for part in (*excerpts, "全部相符", "一个字节都不差") if part not in audited] == []
+    expected = ("修水渠：3,200元 → 2,300元", "金额抄错了", "[split-spending]", "全部相符", "一个字节都不差")
+    assert [words for words in expected if words not in audited] == []
     assert (tmp_path / "分析/county.sqlite").is_file()
 
 
@@ -151,3 +151,27 @@ def test_a_clerk_follows_her_guide_in_a_new_county(tmp_path: Path):
     assert "修水渠收据" in (village / "finance/2026-10.csv").read_text("gb18030")
     register = (village / "publications.csv").read_text("utf-8")
     assert all(words in register for words in ("金额抄错了", "村委会公开栏", "本期无", "补贴发放"))
+
+
+@pytest.mark.soak
+def test_a_clerk_follows_the_english_guide_in_a_new_county(tmp_path: Path):
+    reader = Reader(tmp_path, {"cunwu sync": "sh ci/publish.sh ../www"})
+    reader.follow(blocks_of("start/tutorial")[0])
+    reader.follow(blocks_of("subjects/finances")[0])
+    village = tmp_path / "county/content/qingxi/qingshi"
+    ledger = village / "finance/2026-10.csv"
+    valid = ledger.read_text("utf-8")
+    (error,) = texts("guides/clerks", "text")
+    ledger.write_text(valid.replace("3200", "32OO"), "utf-8")
+    assert error in reader.run("cunwu check").stdout
+    # A changed file gives the guide's commit something to record.
+    ledger.write_text(valid.replace("Canal repair", "Canal repairs"), "utf-8")
+    (tmp_path / "receipt.png").write_bytes(photograph())
+
+    follow(reader, "guides/clerks")
+
+    page = tmp_path / "www/current/en/qingshi/finance/2026-10/index.html"
+    assert "Canal repairs" in page.read_text("utf-8")
+    assert "Canal receipt" in ledger.read_text("utf-8")
+    register = (village / "publications.csv").read_text("utf-8")
+    assert all(words in register for words in ("Digits were swapped", "Notice board", "Nothing this period"))
